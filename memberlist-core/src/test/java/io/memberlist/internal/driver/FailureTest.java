@@ -99,6 +99,8 @@ class FailureTest {
     listener.get().onFailure(WHY);
     node.start();
 
+    // the thread that ends the failed life may come second, and must leave the new one alone
+    Nodes.eventually(() -> !Nodes.threads("a").contains("memberlist-a-end"));
     assertThat(node.status()).isEqualTo(Status.RUNNING);
   }
 
