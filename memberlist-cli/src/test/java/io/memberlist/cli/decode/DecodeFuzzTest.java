@@ -56,7 +56,7 @@ public class DecodeFuzzTest {
 
   /** Writes the examples into a folder, for Jazzer to begin with. */
   public static void main(String[] arguments) throws IOException {
-    var folder = Files.createDirectories(Path.of(arguments[0]));
+    var folder = Files.createDirectories(Path.of(arguments[0], "CAPTURES"));
     var examples = examples();
     for (int i = 0; i < examples.size(); i++) {
       Files.write(folder.resolve("example-" + i), examples.get(i));

@@ -2,26 +2,28 @@ package io.memberlist.spring.autoconfigure;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
 import io.memberlist.InvalidKeyException;
 import io.memberlist.Keyring;
+import io.memberlist.spring.cluster.RecordClusterEventCodec;
 import io.memberlist.spring.test.TestApplication;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Month;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.core.io.ByteArrayResource;
+import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.setup.MockMvcBuilders;
+import org.springframework.web.context.WebApplicationContext;
 
 /**
  * Files and requests that somebody has damaged are read or refused. The build tries some, always
@@ -30,6 +32,14 @@ import org.springframework.core.io.ByteArrayResource;
 public class StarterFuzzTest {
 
   private static final int ROUNDS = 40;
+  private static final RecordClusterEventCodec RECORDS = new RecordClusterEventCodec();
+
+  record Order(String id, byte[] note, Map<String, List<Item>> items) {
+    static final Order EXAMPLE =
+        new Order("a", new byte[2], Map.of("b", List.of(new Item(3, 0.5, true, Month.MAY))));
+  }
+
+  record Item(int count, double price, boolean gift, Month due) {}
 
   /** What is read, with inputs to begin with. */
   enum Target {
@@ -58,43 +68,58 @@ public class StarterFuzzTest {
         }
       }
     },
-    /**
-     * Of requests to add a key or to change a tag; in the build only, since Jazzer forbids them.
-     */
+    /** Joins are left out, because they would contact whatever address the input names. */
     ENDPOINT_BODY(
         "{\"key\": \"MDEyMzQ1Njc4OWFiY2RlZg==\", \"primary\": true}",
         "{\"value\": \"blue\"}",
         "{\"timeout\": \"PT1S\", \"seeds\": null}",
         "[]") {
       @Override
-      void read(byte[] input) throws IOException, InterruptedException {
+      void read(byte[] input) throws Exception {
         for (var path : List.of("keys", "tags/colour")) {
-          var address = "http://127.0.0.1:" + Running.APPLICATION.port() + "/actuator/memberlist/";
-          var request =
-              HttpRequest.newBuilder(URI.create(address + path))
-                  .header("Content-Type", "application/json")
-                  .POST(BodyPublishers.ofByteArray(input));
-          var answer = Running.CLIENT.send(request.build(), BodyHandlers.ofString());
-          assertThat(answer.statusCode()).as(answer.body()).isBetween(200, 499);
+          var request = post("/actuator/memberlist/" + path).contentType("application/json");
+          var answer = Running.WEB.perform(request.content(input)).andReturn().getResponse();
+          assertThat(answer.getStatus()).as(answer.getContentAsString()).isIn(200, 400, 409);
         }
+      }
+    },
+    CLUSTER_EVENTS(List.of(RECORDS.write(Order.EXAMPLE))) {
+      @Override
+      void read(byte[] input) {
+        Order order;
+        try {
+          order = RECORDS.read(input, Order.class);
+        } catch (RuntimeException refused) {
+          return;
+        }
+        byte[] written = RECORDS.write(order);
+        assertThat(RECORDS.write(RECORDS.read(written, Order.class))).isEqualTo(written);
       }
     };
 
     private final List<byte[]> examples;
 
     Target(String... examples) {
-      this.examples = Stream.of(examples).map(text -> text.getBytes(UTF_8)).toList();
+      this(Stream.of(examples).map(text -> text.getBytes(UTF_8)).toList());
+    }
+
+    Target(List<byte[]> examples) {
+      this.examples = examples;
     }
 
     /** Throws only what must not happen. */
-    abstract void read(byte[] input) throws IOException, InterruptedException;
+    abstract void read(byte[] input) throws Exception;
   }
 
   /** Started when a request is to be sent; it ends with the process. */
   private static final class Running {
-    static final HttpClient CLIENT = HttpClient.newHttpClient();
     static final TestApplication APPLICATION =
-        TestApplication.start("management.endpoint.memberlist.access=unrestricted");
+        TestApplication.start(
+            "management.endpoint.memberlist.access=unrestricted",
+            "spring.docker.compose.enabled=false",
+            "logging.level.org.springframework.web=error");
+    static final MockMvc WEB =
+        MockMvcBuilders.webAppContextSetup((WebApplicationContext) APPLICATION.context()).build();
   }
 
   @ParameterizedTest
@@ -128,7 +153,7 @@ public class StarterFuzzTest {
   }
 
   /** Called by Jazzer with each input. */
-  public static void fuzzerTestOneInput(byte[] input) throws IOException, InterruptedException {
+  public static void fuzzerTestOneInput(byte[] input) throws Exception {
     chosen.read(input);
   }
 
