@@ -1,5 +1,7 @@
 package io.memberlist.internal.core;
 
+import static java.util.stream.Collectors.toUnmodifiableList;
+
 import io.memberlist.Node;
 import io.memberlist.NodeDetails;
 import io.memberlist.NodeState;
@@ -81,7 +83,10 @@ public final class MembershipView {
   }
 
   private List<Node> nodes(Predicate<MemberRecord> wanted) {
-    return records.stream().filter(wanted).map(record -> record.node(clock)).toList();
+    return records.stream()
+        .filter(wanted)
+        .map(record -> record.node(clock))
+        .collect(toUnmodifiableList());
   }
 
   /** Members that failed and are missed since, the longest missing first. */

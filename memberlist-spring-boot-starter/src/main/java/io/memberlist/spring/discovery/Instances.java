@@ -3,18 +3,19 @@ package io.memberlist.spring.discovery;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
-/** What members offer, as this node sees them now: reads a snapshot, never waits. */
+/** The service instances among the current members. Queries read a snapshot and never block. */
 public final class Instances {
 
-  /** When suspects are instances. */
+  /** When suspected members count as instances. */
   public enum Suspects {
     /** Only if no other instance is alive. */
     FALLBACK,
@@ -26,26 +27,27 @@ public final class Instances {
 
   private final Memberlist memberlist;
   private final Suspects suspects;
+  private volatile Index index = new Index(List.of(), Map.of(), Map.of());
 
   /**
    * Reads the node's members.
    *
    * @param memberlist the node
-   * @param suspects when suspects are instances
+   * @param suspects when suspected members count as instances
    */
   public Instances(Memberlist memberlist, Suspects suspects) {
     this.memberlist = memberlist;
     this.suspects = suspects;
   }
 
-  /** Instances of a service, ignoring case, in the order of the nodes' names. */
+  /** Returns the instances of a service, ignoring case, sorted by node name. */
   public List<MemberlistServiceInstance> of(String serviceId) {
-    return all().getOrDefault(serviceId.toLowerCase(Locale.ROOT), List.of());
+    return index().byService.getOrDefault(serviceId.toLowerCase(Locale.ROOT), List.of());
   }
 
-  /** Names of the services that have instances, sorted. */
+  /** Returns the sorted names of the services that have instances. */
   public List<String> services() {
-    return all().values().stream()
+    return index().byService.values().stream()
         .flatMap(List::stream)
         .map(MemberlistServiceInstance::getServiceId)
         .distinct()
@@ -53,20 +55,44 @@ public final class Instances {
         .toList();
   }
 
-  /** All instances by name of the service in lower case. */
+  /** Returns all instances, keyed by the service name in lower case. */
   public Map<String, List<MemberlistServiceInstance>> all() {
-    var all =
-        memberlist.members().stream()
-            .sorted(Comparator.comparing(Node::name))
-            .flatMap(node -> callable(node, node.tags()).stream())
-            .collect(
-                Collectors.groupingBy(
-                    instance -> instance.getServiceId().toLowerCase(Locale.ROOT),
-                    TreeMap::new,
-                    Collectors.toList()));
-    all.replaceAll((service, instances) -> chosen(instances));
-    return all;
+    return new TreeMap<>(index().byService);
   }
+
+  /**
+   * The load balancer asks on every request. The node returns the same list until something
+   * changes, so comparing references is enough, and the index is never stale.
+   */
+  private Index index() {
+    var members = memberlist.members();
+    var last = index;
+    if (last.members == members) {
+      return last;
+    }
+    var byNode = new HashMap<Node, Optional<MemberlistServiceInstance>>();
+    var byService = new HashMap<String, List<MemberlistServiceInstance>>();
+    for (var node : members.stream().sorted(Comparator.comparing(Node::name)).toList()) {
+      // usually only a round-trip time has changed, and the tags need not be parsed again
+      var known = last.byNode.get(node);
+      var instance = known == null ? callable(node, node.tags()) : known.map(same -> same.at(node));
+      byNode.put(node, instance);
+      if (instance.isPresent()) {
+        var service = instance.get().getServiceId().toLowerCase(Locale.ROOT);
+        byService.computeIfAbsent(service, name -> new ArrayList<>()).add(instance.get());
+      }
+    }
+    byService.replaceAll((service, instances) -> List.copyOf(chosen(instances)));
+    // copyOf keeps an immutable list, and never matches one that a test double may change
+    var next = new Index(List.copyOf(members), byNode, byService);
+    index = next;
+    return next;
+  }
+
+  private record Index(
+      List<Node> members,
+      Map<Node, Optional<MemberlistServiceInstance>> byNode,
+      Map<String, List<MemberlistServiceInstance>> byService) {}
 
   /** Whether the node takes part in a cluster at all. */
   public boolean available() {

@@ -56,6 +56,11 @@ public final class MemberlistServiceInstance implements ServiceInstance {
     }
   }
 
+  /** The same instance with a newer snapshot of its member. */
+  MemberlistServiceInstance at(Node newer) {
+    return new MemberlistServiceInstance(newer, serviceId, uri, metadata);
+  }
+
   private static Map<String, String> metadata(Map<String, String> tags) {
     var metadata = new TreeMap<>(tags);
     metadata.keySet().removeIf(name -> name.startsWith("boot."));

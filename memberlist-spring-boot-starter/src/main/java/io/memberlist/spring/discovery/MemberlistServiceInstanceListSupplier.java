@@ -9,8 +9,8 @@ import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import reactor.core.publisher.Flux;
 
 /**
- * Members that offer a service, asked anew for every call: without a cache no member is chosen
- * after it has left. A service that no member offers may be found by other discovery clients.
+ * Supplies the members that currently offer a service, so a member is never chosen after it has
+ * left. If no member offers the service, other discovery clients are asked.
  */
 public final class MemberlistServiceInstanceListSupplier implements ServiceInstanceListSupplier {
 
@@ -21,15 +21,16 @@ public final class MemberlistServiceInstanceListSupplier implements ServiceInsta
   private final @Nullable String zone;
   private final @Nullable String local;
   private final @Nullable ServiceInstanceListSupplier others;
+  private volatile Choice choice = new Choice(List.of(), List.of());
 
   /**
    * Supplies instances of one service.
    *
    * @param serviceId name of the service
    * @param instances what members offer
-   * @param zone the own one, to prefer its instances; null to prefer none
-   * @param local name of the own node, to prefer the nearest of these; null to prefer none
-   * @param others supplies what no member offers; null for nobody
+   * @param zone the local zone, to prefer its instances; null to prefer none
+   * @param local name of the local node, to prefer the nearest instances; null to prefer none
+   * @param others supplies what no member offers; may be null
    */
   public MemberlistServiceInstanceListSupplier(
       String serviceId,
@@ -57,10 +58,21 @@ public final class MemberlistServiceInstanceListSupplier implements ServiceInsta
           if (offered.isEmpty() && others != null) {
             return others.get().map(MemberlistServiceInstanceListSupplier::withoutMembers);
           }
-          var near = zone == null ? offered : inZone(offered, zone);
-          return Flux.just(List.copyOf(local == null ? near : nearest(near, local)));
+          return Flux.just(preferred(offered));
         });
   }
+
+  private List<ServiceInstance> preferred(List<MemberlistServiceInstance> offered) {
+    var last = choice;
+    if (last.offered != offered) {
+      var near = zone == null ? offered : inZone(offered, zone);
+      last = new Choice(offered, List.copyOf(local == null ? near : nearest(near, local)));
+      choice = last;
+    }
+    return last.preferred;
+  }
+
+  private record Choice(List<MemberlistServiceInstance> offered, List<ServiceInstance> preferred) {}
 
   /** What others keep in a cache may be a member that has left since. */
   private static List<ServiceInstance> withoutMembers(List<ServiceInstance> found) {

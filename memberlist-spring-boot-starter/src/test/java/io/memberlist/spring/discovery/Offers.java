@@ -1,0 +1,52 @@
+package io.memberlist.spring.discovery;
+
+import io.memberlist.Memberlist;
+import io.memberlist.Node;
+import io.memberlist.NodeState;
+import io.memberlist.Tags;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
+
+/** Members that offer the service {@code stock}, without a cluster behind them. */
+final class Offers {
+
+  private Offers() {}
+
+  static Node node(String name, int port, NodeState state, int rttMillis) {
+    var meta = Tags.encode(Map.of("boot.app", "stock", "boot.port", "" + port, "zone", "a"));
+    var rtt = Duration.ofMillis(rttMillis);
+    return new Node(
+        name,
+        new byte[] {127, 0, 0, 1},
+        7946,
+        meta,
+        state,
+        1,
+        Instant.EPOCH,
+        Node.Versions.NONE,
+        rtt);
+  }
+
+  static List<Node> nodes(int count) {
+    return List.copyOf(
+        IntStream.range(0, count).mapToObj(i -> node("n" + i, 81, NodeState.ALIVE, 1)).toList());
+  }
+
+  /** Prefers the zone and the nearest. A mock would cost more than the calls that are measured. */
+  static ServiceInstanceListSupplier supplier(Supplier<List<Node>> members) {
+    var memberlist =
+        (Memberlist)
+            Proxy.newProxyInstance(
+                Memberlist.class.getClassLoader(),
+                new Class<?>[] {Memberlist.class},
+                (proxy, method, arguments) -> members.get());
+    var instances = new Instances(memberlist, Instances.Suspects.FALLBACK);
+    return new MemberlistServiceInstanceListSupplier("stock", instances, "a", "local", null);
+  }
+}
