@@ -21,13 +21,13 @@ import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.cache.interceptor.CachePutOperation;
 import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.InfrastructureProxy;
 
 /**
- * Repeats removals from caches on all other members: wraps every {@link CacheManager} bean and
- * hears what the others removed. A new value of {@code @CachePut} is a removal for the others, but
- * keeping what was read after a miss is no news. Within a transaction they hear of it after the
- * commit, as of each cluster event, or they would read the old value once more. A removal that
- * cannot be sent is made here all the same.
+ * Repeats cache evictions on all other members, by wrapping every {@link CacheManager} bean.
+ * {@code @CachePut} evicts the key on the others; storing a value after a cache miss does not.
+ * Within a transaction the eviction is sent after the commit, so that the others cannot reload the
+ * old value. An eviction that cannot be sent still takes effect locally.
  */
 public final class CacheEvictions
     implements BeanPostProcessor, BeanFactoryAware, SmartInitializingSingleton {
@@ -44,11 +44,11 @@ public final class CacheEvictions
   private @Nullable BeanFactory beans;
 
   /**
-   * Wraps nothing yet.
+   * Creates the post-processor.
    *
    * @param names of the caches that members have in common
-   * @param publisher sends; looked up when it is needed
-   * @param managers all beans; looked up when they are needed
+   * @param publisher publishes the evictions; looked up when it is needed
+   * @param managers all cache managers; looked up when they are needed
    */
   public CacheEvictions(
       Set<String> names,
@@ -135,8 +135,11 @@ public final class CacheEvictions
     return (Cache)
         Proxy.newProxyInstance(
             Cache.class.getClassLoader(),
-            new Class<?>[] {Cache.class},
+            new Class<?>[] {Cache.class, InfrastructureProxy.class},
             (proxy, method, arguments) -> {
+              if (method.getDeclaringClass() == InfrastructureProxy.class) {
+                return cache;
+              }
               var result = AopUtils.invokeJoinpointUsingReflection(cache, method, arguments);
               if (methods.contains(method.getName())) {
                 tell(

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration;
 import io.memberlist.spring.test.TestApplication;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.cache.metrics.CacheMeterBinderProvider;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -32,6 +34,7 @@ import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.context.annotation.Bean;
@@ -99,6 +102,14 @@ class CacheEvictionTest {
       return new ConcurrentMapCacheManager("prices", "own");
     }
 
+    /** Chosen by the class of the cache, as Spring Boot's providers for Caffeine and Redis are. */
+    @Bean
+    CacheMeterBinderProvider<ConcurrentMapCache> sizes() {
+      return (cache, tags) ->
+          registry ->
+              registry.gaugeMapSize("size." + cache.getName(), tags, cache.getNativeCache());
+    }
+
     @Bean
     Prices prices() {
       return new Prices();
@@ -135,6 +146,15 @@ class CacheEvictionTest {
     await().until(() -> !has(b, "A-1"));
     assertThat(has(a, "A-2")).isTrue();
     assertThat(has(b, "A-2")).isTrue();
+  }
+
+  @Test
+  void aSharedCacheHasTheSameMetersAsAnyOther() {
+    var registry = a.context().getBean(MeterRegistry.class);
+
+    assertThat(registry.get("size.prices").gauge().getId().getTag("cache.manager"))
+        .isNotNull()
+        .isEqualTo(registry.get("size.own").gauge().getId().getTag("cache.manager"));
   }
 
   @Test

@@ -12,6 +12,9 @@ import io.memberlist.spring.cluster.ClusterEventTypes;
 import io.memberlist.spring.cluster.ClusterEvents;
 import io.memberlist.spring.cluster.JacksonClusterEventCodec;
 import io.memberlist.spring.cluster.RecordClusterEventCodec;
+import io.micrometer.core.instrument.Tag;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,13 +29,17 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.cache.metrics.CacheMeterBinderProvider;
+import org.springframework.boot.cache.metrics.CacheMetricsRegistrar;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.InfrastructureProxy;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
@@ -144,6 +151,26 @@ public final class MemberlistClusterEventsAutoConfiguration {
                   Bindable.of(MemberlistCacheEvictionProperties.class));
       return new CacheEvictions(
           new LinkedHashSet<>(properties.getCaches()), publisher::getObject, () -> managers);
+    }
+
+    /** Spring Boot chooses the meters of a cache by its class, which the wrapper hides. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass({CacheMeterBinderProvider.class, MeterBinder.class})
+    static class Meters {
+
+      @Bean
+      CacheMeterBinderProvider<Cache> memberlistCacheMeterBinderProvider(
+          ObjectProvider<CacheMeterBinderProvider<?>> providers) {
+        return (cache, tags) -> {
+          if (cache instanceof InfrastructureProxy proxy
+              && proxy.getWrappedObject() instanceof Cache target) {
+            return registry ->
+                new CacheMetricsRegistrar(registry, providers.orderedStream().toList())
+                    .bindCacheToRegistry(target, Tags.of(tags).stream().toArray(Tag[]::new));
+          }
+          return null;
+        };
+      }
     }
   }
 }
