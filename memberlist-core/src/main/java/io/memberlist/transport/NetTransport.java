@@ -41,7 +41,7 @@ public final class NetTransport implements Transport {
 
   private final String nodeName;
   private final List<String> bindAddrs;
-  private final Statistics statistics;
+  private final List<PacketReader> readers;
   private final BoundSockets sockets;
   private final Supplier<List<MachineAddress>> machineAddresses;
   private final Set<SocketConnection> connections = ConcurrentHashMap.newKeySet();
@@ -56,7 +56,7 @@ public final class NetTransport implements Transport {
       Supplier<List<MachineAddress>> machineAddresses) {
     this.nodeName = nodeName;
     this.bindAddrs = List.copyOf(bindAddrs);
-    this.statistics = statistics;
+    this.readers = sockets.packets.stream().map(udp -> new PacketReader(udp, statistics)).toList();
     this.sockets = sockets;
     this.machineAddresses = machineAddresses;
   }
@@ -133,8 +133,8 @@ public final class NetTransport implements Transport {
     }
     for (int i = 0; i < bindAddrs.size(); i++) {
       var listening = sockets.streams.get(i);
-      var reader = new PacketReader(sockets.packets.get(i), packets, statistics);
-      threads.add(thread("udp-" + i, packets, "receive packets", reader::receive));
+      var reader = readers.get(i);
+      threads.add(thread("udp-" + i, packets, "receive packets", () -> reader.receive(packets)));
       threads.add(
           thread("accept-" + i, packets, "accept a stream", () -> accept(listening, streams)));
     }
@@ -171,10 +171,7 @@ public final class NetTransport implements Transport {
 
   @Override
   public long droppedPackets() {
-    return sockets.packets.stream()
-        .filter(socket -> !socket.isClosed())
-        .mapToLong(socket -> UdpDrops.of(socket.getLocalAddress(), socket.getLocalPort()))
-        .sum();
+    return readers.stream().mapToLong(PacketReader::dropped).sum();
   }
 
   @Override

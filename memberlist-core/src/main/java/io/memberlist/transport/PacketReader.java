@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,24 +19,37 @@ final class PacketReader {
   private static final int BUFFER = 65_536;
   private static final long MINUTE_NANOS = 60_000_000_000L;
 
+  /** Less than any receive buffer holds. */
+  private static final int HARMLESS_BYTES = 64 * 1024;
+
+  /** The most that the kernel charges a packet beyond its payload, with usual network drivers. */
+  private static final int PACKET_OVERHEAD = 2048;
+
   private final DatagramSocket socket;
-  private final PacketListener listener;
   private final Statistics statistics;
   private final DatagramPacket packet = new DatagramPacket(new byte[BUFFER], BUFFER);
+  private final AtomicLong bytesSinceLook = new AtomicLong();
+  private volatile boolean waiting;
+  private long dropped;
   private long unlogged;
   private long loggedNanos = System.nanoTime() - MINUTE_NANOS;
 
-  PacketReader(DatagramSocket socket, PacketListener listener, Statistics statistics) {
+  PacketReader(DatagramSocket socket, Statistics statistics) {
     this.socket = socket;
-    this.listener = listener;
     this.statistics = statistics;
   }
 
   /** Waits for a packet and hands it over. */
-  void receive() throws IOException {
+  void receive(PacketListener listener) throws IOException {
     packet.setLength(BUFFER);
-    socket.receive(packet);
+    waiting = true;
+    try {
+      socket.receive(packet);
+    } finally {
+      waiting = false;
+    }
     long receivedNanos = System.nanoTime();
+    bytesSinceLook.addAndGet(packet.getLength() + PACKET_OVERHEAD);
     var from = (InetSocketAddress) packet.getSocketAddress();
     if (packet.getLength() == 0) {
       skipEmpty(from, receivedNanos);
@@ -48,6 +62,18 @@ final class PacketReader {
     } catch (Throwable e) {
       PatientLog.write(() -> log.error("Packet from {} could not be handled", from, e));
     }
+  }
+
+  /**
+   * Packets that found the receive buffer full. The kernel's table lists every socket of the host,
+   * so it is not read while the buffer is empty and too little has arrived to have filled it.
+   */
+  synchronized long dropped() {
+    boolean empty = waiting;
+    if ((bytesSinceLook.getAndSet(0) > HARMLESS_BYTES || !empty) && !socket.isClosed()) {
+      dropped = UdpDrops.of(socket.getLocalAddress(), socket.getLocalPort());
+    }
+    return dropped;
   }
 
   /** Health checks send these, so they are logged once a minute, and are no error. */

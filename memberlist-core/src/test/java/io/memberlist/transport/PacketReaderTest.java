@@ -43,11 +43,9 @@ class PacketReaderTest {
   /** Packets of these lengths arrive, then the transport stops. */
   private void read(int... lengths) throws IOException {
     try (var socket = new Arrivals(lengths)) {
-      var reader =
-          new PacketReader(
-              socket, (buffer, offset, length, from, nanos) -> received.add(length), statistics);
+      var reader = new PacketReader(socket, statistics);
       while (!socket.areOver()) {
-        reader.receive();
+        reader.receive((buffer, offset, length, from, nanos) -> received.add(length));
       }
     }
   }

@@ -1,11 +1,14 @@
 package io.memberlist.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.memberlist.metrics.Statistics;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -51,5 +54,34 @@ class UdpDropsTest {
     assertThat(table)
         .extracting(line -> UdpDrops.of(address, 0x1F0A, line))
         .containsExactly(5L, 0L, 0L);
+  }
+
+  @EnabledOnOs(OS.LINUX)
+  @Test
+  void lossesAreFoundAfterTheReceiverHasCaughtUp() throws Exception {
+    var transport = NetTransport.bind("a", List.of("127.0.0.1"), 0, new Statistics());
+    try {
+      var to = new Address(new InetSocketAddress("127.0.0.1", transport.boundPort()), null);
+      for (int i = 0; i < 200; i++) {
+        transport.writeTo(new byte[PACKET], 0, PACKET, to);
+      }
+      var lastLength = new AtomicInteger();
+      transport.start(
+          (buffer, offset, length, from, nanos) -> lastLength.set(length), stream -> {});
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(
+              () -> {
+                boolean caughtUp = lastLength.get() == 1;
+                if (!caughtUp) {
+                  transport.writeTo(new byte[1], 0, 1, to);
+                }
+                return caughtUp;
+              });
+
+      assertThat(transport.droppedPackets()).isPositive().isEqualTo(transport.droppedPackets());
+    } finally {
+      transport.shutdown();
+    }
   }
 }

@@ -19,8 +19,8 @@ final class LzwDecoder {
   private static final int SMALLEST_OUTPUT = 512;
   private static final byte[] NOTHING = {};
 
-  private final int[] start = new int[CODES];
-  private final int[] size = new int[CODES];
+  private int[] start = {};
+  private int[] size = {};
 
   private byte[] in = NOTHING;
   private int inPosition;
@@ -44,6 +44,12 @@ final class LzwDecoder {
    *     than {@code limit} bytes
    */
   byte[] decode(Buf compressed, int limit) {
+    // a code takes more than a byte and defines one entry, so packets never need the full 32 KB
+    int codes = (int) Math.min(CODES, LzwEncoder.EOF + 1L + compressed.length());
+    if (start.length < codes) {
+      size = new int[codes];
+      start = new int[codes];
+    }
     in = compressed.array();
     inPosition = compressed.offset();
     inEnd = compressed.offset() + compressed.length();

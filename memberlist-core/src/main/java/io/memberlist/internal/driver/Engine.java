@@ -10,7 +10,6 @@ import io.memberlist.internal.node.Lane;
 import io.memberlist.internal.node.Life;
 import io.memberlist.internal.node.Life.Failure;
 import io.memberlist.internal.node.Logs;
-import io.memberlist.internal.node.Logs.MemberLog;
 import io.memberlist.internal.node.Measurements;
 import io.memberlist.internal.node.Member;
 import io.memberlist.internal.node.Operations;
@@ -38,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 /** One life of a node on threads and a transport. Nothing of it outlives {@link #shutdown()}. */
 final class Engine implements Life {
 
+  private static final Duration HOUSEKEEPING = Duration.ofSeconds(5);
   private static final Duration GOODBYE = Duration.ofSeconds(5);
   private static final Duration STREAMS_END = Duration.ofSeconds(1);
   private static final Duration CORE_END = Duration.ofSeconds(1);
@@ -161,9 +161,7 @@ final class Engine implements Life {
   @Override
   public void start() {
     try {
-      place.deadlines.every(Watch.INTERVAL.toNanos(), watch::tick);
-      place.deadlines.every(MemberLog.FLUSH_NANOS, logs.members()::flush);
-      place.deadlines.every(Watch.SOCKET_INTERVAL.toNanos(), watch::lookAtSocket);
+      place.deadlines.every(HOUSEKEEPING.toNanos(), this::keepHouse);
       member.warmUp();
       coreThread.start();
       callbackThread.start();
@@ -187,6 +185,13 @@ final class Engine implements Life {
       shutdown();
       throw e;
     }
+  }
+
+  /** One timer for all of it: waking a thread costs an idle node more than the work does. */
+  private void keepHouse() {
+    logs.members().flush();
+    watch.tick();
+    watch.lookAtSocket();
   }
 
   @Override

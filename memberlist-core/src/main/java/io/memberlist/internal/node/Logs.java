@@ -115,9 +115,6 @@ public final class Logs {
    */
   public static final class MemberLog {
 
-    /** For {@link #flush}. */
-    public static final long FLUSH_NANOS = 5_000_000_000L;
-
     private static final long WINDOW_NANOS = 60_000_000_000L;
     private static final int LINES = 20;
     private static final int NAMES = 10;

@@ -20,12 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Watch {
 
-  /** For {@link #tick}. */
-  public static final Duration INTERVAL = Duration.ofSeconds(1);
-
-  /** For {@link #lookAtSocket}. */
-  public static final Duration SOCKET_INTERVAL = Duration.ofSeconds(10);
-
   /** Shorter ones are usual: a busy machine, or a burst of news. */
   private static final Duration STALLED = Duration.ofSeconds(3);
 
@@ -68,7 +62,7 @@ public final class Watch {
     this.log = place.logs().state();
   }
 
-  /** Reads the system's tables, which is not for every second. */
+  /** Asks the transport for lost packets, which may be too slow for {@link #problems}. */
   public void lookAtSocket() {
     long dropped = droppedPackets.getAsLong();
     synchronized (this) {
