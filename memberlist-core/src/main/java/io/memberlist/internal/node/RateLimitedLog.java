@@ -53,6 +53,9 @@ public final class RateLimitedLog {
     @Override
     public void write(
         Level level, String line, @Nullable Throwable cause, Map<String, String> facts) {
+      if (!takes(level)) {
+        return; // the core would wait for the log's thread to drop the line
+      }
       var event = log.atLevel(slf4j(level)).setCause(cause);
       for (var fact : facts.entrySet()) {
         event = event.addKeyValue("memberlist." + fact.getKey(), LogText.escape(fact.getValue()));
