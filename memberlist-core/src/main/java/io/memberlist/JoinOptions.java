@@ -3,8 +3,8 @@ package io.memberlist;
 /**
  * Group {@code join}: what follows a join.
  *
- * @param resync whether a join is followed by one more state exchange with the same peer a little
- *     later; off in the presets
+ * @param resync whether a node that has joined announces itself to the members directly, and
+ *     exchanges its state with the seed once more a little later; off in the presets
  */
 public record JoinOptions(boolean resync) {
 

@@ -251,6 +251,7 @@ public final class Core {
   public void onJoined(PeerAddress peer, long now) {
     if (!stopped) {
       pushPulls.joined(peer, now);
+      gossip.joined(peer);
     }
   }
 

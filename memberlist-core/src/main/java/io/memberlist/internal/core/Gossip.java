@@ -11,12 +11,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class Gossip {
 
+  /** In larger clusters that start at once, direct announcements would be a storm of packets. */
+  private static final int MOST_ANNOUNCED_TO = 128;
+
   private final Self self;
   private final Broadcasts broadcasts;
   private final PeriodicTask task;
   private final int fanOut;
   private final long intervalNanos;
   private final long deadNanos;
+  private int announcedTo;
   private long grid;
   private boolean started;
   private TimerQueue.@Nullable Timer timer;
@@ -46,6 +50,28 @@ final class Gossip {
         && self.table.size() > 1
         && (broadcasts.queued() > 0 || self.hooks.mayHaveUserBroadcasts())) {
       timer = task.schedule(nextPoint(now), this::round);
+    }
+  }
+
+  /**
+   * With {@code join.resync}, a node that has joined announces itself to every member directly,
+   * since gossip takes several rounds and may miss one. A join ends once for each seed, so this is
+   * repeated only if the cluster turns out to be twice as large.
+   */
+  void joined(PeerAddress seed) {
+    int members = self.table.members();
+    boolean wanted = self.config.join().resync() && !self.left;
+    if (!wanted || members > MOST_ANNOUNCED_TO || members < 2 * announcedTo) {
+      return;
+    }
+    announcedTo = members;
+    var alive = self.record.info.alive(self.record.incarnation);
+    for (var member : self.table.records()) {
+      // the seed has this node's state, and may still be deciding whether to accept it
+      boolean isSeed = members == 2 || member.info.address().sameEndpoint(seed.address());
+      if (member.isMember() && !self.is(member) && !isSeed) {
+        broadcasts.bare(member.info.address(), member.name(), member.info.readsCrc(), alive);
+      }
     }
   }
 

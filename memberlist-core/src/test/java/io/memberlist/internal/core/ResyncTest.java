@@ -3,8 +3,12 @@ package io.memberlist.internal.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.internal.core.Output.StreamResult;
+import io.memberlist.internal.wire.Alive;
 import java.time.Duration;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ResyncTest {
 
@@ -55,5 +59,37 @@ class ResyncTest {
     node.pass(Duration.ofHours(1));
 
     assertThat(node.output.pushPulls).isEmpty();
+  }
+
+  @Test
+  void aNewcomerAnnouncesItselfToAllButTheSeedOnceHoweverManySeedsAnswer() {
+    var node = node(true).knowing("b", "c", "d");
+
+    node.core.onJoined(PEER, node.now);
+    node.core.onJoined(PEER, node.now);
+
+    assertThat(node.receivers(Alive.class)).containsExactlyInAnyOrder("c", "d");
+    assertThat(node.sent(Alive.class)).extracting(Alive::node).containsOnly("me");
+  }
+
+  @Test
+  void aLaterSeedThatKnowsTheRealClusterMakesItAnnounceItselfThere() {
+    var node = node(true).knowing("b");
+    node.core.onJoined(PEER, node.now);
+
+    node.knowing("c", "d").core.onJoined(PEER, node.now);
+
+    assertThat(node.receivers(Alive.class)).contains("c", "d");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 3", "true, 128"})
+  void withoutTheOptionOrInALargeClusterThatIsLeftToGossip(boolean resync, int others) {
+    var node = node(resync);
+    IntStream.range(0, others).forEach(i -> node.knowing("m" + i));
+
+    node.core.onJoined(PEER, node.now);
+
+    assertThat(node.output.packets).isEmpty();
   }
 }

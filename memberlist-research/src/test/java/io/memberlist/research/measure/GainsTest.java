@@ -38,11 +38,11 @@ class GainsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {8, 32})
-  void fortyParallelStartsTakeThreeSecondsAtMost(int nodes) {
+  void allKnowAllRightAfterTheLastJoin(int nodes) {
     var times =
         SortedTimes.of(40, seed -> IMPROVED.bootstrap(seed, nodes, Config::lan, ofMillis(200)));
 
-    assertThat(times.max()).isLessThanOrEqualTo(ofSeconds(3));
+    assertThat(times.max()).isLessThanOrEqualTo(ofMillis(300));
   }
 
   @Test

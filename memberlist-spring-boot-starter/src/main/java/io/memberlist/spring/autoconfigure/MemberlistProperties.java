@@ -202,8 +202,8 @@ public class MemberlistProperties extends MemberlistConfigProperties {
     private int minSeeds = 1;
 
     /**
-     * Whether a new member exchanges its list once more a second or two after the join, so that it
-     * misses nobody.
+     * Whether a new member announces itself to the others directly, and exchanges its list once
+     * more a second or two after the join, so that nobody is missed.
      */
     private boolean resync = true;
 
