@@ -11,6 +11,7 @@ import io.memberlist.Keyring;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.spring.event.NodeJoinedEvent;
+import io.memberlist.spring.test.TestApplication;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -51,6 +52,17 @@ class BeansTest {
               assertThat(context.getBean(Memberlist.class).status())
                   .isEqualTo(Memberlist.Status.RUNNING);
             });
+  }
+
+  /** Each one makes every application start a little later. */
+  @Test
+  void theirNumberHasNotGrownByMoreThanATenth() {
+    try (var application = TestApplication.start()) {
+      assertThat(application.context().getBeanDefinitionNames())
+          .filteredOn(name -> name.startsWith("memberlist"))
+          .as("32 with Spring Cloud and every endpoint")
+          .hasSizeBetween(1, 35);
+    }
   }
 
   @Test
