@@ -4,13 +4,13 @@ import { html, nothing, render } from '../lib/lit-html/lit-html.js';
 /** What to do, what it shows, why it is so, the command, and when it is done. */
 const TOUR = [
   ['Kill a member', 'and see how the others find out.', 'Kill', 'kill',
-    'Nobody is told. A ping stays without an answer, others try as well, and only then is the member suspected. If it does not speak up in time, it counts as missing.',
+    'Nobody is notified. A ping goes unanswered, others try as well, and only then is the member suspected. If it does not speak up in time, it counts as missing.',
     (s) => s.stories.some((x) => did(x, 'killed') && has(x, 'everybody-knows'))],
   ['Pause one for 3 seconds', 'and see how it keeps its place.', 'Pause', 'pause',
     'The suspicion reaches the suspect, too. It tells everybody that it is alive, so a short pause costs nobody its place.',
     (s) => s.stories.some((x) => did(x, 'paused') && has(x, 'refuted'))],
   ['Cut the network in two', 'and see what each side believes.', 'Cut', 'cut',
-    'Each side pings the other in vain and takes it for missing, as far as it can see rightly.',
+    'Pings no longer get through, so each side reports the other as missing.',
     (s) => (s.groups?.length ?? 1) > 1],
   ['Heal the network', 'and see how both sides find each other.', 'Heal', 'heal',
     'Nodes remember whom they have lost and go on trying to reach them. The first that answers brings both sides together.',
@@ -42,6 +42,7 @@ export function start({ state, ui, changed, base }) {
   const find = (name) => demo.nodes.find((n) => n.name === name);
   const status = (name) => commanded.get(name) ?? find(name)?.status;
   const runs = (name) => !['killed', 'left'].includes(status(name));
+  const isMember = (name) => ['ALIVE', 'SUSPECT'].includes(state.members.get(name)?.s);
   const lost = () => (state.connection === 'lost' ? 'not connected' : null);
 
   async function call(method, path, body) {
@@ -140,10 +141,13 @@ export function start({ state, ui, changed, base }) {
     if (at >= TOUR.length) return end;
     const [what, shows, label, command, why] = TOUR[at];
     const name = example();
-    const single = ['kill', 'pause', 'slow'].includes(command);
+    const effect = { kill: 'killed', pause: 'paused', slow: 'slow' }[command];
+    // without this the button would offer the next member, and a double click would hit two
+    const underWay = effect ? demo.nodes.some((n) => status(n.name) === effect && isMember(n.name)) : (command === 'cut') === Boolean(demo.cut);
+    const possible = !underWay && (!effect || name);
     return html`<div class="line"><p><b id="tour-head">${at + 1}/${TOUR.length} ${what}</b> <span class="soft">${shows}</span></p>
-      <button type="button" id="tour-do" data-tour=${command} aria-disabled=${single && !name ? 'true' : 'false'}
-        @click=${() => { if (!single || name) commands[command](name); }}>${single && name ? `${label} ${name}` : label}</button></div>
+      <button type="button" id="tour-do" data-tour=${command} aria-disabled=${possible ? 'false' : 'true'}
+        @click=${() => { if (possible) commands[command](name); }}>${underWay ? 'Watch…' : effect && name ? `${label} ${name}` : label}</button></div>
       <details class="soft"><summary>Why</summary>${why}</details>`;
   }
 

@@ -14,6 +14,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 /** Applications and nodes of one test, on loopback addresses and free ports; closed afterwards. */
 final class Applications implements AfterEachCallback {
 
+  /** Too long for DNS, so no name server is asked. */
+  static final String UNKNOWN_HOST = "x".repeat(64) + ".invalid";
+
   private final List<AutoCloseable> open = new ArrayList<>();
 
   /** The sample without demo nodes: an application like any other, whose page is read-only. */

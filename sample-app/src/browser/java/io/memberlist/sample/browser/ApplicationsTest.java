@@ -1,5 +1,6 @@
 package io.memberlist.sample.browser;
 
+import static io.memberlist.sample.browser.Applications.UNKNOWN_HOST;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.sample.Sample;
@@ -67,7 +68,7 @@ class ApplicationsTest {
 
     assertThat(browser.all("[data-command]")).isEmpty();
     assertThat(browser.driver().findElement(By.id("tour")).isDisplayed()).isFalse();
-    assertThat(browser.text("#figures")).contains("News takes");
+    assertThat(browser.text("#figures")).contains("Updates take");
     assertThat(sample.get("/demo").statusCode()).isEqualTo(404);
     browser.assertAccessible();
     browser.assertQuiet();
@@ -75,12 +76,12 @@ class ApplicationsTest {
 
   @Test
   void j13_seedsThatDoNotAnswerAreSaid(Browser browser) {
-    var sample = start("sample-1", "--memberlist.join.seeds=127.0.0.1:1,nowhere.invalid:7946");
+    var sample = start("sample-1", "--memberlist.join.seeds=127.0.0.1:1," + UNKNOWN_HOST + ":7946");
     browser.go(sample.url());
     browser.awaitVerdict("Alone so far – no seed has answered");
 
     browser.await(() -> browser.text("#verdict").contains("127.0.0.1:1: "));
-    browser.await(() -> browser.text("#verdict").contains("nowhere.invalid:7946: "));
+    browser.await(() -> browser.text("#verdict").contains(UNKNOWN_HOST + ":7946: "));
     browser.await(() -> browser.text("#verdict").contains("Next attempt in "));
     browser.assertQuiet();
   }
@@ -96,10 +97,13 @@ class ApplicationsTest {
       browser.awaitVerdict("3 members, all healthy");
       assertThat(members(browser))
           .containsExactly("sample-1 Alive", "sample-2 Alive", "sample-3 Alive");
-      assertThat(browser.text("#figures")).contains("News takes");
+      assertThat(browser.text("#figures")).contains("Updates take");
       assertThat(browser.cell(sample.memberlist().config().name(), "health")).isEqualTo("ok");
     }
-    browser.go(first.url());
+    browser.clickMember("sample-1");
+    browser.click("#detail a");
+    browser.await(() -> first.url().equals(browser.driver().getCurrentUrl()));
+    browser.awaitVerdict("3 members, all healthy");
     running.remove(2).close();
     browser.await(() -> members(browser).contains("sample-3 Left"));
     browser.assertAccessible();

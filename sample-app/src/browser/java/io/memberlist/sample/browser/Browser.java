@@ -257,6 +257,13 @@ final class Browser implements AutoCloseable {
         .toList();
   }
 
+  /** The page's heap after a collection. */
+  double heapMegabytes() {
+    driver.executeCdpCommand("HeapProfiler.collectGarbage", Map.of());
+    var usage = driver.executeCdpCommand("Runtime.getHeapUsage", Map.of());
+    return ((Number) usage.get("usedSize")).doubleValue() / 1e6;
+  }
+
   byte[] screenshot() {
     return driver.getScreenshotAs(OutputType.BYTES);
   }

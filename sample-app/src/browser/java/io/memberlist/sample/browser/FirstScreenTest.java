@@ -6,6 +6,7 @@ import io.memberlist.sample.Sample;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,5 +66,25 @@ class FirstScreenTest {
     assertThat(((Number) browser.script("return window.shift")).doubleValue())
         .as(() -> "layout shift: " + browser.script("return window.shifted"))
         .isLessThan(0.1);
+  }
+
+  @Test
+  void theMenuOpensAtTheMemberAndTheDetailsBesideThePicture(Browser browser) {
+    browser.screen(1366, 768, Browser.STILL);
+    browser.go(sample.url());
+    browser.await(() -> browser.text("#tour-do").contains("demo-"));
+
+    browser.clickMember("demo-3");
+    browser.await(() -> browser.text("#menu").contains("Look from here"));
+    assertThat(browser.text("#menu").lines())
+        .containsExactly("Kill", "Pause 3 s", "Slow down", "Leave", "Look from here", "Details");
+    var member = browser.all(".node[data-name=demo-3] .disc").get(0).getRect();
+    assertThat(browser.all("#menu").get(0).getRect().x - member.x).isBetween(0, 2 * member.width);
+
+    browser.command("details");
+    browser.await(() -> browser.text("#detail").contains("demo-3"));
+    var picture = browser.all("#picture").get(0).getRect();
+    assertThat(browser.all("#detail").get(0).getRect().x).isGreaterThan(picture.x + picture.width);
+    assertThat(browser.script(BEYOND)).as("beyond the screen").isEqualTo(List.of());
   }
 }

@@ -73,12 +73,6 @@ class ManyMembersTest {
     return (Map<String, Number>) browser.driver().executeAsyncScript(WATCHING, SECONDS);
   }
 
-  private static double heapMegabytes(Browser browser) {
-    browser.driver().executeCdpCommand("HeapProfiler.collectGarbage", Map.of());
-    var usage = browser.driver().executeCdpCommand("Runtime.getHeapUsage", Map.of());
-    return ((Number) usage.get("usedSize")).doubleValue() / 1e6;
-  }
-
   @Test
   void j15_hundredsOfMembersStaySmooth() {
     Map<String, Number> few;
@@ -86,9 +80,9 @@ class ManyMembersTest {
       few = watch(browser);
     }
     try (var browser = page(500)) {
-      double before = heapMegabytes(browser);
+      double before = browser.heapMegabytes();
       var many = watch(browser);
-      double growth = heapMegabytes(browser) - before;
+      double growth = browser.heapMegabytes() - before;
       log.info("12 members: {}; 500 members: {}, heap +{} MB", few, many, growth);
 
       assertThat(many.get("frames").doubleValue())

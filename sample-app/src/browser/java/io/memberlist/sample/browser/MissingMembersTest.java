@@ -117,4 +117,39 @@ class MissingMembersTest {
     browser.awaitVerdict("demo-2 missing since ");
     assertThat(sample.memberlist().numMembers()).isEqualTo(4);
   }
+
+  @Test
+  void aSecondClickOnTheTourKillsNobodyElse(Browser browser) {
+    browser.await(() -> browser.text("#tour-do").equals("Kill demo-1"));
+
+    // the second click comes in the first frame that shows the effect of the first
+    browser
+        .driver()
+        .executeAsyncScript(
+            """
+        const click = () => document.getElementById('tour-do').click();
+        click();
+        requestAnimationFrame(() => { click(); arguments[0](); });\
+        """);
+
+    browser.await(() -> browser.text("#tour").startsWith("2/5"));
+    assertThat(sample.get("/demo").body()).containsOnlyOnce("killed");
+  }
+
+  @Test
+  void aDismissedMemberLeavesThePageAndItsIncidentStays(Browser browser) {
+    browser.command("kill", "demo-2");
+    awaitRecords(browser, 4);
+    browser.awaitVerdict("demo-2 missing since ");
+    assertThat(sample.get("/actuator/memberlist").body()).contains("demo-2");
+    assertThat(sample.get("/actuator/health").body()).contains("demo-2");
+
+    sample.memberlist().forget("demo-2");
+
+    browser.awaitVerdict("4 members, all healthy");
+    assertThat(browser.all(".node")).hasSize(4);
+    assertThat(sample.get("/actuator/health").body()).doesNotContain("demo-2");
+    assertThat(browser.content("#incident")).contains("demo-2");
+    browser.await(() -> browser.content("#chart-rates .swatches").contains("incident"));
+  }
 }

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongFunction;
@@ -79,6 +80,31 @@ class PageBenchmark {
     assertThat(one.bytesPerSecond).isLessThanOrEqualTo(10_000);
     assertThat(one.percent).isLessThanOrEqualTo(SLACK * 1.0);
     assertThat(sixteen.percent).isLessThanOrEqualTo(SLACK * 2.0);
+  }
+
+  @Test
+  void theTabDoesNotGrowInTenMinutes() {
+    readers.add(new Reader(Applications.port(context)));
+    try (var browser = Browser.open(Applications.url(context), 1440, 1000, Browser.STILL)) {
+      awaitSeconds(130); // the charts are full after two minutes
+      double heap = browser.heapMegabytes();
+      long nodes = domNodes(browser);
+      awaitSeconds(600);
+      double laterHeap = browser.heapMegabytes();
+      long laterNodes = domNodes(browser);
+
+      log.info(
+          "Tab: {} MB and {} DOM nodes, then {} MB and {}", heap, nodes, laterHeap, laterNodes);
+      assertThat(browser.text("header")).contains("live");
+      assertThat(laterHeap).isLessThan(1.1 * heap);
+      assertThat(laterNodes).isLessThan(nodes + nodes / 10);
+    }
+  }
+
+  /** Includes those that are detached but still referenced. */
+  private static long domNodes(Browser browser) {
+    return (Long)
+        browser.driver().executeCdpCommand("Memory.getDOMCounters", Map.of()).get("nodes");
   }
 
   @Test

@@ -209,4 +209,26 @@ class PureModulesTest {
         .containsEntry("failed", true)
         .containsEntry("middle", dense || members == 1);
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          'boot.port': '81' | http://[fd00::2]:81/
+          'boot.port': '81', 'boot.secure': '1', 'boot.host': 'b.example.org' | https://b.example.org:81/
+          'boot.port': '81', 'boot.app': 'another' |
+          'boot.port': '81@example.org' |
+          zone: 'without a web server' |
+          """)
+  void theLinkToAnotherPageLeadsWhereThatInstanceListens(String tags, String link) {
+    var body =
+        """
+        const members = new Map([['a', { self: true, tags: { 'boot.app': 'shop' } }]]);
+        return m.pageOf({ s: 'ALIVE', a: '[fd00::2]:7946', tags: { 'boot.app': 'shop', %s } }, { members });\
+        """;
+
+    assertThat(ask("view/detail.js", body.formatted(tags))).isEqualTo(link);
+  }
 }

@@ -1,5 +1,6 @@
 package io.memberlist.sample.browser;
 
+import static io.memberlist.sample.browser.Applications.UNKNOWN_HOST;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Memberlist;
@@ -114,14 +115,14 @@ class ReadOnlyPageTest {
     assertThat(browser.text("#story"))
         .contains("shop-1 waited", "shop-3 is suspected", "to answer")
         .containsSubsequence("did not answer a ping", "Others tried", "shop-2", "declared failed");
-    assertThat(browser.text("#figures")).contains("News takes");
+    assertThat(browser.text("#figures")).contains("Updates take");
     browser.assertQuiet();
   }
 
   @Test
   void seedsThatDoNotAnswerStandInThePicture(Browser browser) {
     var context =
-        applications.plain("shop-1", "--memberlist.join.seeds=127.0.0.1:1,no-such-host.invalid");
+        applications.plain("shop-1", "--memberlist.join.seeds=127.0.0.1:1," + UNKNOWN_HOST);
     browser.go(Applications.url(context));
     browser.awaitVerdict("Alone so far – no seed has answered");
     browser.await(() -> browser.text("#picture .stage").contains("next attempt in"));

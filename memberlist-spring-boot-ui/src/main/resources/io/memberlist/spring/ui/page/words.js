@@ -77,7 +77,7 @@ function suspected(suspects, missing, state, now) {
     return {
       tone: 'suspect',
       text: `${suspects.length} of ${state.everyone.size} members are suspected: ${list(suspects.map((m) => m.n))}`,
-      reason: `They do not answer, and have some seconds to do so.${also}`,
+      reason: `They are not answering, and have a few seconds left.${also}`,
       key: `suspects ${suspects.length}`,
     };
   }
@@ -86,7 +86,7 @@ function suspected(suspects, missing, state, now) {
   return {
     tone: 'suspect',
     text: `${member.n} does not answer – ${decision(member, now)}`,
-    reason: `${by.length ? `${list(by)} could not reach it. ` : ''}If it answers in time, nothing has happened; if not, it counts as missing.${also}`,
+    reason: `${by.length ? `${list(by)} could not reach it. ` : ''}Unless it answers in time, it counts as missing.${also}`,
     key: `suspect ${member.n}`,
   };
 }
@@ -101,10 +101,10 @@ function gone(missing, here, state, now) {
   if (here === 1) {
     reason = 'All others are missing, so look here first: does this host still have a network?';
   } else if (missing.length > 1 && missing.length >= (here + missing.length) * 0.3) {
-    reason = `So many at once are mostly a broken network, not broken members. Next: can ${first.a} be reached from here, by UDP and TCP?`;
+    reason = `This many at once usually means a network problem. Next: can ${first.a} be reached from here, by UDP and TCP?`;
   } else {
     const says = by.length ? `${list(by)} could not reach ${missing.length > 1 ? first.n : 'it'}. ` : '';
-    reason = `${says}Next: does the process run, and can ${first.a} be reached from here, by UDP and TCP?`;
+    reason = `${says}Next: is the process running, and can ${first.a} be reached from here, by UDP and TCP?`;
   }
   return { tone: 'dead', text, reason, key: `missing ${names.join(' ')}` };
 }
@@ -115,7 +115,7 @@ function apart(state, now) {
   return {
     tone: 'dead',
     text: `${others.length === 1 ? 'Two' : state.groups.length} groups do not see each other${started ? ` since ${since(started, now)} (${age(now - started)})` : ''}`,
-    reason: `${list(one)} | ${others.map(list).join(' | ')}. Each side takes the other for missing. When the network is whole again, they find each other.`,
+    reason: `${list(one)} | ${others.map(list).join(' | ')}. Each side reports the other as missing. They reconnect once the network is back.`,
     key: `groups ${state.groups.length}`,
   };
 }
@@ -125,7 +125,7 @@ function restless(state) {
   return name && state.everyone.get(name)?.s !== 'DEAD' ? {
     tone: 'suspect',
     text: `${name} comes and goes: suspected ${times} times in a minute`,
-    reason: 'It answers, but often too late. Next: look at its processor, its garbage collection and its network.',
+    reason: 'It answers, but often too late. Next: check its CPU, garbage collection and network.',
     key: `restless ${name}`,
   } : null;
 }
@@ -189,7 +189,7 @@ export function verdict(state, now) {
     return {
       tone: 'suspect',
       text: 'This node is slow, so it gives others more time',
-      reason: 'Its own pings came back late or not at all. Next: look at its processor, its garbage collection and its network.',
+      reason: 'Its own pings came back late or not at all. Next: check its CPU, garbage collection and network.',
       key: 'slow',
     };
   }
@@ -236,7 +236,7 @@ export function step(s, several = false) {
     case 'left': return ['left', `${who} left`, 'it said goodbye, so nobody had to suspect it'];
     case 'returned': return ['alive', `${who} ${is} back`, ''];
     case 'everybody-knows': return ['alive', 'Everybody knows', `${s.last} heard last, ${seconds(s.ms)} after the first`];
-    case 'dismissed': return ['left', `${who} ${is} missed no longer`, 'somebody dismissed it, or the search for it has ended'];
+    case 'dismissed': return ['left', `${who} ${is} no longer expected`, 'it was dismissed, or has been missing for too long'];
     default: return ['left', s.k, ''];
   }
 }
@@ -253,7 +253,7 @@ export function incident(story, now) {
   if (count('MISSING')) end = count('MISSING') === names.length ? 'missing' : `${count('MISSING')} missing`;
   else if (count('SUSPECT')) end = 'suspected';
   else if (count('LEFT')) end = 'left';
-  else if (count('DISMISSED')) end = 'missed no longer';
+  else if (count('DISMISSED')) end = 'no longer expected';
   else if (count('BACK')) end = `back after ${seconds(last - first)}`;
   return `${since(first, now)} ${who}: ${end}`;
 }
@@ -274,7 +274,7 @@ const KINDS = {
 /** What the choice of the time line offers. */
 export const KIND_NAMES = {
   joined: 'joined', left: 'left', failed: 'missing', updated: 'tags', suspected: 'suspected', refuted: 'answered after all', conflict: 'name conflicts',
-  reaped: 'off the record', started: 'started', stopped: 'stopped', 'join-failed': 'failed to join', 'joined-cluster': 'joined a cluster', event: 'events',
+  reaped: 'removed from the list', started: 'started', stopped: 'stopped', 'join-failed': 'failed to join', 'joined-cluster': 'joined a cluster', event: 'events',
   key: 'keys', control: 'your commands', restarted: 'restarts',
 };
 

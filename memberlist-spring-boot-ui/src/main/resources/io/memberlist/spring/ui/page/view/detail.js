@@ -33,8 +33,12 @@ function events(state, name) {
 export function pageOf(m, state) {
   const own = [...state.members.values()].find((one) => one.self);
   const port = m.tags?.['boot.port'];
-  if (!port || m.self || m.s !== 'ALIVE' || m.tags['boot.app'] !== own?.tags?.['boot.app']) return null;
-  return `${location.protocol}//${m.a.slice(0, m.a.lastIndexOf(':'))}:${port}${location.pathname}`;
+  if (m.self || m.s !== 'ALIVE' || m.tags?.['boot.app'] !== own?.tags?.['boot.app']) return null;
+  // tags come from other members: a port such as "1@example.org" would change the host
+  if (!/^\d{1,5}$/.test(port)) return null;
+  const named = /^[\w.-]+$/.test(m.tags['boot.host'] ?? '');
+  const host = named ? m.tags['boot.host'] : m.a.slice(0, m.a.lastIndexOf(':'));
+  return `${m.tags['boot.secure'] === '1' ? 'https' : 'http'}://${host}:${port}${location.pathname}`;
 }
 
 function page(m, state) {

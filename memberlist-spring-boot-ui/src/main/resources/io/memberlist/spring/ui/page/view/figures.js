@@ -16,11 +16,11 @@ function members(state) {
 function news(state) {
   const s = state.spread;
   const usual = state.expected ? `about ${(state.expected / 1000).toFixed(1)} s` : '–';
-  if (!s) return figure('figure-change', 'News takes', usual, 'until everyone knows it, expected for a cluster of this size');
-  if (s.missing?.length) return figure('figure-change', 'News reached', `${s.known.length} of ${s.of}`, `${change(s.what)}: not known to ${s.missing.join(', ')}`);
+  if (!s) return figure('figure-change', 'Updates take', usual, 'until everyone knows it, expected for a cluster of this size');
+  if (s.missing?.length) return figure('figure-change', 'Update reached', `${s.known.length} of ${s.of}`, `${change(s.what)}: not known to ${s.missing.join(', ')}`);
   return s.took === undefined
-    ? figure('figure-change', 'News reached', `${s.known.length} of ${s.of}`, change(s.what))
-    : figure('figure-change', 'Last news took', seconds(s.took), `until everyone knew: ${change(s.what)}; expected are ${usual}`);
+    ? figure('figure-change', 'Update reached', `${s.known.length} of ${s.of}`, change(s.what))
+    : figure('figure-change', 'Last update took', seconds(s.took), `until everyone knew: ${change(s.what)}; expected: ${usual}`);
 }
 
 function failure(state) {

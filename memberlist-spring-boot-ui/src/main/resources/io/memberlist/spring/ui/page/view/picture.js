@@ -55,7 +55,7 @@ function truth(m, ui, t) {
   if (m.s === 'DEAD') return ui.replay ? 'missing' : `missing ${age(t - m.c)}`;
   if (m.s === 'LEFT') return 'left';
   const real = ui.replay ? undefined : ui.truth(m.n);
-  if (real === 'killed') return m.s === 'ALIVE' ? 'stopped; nobody knows yet' : 'stopped; others wait for it';
+  if (real === 'killed') return m.s === 'ALIVE' ? 'stopped; nobody knows yet' : 'stopped; now suspected';
   return { paused: 'paused', slow: 'slow' }[real];
 }
 

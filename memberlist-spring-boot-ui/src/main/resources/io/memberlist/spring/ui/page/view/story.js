@@ -31,7 +31,7 @@ function steps(story, ui) {
 function incident(state, ui) {
   const story = shownStory(state, ui);
   if (!story) {
-    return html`<p class="soft">Nothing has happened to a member yet. If one does not answer, you read here what the others do about it, step by step.</p>`;
+    return html`<p class="soft">Nothing has happened to a member yet. If one does not answer, this shows what the others do about it, step by step.</p>`;
   }
   const t = now(state);
   return html`<div class="head"><label class="hidden" for="incident">Incident</label>
