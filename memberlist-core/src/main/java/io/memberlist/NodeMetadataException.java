@@ -10,7 +10,7 @@ public final class NodeMetadataException extends MemberlistException {
   /** Too many bytes. */
   public NodeMetadataException(int size, int limit) {
     this(
-        "the metadata of this node take " + size + " bytes; at most " + limit + " are allowed",
+        "the metadata of this node takes " + size + " bytes; at most " + limit + " are allowed",
         size,
         limit);
   }

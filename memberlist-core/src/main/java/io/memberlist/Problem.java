@@ -16,7 +16,7 @@ public record Problem(Code code, String text, Instant since) {
     /** The node has ended by itself: {@link Memberlist#failure()}. */
     ENDED,
     /**
-     * The protocol has stood still for some seconds, so the others will take this node for dead: an
+     * The protocol has stood still for some seconds, so the others will declare this node dead: an
      * {@link AliveDelegate} that waits, for instance.
      */
     PROTOCOL_STALLED,

@@ -39,7 +39,7 @@ final class CallbackLane extends Lane {
   private final Set<String> departed = new HashSet<>();
 
   CallbackLane(Place place, Config config, Measurements measurements) {
-    super(place, place.logs().state(), "A delegate failed to take an event");
+    super(place, place.logs().state(), "A delegate failed to handle an event");
     this.events = config.events();
     this.conflicts = config.conflict();
     this.pings = config.ping();

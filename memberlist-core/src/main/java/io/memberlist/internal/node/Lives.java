@@ -154,7 +154,8 @@ final class Lives {
     var events = life.member().config().events();
     if (events != null) {
       Guard.run(
-          () -> events.notifyFailure(why), e -> log.error("A delegate failed to take an event", e));
+          () -> events.notifyFailure(why),
+          e -> log.error("A delegate failed to handle an event", e));
     }
   }
 

@@ -22,7 +22,7 @@ final class MessageLane extends Lane {
 
   MessageLane(
       Place place, Delegate delegate, int limit, long limitBytes, Measurements measurements) {
-    super(place, place.logs().transport(), "The delegate failed to take a user message");
+    super(place, place.logs().transport(), "The delegate failed to handle a user message");
     this.delegate = delegate;
     this.limit = limit;
     this.limitBytes = limitBytes;

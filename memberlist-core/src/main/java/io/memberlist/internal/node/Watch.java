@@ -92,7 +92,7 @@ public final class Watch {
           "The protocol has stood still for "
               + seconds(stalled)
               + core.where()
-              + "; the others will take this node for dead";
+              + "; the others will declare this node dead";
       found.add(problem(Code.PROTOCOL_STALLED, text, now - stalled));
     }
     blocked("An event delegate", callbacks.activity(), callbacks.size(), now, found);

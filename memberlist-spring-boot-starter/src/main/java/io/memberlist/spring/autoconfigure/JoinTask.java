@@ -191,7 +191,7 @@ final class JoinTask implements Runnable {
       if (!same) {
         events.add(origin -> new JoinFailedEvent(origin, attempt, reasons, pause));
         log.warn(
-            "This node is alone: only it itself answered, at {}. It waits for others; if there are"
+            "This node is alone: no other member answered, at {}. It waits for others; if there are"
                 + " any, add one of them to 'memberlist.join.seeds'.",
             memberlist.localNode().addressText());
       }

@@ -142,7 +142,7 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
     try {
       publisher.publishEvent(event);
     } catch (Throwable e) {
-      log.error("{} failed to take a {}", listener(e), event.getClass().getSimpleName(), e);
+      log.error("{} failed to handle a {}", listener(e), event.getClass().getSimpleName(), e);
     }
   }
 

@@ -246,7 +246,7 @@ public class MemberlistLifecycle implements SmartLifecycle {
     try {
       memberlist.leave(properties.getLeave().getTimeout());
     } catch (OperationTimeoutException e) {
-      log.info("Not all members may know that this one has left: {}", e.getMessage());
+      log.info("Some members may not know that this node has left: {}", e.getMessage());
     } catch (RuntimeException e) {
       log.warn("Leaving the cluster failed", e);
       return;

@@ -184,7 +184,7 @@ class EventGuaranteesTest {
 
     assertThat(seen).containsExactly("joined 1", "started before", "stopped 0");
     assertThat(output)
-        .contains("Failing.started failed to take a MemberlistStartedEvent")
+        .contains("Failing.started failed to handle a MemberlistStartedEvent")
         .contains("no room");
   }
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
@@ -182,7 +183,8 @@ class LifecycleTest {
               assertThat(joining(context).joined()).isFalse();
               assertThat(joining(context).failures())
                   .containsEntry(own, "only this node itself answered");
-              assertThat(output).contains("This node is alone: only it itself answered, at " + own);
+              assertThat(output)
+                  .contains("This node is alone: no other member answered, at " + own);
 
               other("b").join(List.of(own));
 
@@ -296,6 +298,7 @@ class LifecycleTest {
   }
 
   @Test
+  @Tag("long")
   void withoutLeaveOthersHaveToFindOut() {
     var b = other("b");
     runner()

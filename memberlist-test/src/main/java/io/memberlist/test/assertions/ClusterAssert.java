@@ -17,7 +17,7 @@ public final class ClusterAssert extends AbstractAssert<ClusterAssert, Cluster> 
   public ClusterAssert hasConverged() {
     isNotNull();
     if (!actual.converged()) {
-      throw failure("Expecting all to see the same and true members, but:%n%s", views());
+      throw failure("Expecting the cluster to have converged, but the views were:%n%s", views());
     }
     return this;
   }
