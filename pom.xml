@@ -63,6 +63,8 @@
     <externals>optional</externals>
     <!-- tests that take long have this tag; -Dfull runs them as well -->
     <excluded.tests>long</excluded.tests>
+    <!-- tests provoke thousands of warnings; they go to target/surefire-reports -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- -DskipTests does not compile them either -->
     <skipTests>false</skipTests>
     <maven.test.skip>${skipTests}</maven.test.skip>
@@ -327,6 +329,7 @@
       <id>benchmark</id>
       <properties>
         <test.jvm/>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>
       <build>
         <plugins>
@@ -515,6 +518,7 @@
       </modules>
       <properties>
         <excluded.tests/>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>
       <build>
         <plugins>

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -70,6 +71,7 @@ class CliJarIT {
   }
 
   @Test
+  @Tag("long")
   void aSignalMeansGoodbyeAndTheEndOfInputDoesNot() throws InterruptedException, IOException {
     try (var observer = AgentDriver.start("observer")) {
       var polite = jar("agent", "--json", "--name", "polite", "--join", observer.address()).start();

@@ -53,6 +53,7 @@ class RealClusterTest {
   }
 
   @Test
+  @Tag("long")
   void aPartitionSplitsAndHeals() {
     cluster.partition("node-3");
     cluster.awaitUntil(() -> cluster.node(3).memberlist().numMembers() == 1, LIMIT);

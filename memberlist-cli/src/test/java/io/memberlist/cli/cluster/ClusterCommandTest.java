@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.memberlist.cli.Cli;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,7 @@ class ClusterCommandTest {
 
   @ParameterizedTest
   @CsvSource({"loopback, serial, true", "memory, parallel, false"})
+  @Tag("long")
   void aClusterIsMeasured(String network, String join, boolean compress) {
     var result =
         idling(

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -30,6 +31,7 @@ class ClusterTest {
   }
 
   @Test
+  @Tag("long")
   void int_01_enc_11_join_12_thirtyTwoNodesConvergeSurviveAKillAndLeave() {
     var cluster = new ArrayList<Memberlist>();
     for (int i = 0; i < 32; i++) {

@@ -53,7 +53,6 @@ class InterruptTest {
     CALLS.put("missing()", (a, b) -> a.missing());
     CALLS.put("members()", (a, b) -> a.members());
     CALLS.put("allNodes()", (a, b) -> a.allNodes());
-    CALLS.put("missing()", (a, b) -> a.missing());
     CALLS.put("numMembers()", (a, b) -> a.numMembers());
     CALLS.put("node(String)", (a, b) -> a.node("b"));
     CALLS.put("localNode()", (a, b) -> a.localNode());

@@ -15,10 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Probes over sockets; exact times are shown in virtual time, see {@code core.ProbeTest}. */
+@Tag("long")
 class ProbeSocketsTest {
 
   private static final byte[] OLD = {};

@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -148,6 +149,7 @@ class ShutdownTest {
   }
 
   @Test
+  @Tag("long")
   void anApplicationThatDoesNotReturnIsInterruptedAndShutdownEnds() throws Exception {
     var entered = new CountDownLatch(1);
     var interrupted = new CountDownLatch(1);

@@ -115,6 +115,8 @@ class TrafficObserverTest {
     a.observe(sight);
     sight.await("sent ACK");
 
+    a.leave(Nodes.PATIENCE); // or the join waits for an answer from the former address
+    Nodes.members(pair.get(1), 1);
     a.shutdown();
     sight.seen.clear();
     a.start();

@@ -43,6 +43,7 @@ import org.springframework.test.annotation.DirtiesContext;
       "memberlist.rejoin.interval=3s",
       "sample.demo-nodes=3"
     })
+@Tag("long")
 class DemoControlsTest {
 
   private static final Duration LONG = Duration.ofSeconds(60);
@@ -93,7 +94,6 @@ class DemoControlsTest {
   }
 
   @DirtiesContext
-  @Tag("long")
   @Test
   void aCutNetworkFallsApartAndHeals() throws Exception {
     var answer =
