@@ -2,14 +2,14 @@ package io.memberlist;
 
 import java.util.List;
 
-/** The own address is not within the allowed networks, so the node would refuse itself. */
+/** Thrown when the local node's own address is outside the allowed networks. */
 public final class AddressNotAllowedException extends MemberlistException {
   private static final long serialVersionUID = 1L;
 
   private final String address;
   private final transient List<String> allowed;
 
-  /** With the address and {@code cidrsAllowed}. */
+  /** Creates an exception for the given address and {@code cidrsAllowed} setting. */
   public AddressNotAllowedException(String address, List<String> allowed) {
     super(
         "the advertised address "
@@ -21,12 +21,12 @@ public final class AddressNotAllowedException extends MemberlistException {
     this.allowed = List.copyOf(allowed);
   }
 
-  /** The advertised address. */
+  /** Returns the advertised address. */
   public String address() {
     return address;
   }
 
-  /** The allowed networks. */
+  /** Returns the allowed networks. */
   public List<String> allowed() {
     return allowed;
   }

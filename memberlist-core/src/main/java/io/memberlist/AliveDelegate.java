@@ -5,9 +5,9 @@ package io.memberlist;
 public interface AliveDelegate {
 
   /**
-   * Asked about every announcement before it takes effect, also about those of known nodes and of
-   * this one. Called on the protocol thread, so it must be quick. It may query and send, but not
-   * call what waits for the protocol: join, leave, updateNode, ping, sync and shutdown.
+   * Called before any node announcement takes effect, including those of known nodes and the local
+   * node. Runs on the protocol thread, so it must be quick. It may query and send, but must not
+   * call methods that wait for that thread: join, leave, updateNode, ping, sync and shutdown.
    *
    * @throws VetoException to ignore the announcement
    */

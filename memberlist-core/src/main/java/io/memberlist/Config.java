@@ -20,17 +20,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The settings of a node, immutable. Start with a preset:
+ * The immutable settings of a node. Start with a preset:
  *
  * <pre>{@code
  * var config = Config.lan().name("node-1").bindPort(7947).build();
  * }</pre>
  *
- * <p>Settings are named as in HashiCorp's memberlist, in the spelling of Java. The groups {@code
- * rejoin}, {@code join}, {@code detection}, {@code limits} and {@code interop} hold what that
- * library does not have.
+ * <p>Settings are named as in HashiCorp's memberlist, in Java style. The groups {@code rejoin},
+ * {@code join}, {@code detection}, {@code limits} and {@code interop} are additions to that
+ * library.
  *
- * <p>They hold for as long as a node runs, except the keys and what {@link Memberlist#verify} sets.
+ * <p>Only the keys and the flags set by {@link Memberlist#verify} can change while a node runs.
  */
 public final class Config {
 
@@ -46,17 +46,17 @@ public final class Config {
     this.values = values;
   }
 
-  /** Preset for a local network. */
+  /** Returns a builder preset for a local network. */
   public static Builder lan() {
     return preset(0);
   }
 
-  /** Preset for networks with longer round-trip times. */
+  /** Returns a builder preset for networks with longer round-trip times. */
   public static Builder wan() {
     return preset(1);
   }
 
-  /** Preset for one machine. */
+  /** Returns a builder preset for a cluster on a single machine. */
   public static Builder local() {
     return preset(2);
   }
@@ -65,19 +65,19 @@ public final class Config {
     return new Builder(Setting.preset(index)).nameUnlessTaken(HostName.get());
   }
 
-  /** A builder that starts with these settings. */
+  /** Returns a builder initialized with these settings. */
   public Builder toBuilder() {
     return new Builder(values.clone());
   }
 
-  /** Names of all settings that {@link Builder#set} takes. */
+  /** Returns the names of all settings that {@link Builder#set} accepts. */
   public static List<String> settings() {
     return Setting.texts().map(setting -> setting.name).toList();
   }
 
   /**
-   * The value of a setting by its name, as the method of that name returns it; null if there is
-   * none. Keys are not shown.
+   * Returns the value of the named setting, as its accessor would, or null if it has none.
+   * Encryption keys are never returned.
    *
    * @param setting one of {@link #settings()}
    */
@@ -90,8 +90,8 @@ public final class Config {
   }
 
   /**
-   * Whether a node keeps its name even if that is taken, and stays alone then. False for the
-   * default name, and for one set with {@code nameUnlessTaken}.
+   * Returns whether the node keeps its name, and so stays alone, if the name is already taken.
+   * False for the default name and for one set with {@code nameUnlessTaken}.
    */
   public static boolean keepsName(Config config) {
     return config.get(Setting.KEEPS_NAME);
@@ -102,7 +102,7 @@ public final class Config {
     return get(Setting.NAME);
   }
 
-  /** Makes the transport of each life of the node. Default: UDP and TCP sockets. */
+  /** Factory that creates a transport each time the node starts. Default: UDP and TCP sockets. */
   public TransportFactory transportFactory() {
     return get(Setting.TRANSPORT_FACTORY);
   }
@@ -137,9 +137,8 @@ public final class Config {
 
   /**
    * Which of this machine's addresses to announce: those in a network such as {@code 10.0.1.0/24},
-   * or of an interface such as {@code eth1}. The first entry that fits counts; if none does, the
-   * node does not start. Empty to derive the address. Without effect if {@link #advertiseAddr()} is
-   * set.
+   * or of an interface such as {@code eth1}. The first match wins; if there is none, the node does
+   * not start. Empty to derive the address. Ignored if {@link #advertiseAddr()} is set.
    */
   public List<String> advertiseNetwork() {
     return get(Setting.ADVERTISE_NETWORK);
@@ -160,86 +159,86 @@ public final class Config {
     return get(Setting.TCP_TIMEOUT);
   }
 
-  /** Number of members that are asked to try as well when a ping is not answered, at least 0. */
+  /** Number of members asked to ping a node that did not answer a direct ping; at least 0. */
   public int indirectChecks() {
     return get(Setting.INDIRECT_CHECKS);
   }
 
-  /** How often each rumour is sent, for every digit of the cluster's size; at least 1. */
+  /** Number of times each gossip message is sent, per digit of the cluster size; at least 1. */
   public int retransmitMult() {
     return get(Setting.RETRANSMIT_MULT);
   }
 
   /**
-   * The least time that a suspect has to defend itself, as a multiple of the probe interval; longer
-   * in clusters above ten members. At least 1.
+   * Minimum time a node suspected of failure has to prove it is alive, as a multiple of the probe
+   * interval; at least 1. The time grows in clusters of more than ten members.
    */
   public int suspicionMult() {
     return get(Setting.SUSPICION_MULT);
   }
 
-  /** How many times longer a suspicion lasts while nobody confirms it, at least 1. */
+  /** Factor by which the minimum suspicion time is extended while unconfirmed; at least 1. */
   public int suspicionMaxTimeoutMult() {
     return get(Setting.SUSPICION_MAX_TIMEOUT_MULT);
   }
 
-  /** Time between state exchanges with a random member; 0 for none. */
+  /** Interval between full state exchanges with a random member; 0 disables them. */
   public Duration pushPullInterval() {
     return get(Setting.PUSH_PULL_INTERVAL);
   }
 
-  /** Time between two probes; 0 for none. */
+  /** Interval between probes, each of which checks that one member is alive; 0 disables them. */
   public Duration probeInterval() {
     return get(Setting.PROBE_INTERVAL);
   }
 
   /**
-   * How long to wait for an answer to a ping before others are asked; more than 0, and less than
-   * {@code probeInterval} to leave them time.
+   * How long to wait for a ping response before asking other members to try. Must be positive, and
+   * should be less than {@code probeInterval} to leave them time.
    */
   public Duration probeTimeout() {
     return get(Setting.PROBE_TIMEOUT);
   }
 
-  /** Whether to leave out the attempt over a stream after a ping was not answered. */
+  /** Whether to skip the fallback ping over a stream (TCP) when a ping goes unanswered. */
   public boolean disableTcpPings() {
     return get(Setting.DISABLE_TCP_PINGS);
   }
 
   /**
-   * The same for single nodes, by their names; null for none. Called on the protocol thread, so it
-   * must be quick.
+   * Selects, by name, the nodes for which the fallback ping over a stream is skipped; null for
+   * none. Called on the protocol thread, so it must be quick.
    */
   public @Nullable Predicate<String> disableTcpPingsForNode() {
     return get(Setting.DISABLE_TCP_PINGS_FOR_NODE);
   }
 
-  /** How many times slower this node probes, at most, while it has trouble itself; at least 1. */
+  /** Maximum factor by which this node slows its probes while it is unhealthy; at least 1. */
   public int awarenessMaxMultiplier() {
     return get(Setting.AWARENESS_MAX_MULTIPLIER);
   }
 
-  /** Time between two rounds of gossip; 0 for none. */
+  /** Interval between gossip rounds; 0 disables them. */
   public Duration gossipInterval() {
     return get(Setting.GOSSIP_INTERVAL);
   }
 
-  /** Number of nodes that news is sent to in each round, at least 0. */
+  /** Number of nodes that updates are sent to in each gossip round; at least 0. */
   public int gossipNodes() {
     return get(Setting.GOSSIP_NODES);
   }
 
-  /** How long a dead node stays on record and is still sent news. */
+  /** How long a dead node is remembered and is still sent gossip. */
   public Duration gossipToTheDeadTime() {
     return get(Setting.GOSSIP_TO_THE_DEAD_TIME);
   }
 
-  /** Whether messages that are not encrypted are refused; counts only if there is a key. */
+  /** Whether unencrypted messages are rejected; applies only if a key is set. */
   public boolean gossipVerifyIncoming() {
     return get(Setting.GOSSIP_VERIFY_INCOMING);
   }
 
-  /** Whether messages are sent encrypted; counts only if there is a key. */
+  /** Whether outgoing messages are encrypted; applies only if a key is set. */
   public boolean gossipVerifyOutgoing() {
     return get(Setting.GOSSIP_VERIFY_OUTGOING);
   }
@@ -254,7 +253,7 @@ public final class Config {
     return get(Setting.KEYRING);
   }
 
-  /** The application's side of the node; null for none. */
+  /** Delegate for the application's metadata, messages and state; null for none. */
   public @Nullable Delegate delegate() {
     return get(Setting.DELEGATE);
   }
@@ -274,32 +273,32 @@ public final class Config {
     return get(Setting.DELEGATE_PROTOCOL_MAX);
   }
 
-  /** Hears of members that come, go and change; null for none. */
+  /** Delegate notified when members join, leave or change; null for none. */
   public @Nullable EventDelegate events() {
     return get(Setting.EVENTS);
   }
 
-  /** Hears of two nodes that claim one name; null for none. */
+  /** Delegate notified when two nodes claim the same name; null for none. */
   public @Nullable ConflictDelegate conflict() {
     return get(Setting.CONFLICT);
   }
 
-  /** May refuse joins; null for none. */
+  /** Delegate that can veto joins; null for none. */
   public @Nullable MergeDelegate merge() {
     return get(Setting.MERGE);
   }
 
-  /** Adds data to acks; null for none. */
+  /** Delegate that adds a payload to ping responses; null for none. */
   public @Nullable PingDelegate ping() {
     return get(Setting.PING);
   }
 
-  /** May refuse nodes; null for none. */
+  /** Delegate that can reject nodes; null for none. */
   public @Nullable AliveDelegate alive() {
     return get(Setting.ALIVE);
   }
 
-  /** Resolver configuration file, whose first name server is asked over TCP. */
+  /** Resolver configuration file, whose first name server is queried over TCP. */
   public String dnsConfigPath() {
     return get(Setting.DNS_CONFIG_PATH);
   }
@@ -314,7 +313,7 @@ public final class Config {
     return get(Setting.UDP_BUFFER_SIZE);
   }
 
-  /** How long after its death the name of a node may be taken from another address; 0 for never. */
+  /** How long a node must be dead before another address can reuse its name; 0 for never. */
   public Duration deadNodeReclaimTime() {
     return get(Setting.DEAD_NODE_RECLAIM_TIME);
   }
@@ -339,7 +338,7 @@ public final class Config {
     return get(Setting.QUEUE_CHECK_INTERVAL);
   }
 
-  /** The search for lost members. */
+  /** Options for reconnecting to lost members. */
   public RejoinOptions rejoin() {
     return new RejoinOptions(
         get(Setting.REJOIN_ENABLED),
@@ -347,33 +346,33 @@ public final class Config {
         get(Setting.REJOIN_FORGET_AFTER));
   }
 
-  /** What follows a join. */
+  /** Options for what happens after a join. */
   public JoinOptions join() {
     return new JoinOptions(get(Setting.JOIN_RESYNC));
   }
 
-  /** Additions to failure detection. */
+  /** Options that extend failure detection. */
   public DetectionOptions detection() {
     return new DetectionOptions(
         get(Setting.CRASH_EVIDENCE), get(Setting.LIVING_ACCUSERS), get(Setting.PROMPT_REFUTATION));
   }
 
-  /** Limits on what peers can use. */
+  /** Limits on the resources that peers can use. */
   public LimitOptions limits() {
     return new LimitOptions(get(Setting.LIMITS_STREAMS));
   }
 
-  /** Concessions to particular peers. */
+  /** Options for compatibility with particular peers. */
   public InteropOptions interop() {
     return new InteropOptions(get(Setting.MAPPED_ADDRESS));
   }
 
-  /** Further seeds for rejoin, asked before every round; null for none. */
+  /** Supplier of additional seeds, called before every rejoin round; null for none. */
   public @Nullable Supplier<? extends Collection<String>> rejoinSeeds() {
     return get(Setting.REJOIN_SEEDS);
   }
 
-  /** Makes the threads for streams; null for platform threads. */
+  /** Factory for the threads that handle streams; null for platform threads. */
   public @Nullable ThreadFactory streamThreads() {
     return get(Setting.STREAM_THREADS);
   }
@@ -383,7 +382,7 @@ public final class Config {
     return get(Setting.METRICS_LISTENER);
   }
 
-  /** All settings that a text can express; keys are counted, not shown. */
+  /** Returns all settings that have a string form. Keys are counted, not shown. */
   @Override
   public String toString() {
     int keys = keyring() == null ? 0 : keyring().size();
@@ -423,7 +422,7 @@ public final class Config {
     return !probeInterval().isZero() && probeTimeout().compareTo(probeInterval()) >= 0;
   }
 
-  /** Collects settings; everything is checked by {@link #build()}. Not thread-safe. */
+  /** A builder for {@link Config}. Settings are validated by {@link #build()}. Not thread-safe. */
   public static final class Builder extends ConfigSettings<Builder> {
     private final List<Violation> misread = new ArrayList<>();
     private final boolean warned;
@@ -439,13 +438,13 @@ public final class Config {
     }
 
     /**
-     * Sets anything that a text can express.
+     * Sets a setting from its string form.
      *
-     * @param setting as in {@link Config}, ignoring case and hyphens; members of groups with a dot:
-     *     {@code rejoin.interval}
+     * @param setting the name as in {@link Config}, ignoring case and hyphens; grouped settings use
+     *     a dot, as in {@code rejoin.interval}
      * @param value durations as {@code 200ms}, {@code 1s}, {@code 2m}; lists separated by {@code
-     *     ;}; labels as {@code a=b;c=d}; the secret key in base64. What cannot be read is reported
-     *     by {@link #build()}
+     *     ;}; labels as {@code a=b;c=d}; the secret key in base64. Parse errors are reported by
+     *     {@link #build()}
      */
     public Builder set(String setting, String value) {
       var field = setting;
@@ -461,9 +460,9 @@ public final class Config {
     }
 
     /**
-     * Switches on the additions to the protocol that HashiCorp's memberlist does not have: {@link
+     * Enables the protocol extensions that HashiCorp's memberlist does not have: {@link
      * Config#rejoin()}, {@link Config#join()} and all of {@link Config#detection()}. Other members
-     * need nothing for them.
+     * do not need to support them.
      */
     public Builder withImprovements() {
       return rejoin(rejoin -> rejoin.withEnabled(true))
@@ -472,9 +471,9 @@ public final class Config {
     }
 
     /**
-     * Checks everything.
+     * Validates the settings and builds the configuration.
      *
-     * @throws ConfigException with everything that is wrong, except keys
+     * @throws ConfigException listing every invalid setting other than keys
      * @throws InvalidKeyException unless the secret key has 16, 24 or 32 bytes
      */
     public Config build() {

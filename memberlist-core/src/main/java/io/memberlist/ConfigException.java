@@ -3,16 +3,16 @@ package io.memberlist;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The configuration is not valid; all that is wrong with it at once. */
+/** Thrown when a configuration is invalid. Reports all violations at once. */
 public final class ConfigException extends MemberlistException {
   private static final long serialVersionUID = 1L;
 
   /**
-   * One thing that is wrong.
+   * A single invalid setting.
    *
-   * @param field name of the setting as in {@link Config}, groups with a dot
-   * @param value as given; never a key
-   * @param reason what is possible
+   * @param field the setting name as in {@link Config}, with a dot for grouped settings
+   * @param value the rejected value; never a key
+   * @param reason a description of what is allowed
    */
   public record Violation(String field, String value, String reason) {
     @Override
@@ -23,7 +23,7 @@ public final class ConfigException extends MemberlistException {
 
   private final transient List<Violation> violations;
 
-  /** With at least one violation. */
+  /** Creates an exception for one or more violations. */
   public ConfigException(List<Violation> violations) {
     super(
         violations.stream()
@@ -32,7 +32,7 @@ public final class ConfigException extends MemberlistException {
     this.violations = List.copyOf(violations);
   }
 
-  /** All that is wrong, in the order of the settings. */
+  /** Returns all violations, in the order of the settings. */
   public List<Violation> violations() {
     return violations;
   }

@@ -44,8 +44,8 @@ abstract class ConfigSettings<B extends ConfigSettings<B>> {
   }
 
   /**
-   * Sets a name that nobody depends on, like the host name by default. If it is taken when the node
-   * joins, the node appends something unique to it.
+   * Sets a preferred name, treated like the default host name. If it is taken when the node joins,
+   * the node appends a unique suffix.
    */
   public B nameUnlessTaken(String name) {
     name(name);
@@ -193,11 +193,11 @@ abstract class ConfigSettings<B extends ConfigSettings<B>> {
   }
 
   /**
-   * A key to encrypt with: 16, 24 or 32 bytes, copied; empty for none. It cannot be read back.
+   * Sets the encryption key: 16, 24 or 32 bytes, copied; empty for none. It cannot be read back.
    *
-   * <p>With a {@link #keyring} that has another primary key, the configuration gets a keyring of
-   * its own: this key first, then those of the supplied one, which is not changed. {@link
-   * Memberlist#keyring()} is the one in use.
+   * <p>If the {@link #keyring} has a different primary key, the configuration gets a new keyring
+   * with this key first, then those of the supplied one, which is not changed. {@link
+   * Memberlist#keyring()} returns the one in use.
    */
   public B secretKey(byte[] secretKey) {
     return set(Setting.SECRET_KEY, secretKey);

@@ -1,6 +1,6 @@
 package io.memberlist;
 
-/** Hears of two nodes that claim one name. */
+/** Callback notified when two nodes claim the same name. */
 @FunctionalInterface
 public interface ConflictDelegate {
 
@@ -8,7 +8,7 @@ public interface ConflictDelegate {
    * Called on the callbacks thread, every time such a claim is seen.
    *
    * @param existing the node that keeps the name
-   * @param other the claimant, refused; only name, address, port and metadata are known
+   * @param other the rejected node; only name, address, port and metadata are known
    */
   void notifyConflict(Node existing, Node other);
 }

@@ -5,15 +5,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an application takes part: it announces metadata, receives and sends messages, and shares
- * state. Every method has a default that does nothing.
+ * Callbacks through which an application announces metadata, sends and receives messages, and
+ * shares state. Every method does nothing by default.
  */
 public interface Delegate {
 
   /**
-   * Metadata to announce. Called by the thread that starts or updates the node.
+   * Returns the metadata to announce. Called by the thread that starts or updates the node.
    *
-   * @param limit most bytes allowed, 512
+   * @param limit the maximum size in bytes, 512
    * @return at most {@code limit} bytes; empty for none
    */
   default byte[] nodeMeta(int limit) {
@@ -21,16 +21,16 @@ public interface Delegate {
   }
 
   /**
-   * Another member sent a message. Called on the messages thread, one message at a time; may block
-   * and call everything.
+   * Called when a message arrives from another member. Runs on the messages thread, one message at
+   * a time, and may block or call any method of the node.
    */
   default void notifyMsg(byte[] message) {}
 
   /**
-   * Messages to send along with the next packet. Called on the protocol thread, so it must be quick
-   * and not block.
+   * Returns the messages to piggyback on the next packet. Called on the protocol thread, so it must
+   * be quick and not block.
    *
-   * @param overhead bytes that each message costs besides its own
+   * @param overhead the extra bytes that each message takes up
    * @param limit the sum of (length + {@code overhead}) must not exceed it
    */
   default List<byte[]> getBroadcasts(int overhead, int limit) {
@@ -39,9 +39,9 @@ public interface Delegate {
   }
 
   /**
-   * The queue that {@link #getBroadcasts} takes everything from. A node that knows this queue can
-   * rest while it is empty, instead of asking in every gossip interval. It asks once, when it
-   * starts, and becomes the queue's listener.
+   * Returns the queue that supplies all messages for {@link #getBroadcasts}. This lets the node
+   * stay idle while the queue is empty instead of polling every gossip interval. The node calls
+   * this once, at startup, and registers as the queue's listener.
    *
    * @return null, the default, if messages may come from elsewhere
    */
@@ -50,8 +50,8 @@ public interface Delegate {
   }
 
   /**
-   * The application's own state, which goes along with the member list in a state exchange. Called
-   * on stream threads, possibly on several at once.
+   * Returns the application state to send with the member list in a state exchange. Called on
+   * stream threads, possibly on several at once.
    *
    * @param join whether the exchange is part of a join
    * @return at most 20 MiB; empty for none
@@ -61,8 +61,8 @@ public interface Delegate {
   }
 
   /**
-   * Another member's {@link #localState}, never empty. Called on stream threads, possibly on
-   * several at once.
+   * Merges another member's {@link #localState}, which is never empty. Called on stream threads,
+   * possibly on several at once.
    *
    * @param join whether the exchange is part of a join
    */

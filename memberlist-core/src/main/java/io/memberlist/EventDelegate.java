@@ -3,45 +3,44 @@ package io.memberlist;
 import java.util.List;
 
 /**
- * Hears what happens to members. Called on the callbacks thread, one event at a time and in their
- * order; may block and call everything.
+ * Listener for membership changes. Methods are called on the callbacks thread, one at a time and in
+ * order, and may block or call any method of the node.
  */
 public interface EventDelegate {
 
   /**
-   * A node appeared, or came back after it had died or left. The first call of all is for this node
-   * itself.
+   * Called when a node joins, or returns after failing or leaving. The first call is always for the
+   * local node.
    */
   default void notifyJoin(Node node) {}
 
-  /** A node died or left; its state tells which. */
+  /** Called when a node fails or leaves; its state indicates which. */
   default void notifyLeave(Node node) {}
 
-  /** Metadata, versions or address of a live node changed. */
+  /** Called when the metadata, versions or address of a live node change. */
   default void notifyUpdate(Node node) {}
 
   /**
-   * A node became suspect.
+   * Called when a node is suspected of having failed.
    *
    * @param accusers names of the nodes that could not reach it
    */
   default void notifySuspect(Node node, List<String> accusers) {}
 
-  /** A suspect proved to be alive. */
+  /** Called when a suspected node turns out to be alive. */
   default void notifyRecover(Node node) {}
 
-  /** The record of a dead or left node was dropped. */
+  /** Called when the record of a node that failed or left is removed. */
   default void notifyReap(Node node) {}
 
-  /** The search for lost members ({@link Config#rejoin()}) reached somebody. */
+  /** Called when an attempt to reconnect ({@link Config#rejoin()}) reaches another node. */
   default void notifyRejoin(JoinResult result) {}
 
   /**
-   * The own node has ended by itself, since it could not go on as a member: it is {@link
-   * Memberlist.Status#STOPPED} and nothing of it is left. May start it again; comes on a thread of
-   * its own.
+   * Called on a dedicated thread after a fatal error has stopped the local node. The node is {@link
+   * Memberlist.Status#STOPPED} and has released its resources. This method may restart it.
    *
-   * @param why also {@link Memberlist#failure()}
+   * @param why the cause, also available from {@link Memberlist#failure()}
    */
   default void notifyFailure(Throwable why) {}
 }

@@ -1,18 +1,18 @@
 package io.memberlist;
 
 /**
- * Group {@code interop}: concessions to particular peers.
+ * The {@code interop} settings, for compatibility with particular peers.
  *
- * @param mappedAddress whether the own IPv4 address is announced in 16-byte form, as HashiCorp's
- *     memberlist does when it is bound to the wildcard address; needed to take over name and
+ * @param mappedAddress whether the local IPv4 address is announced in 16-byte form, as HashiCorp's
+ *     memberlist does when it is bound to the wildcard address; needed to take over the name and
  *     address of such a node
  */
 public record InteropOptions(boolean mappedAddress) {
 
-  /** Off: IPv4 addresses are announced with 4 bytes. */
+  /** The defaults, with IPv4 addresses announced in 4-byte form. */
   public static final InteropOptions DEFAULT = Config.DEFAULTS.interop();
 
-  /** A copy with {@link #mappedAddress()} changed. */
+  /** Returns a copy with {@link #mappedAddress()} changed. */
   public InteropOptions withMappedAddress(boolean value) {
     return new InteropOptions(value);
   }

@@ -1,25 +1,25 @@
 package io.memberlist;
 
-/** An encryption key cannot be used; never shows the key. */
+/** Thrown when an encryption key is invalid. Never reveals the key. */
 public final class InvalidKeyException extends MemberlistException {
   private static final long serialVersionUID = 1L;
 
   private final int length;
 
-  /** A key of a wrong length, in bytes. */
+  /** Creates an exception for a key of the given invalid length, in bytes. */
   public InvalidKeyException(int length) {
     this(
         "the encryption key has " + length + " bytes; AES-GCM keys have 16, 24 or 32 bytes",
         length);
   }
 
-  /** Any other problem. */
+  /** Creates an exception with the given message and key length. */
   public InvalidKeyException(String message, int length) {
     super(message);
     this.length = length;
   }
 
-  /** Number of bytes the key has. */
+  /** Returns the key length in bytes. */
   public int length() {
     return length;
   }

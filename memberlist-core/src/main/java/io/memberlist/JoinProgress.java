@@ -5,21 +5,21 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** How joining a cluster goes, for showing it to people. */
+/** The progress of joining a cluster, intended for display. */
 public interface JoinProgress {
 
-  /** Addresses that are tried, as configured. */
+  /** Returns the addresses to try, as configured. */
   List<String> seeds();
 
-  /** Whether this node has been among others since it started. */
+  /** Returns whether this node has been in a cluster with other nodes since it started. */
   boolean joined();
 
-  /** Attempts since the start. */
+  /** Returns the number of join attempts since startup. */
   int attempts();
 
-  /** Why the last attempt failed, by seed; empty if it did not. */
+  /** Returns why the last attempt failed, by seed; empty if it did not. */
   Map<String, String> failures();
 
-  /** When the next attempt is due; null if none is. */
+  /** Returns when the next attempt is due; null if none is. */
   @Nullable Instant nextAttempt();
 }

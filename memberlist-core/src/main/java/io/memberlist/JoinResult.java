@@ -4,23 +4,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What came of a join.
+ * The result of a join.
  *
- * @param reached how many addresses answered, this node's own one included
- * @param others how many of them belong to other nodes that have let this one in; 0 if it is still
- *     alone
+ * @param reached the number of addresses that responded, including the local node's
+ * @param others how many of those belong to other nodes that accepted this one; 0 if still alone
  * @param failures the seeds that could not be joined, and why
  */
 public record JoinResult(int reached, int others, List<SeedFailure> failures) {
-  /** Copies the list. */
+  /** Creates an instance with a defensive copy of the list. */
   public JoinResult {
     failures = List.copyOf(failures);
   }
 
-  /**
-   * The node that has this node's name, if this node is still alone for that reason; otherwise
-   * empty.
-   */
+  /** Returns the name conflict that kept this node from joining any other, if there was one. */
   public Optional<NameTakenException> nameTaken() {
     return others > 0
         ? Optional.empty()

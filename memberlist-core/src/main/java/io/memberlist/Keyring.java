@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The keys of a cluster. The first one, called primary, encrypts; all of them decrypt. A keyring
- * may be changed while nodes use it. Without keys, nothing is encrypted.
+ * The encryption keys of a cluster. The first (primary) key encrypts; any key can decrypt. A
+ * keyring may be changed while nodes use it. Without keys, nothing is encrypted.
  *
  * <p>Thread-safe: changes are atomic, and readers never wait. Keys are copied on the way in and out
  * and never shown.
@@ -19,18 +19,18 @@ public final class Keyring {
     snapshot = new Snapshot(keys);
   }
 
-  /** A ring without keys. */
+  /** Creates an empty keyring. */
   public static Keyring empty() {
     return new Keyring(List.of());
   }
 
-  /** A ring with one key. */
+  /** Creates a keyring with a single key. */
   public static Keyring of(byte[] primary) {
     return of(List.of(), primary);
   }
 
   /**
-   * A ring with {@code primary} first, then the other keys in order; repeated keys count once.
+   * Creates a keyring with {@code primary} first, then the other keys in order, minus duplicates.
    *
    * @param primary may be empty only if there are no keys at all
    * @throws InvalidKeyException if a key does not have 16, 24 or 32 bytes
@@ -62,18 +62,18 @@ public final class Keyring {
   }
 
   /**
-   * Reads a key as files, variables and secrets hold it: in base64 of either alphabet. Blanks, line
-   * ends, quotes and a byte-order mark around it do not count.
+   * Parses a key in standard or URL-safe base64. Surrounding whitespace, line breaks, quotes and a
+   * byte-order mark are ignored.
    *
    * @return 16, 24 or 32 bytes
-   * @throws InvalidKeyException saying what is wrong, never showing the key
+   * @throws InvalidKeyException if the key is invalid; the message never reveals it
    */
   public static byte[] parseKey(String text) {
     return KeyText.read(text);
   }
 
   /**
-   * Appends a key; the first one ever becomes primary. A key that is there already changes nothing.
+   * Appends a key unless it is already present. The first key added becomes the primary key.
    *
    * @throws InvalidKeyException unless the key has 16, 24 or 32 bytes
    */
@@ -104,7 +104,7 @@ public final class Keyring {
   }
 
   /**
-   * Removes a key that is not the primary one. An absent key changes nothing.
+   * Removes a key other than the primary key. Does nothing if the key is absent.
    *
    * @throws IllegalArgumentException if it is the primary key
    * @throws IllegalStateException if there are no keys
@@ -130,28 +130,28 @@ public final class Keyring {
     return snapshot.find(key) == 0;
   }
 
-  /** Copies of all keys, primary first. */
+  /** Returns copies of all keys, primary first. */
   public List<byte[]> keys() {
     return snapshot.keys.stream().map(byte[]::clone).toList();
   }
 
-  /** Number of keys; encryption is on while it is not 0. */
+  /** Returns the number of keys. Encryption is enabled while there is at least one. */
   public int size() {
     return snapshot.size();
   }
 
-  /** The keys as they are now. As long as nothing changes, it is the same object. */
+  /** Returns a snapshot of the keys. The same instance is returned until they change. */
   public Snapshot snapshot() {
     return snapshot;
   }
 
-  /** Number of keys, never a key. */
+  /** Returns a description with the number of keys, but never the keys themselves. */
   @Override
   public String toString() {
     return "Keyring of " + size() + " keys";
   }
 
-  /** The keys of one moment; does not change. */
+  /** An immutable snapshot of the keys. */
   public static final class Snapshot {
 
     private final List<byte[]> keys;
@@ -160,12 +160,12 @@ public final class Keyring {
       this.keys = List.copyOf(keys);
     }
 
-    /** Number of keys. */
+    /** Returns the number of keys. */
     public int size() {
       return keys.size();
     }
 
-    /** A copy of a key; 0 is the primary one. */
+    /** Returns a copy of the key at the given index; 0 is the primary key. */
     public byte[] key(int index) {
       return keys.get(index).clone();
     }
@@ -179,7 +179,7 @@ public final class Keyring {
       return -1;
     }
 
-    /** Number of keys, never a key. */
+    /** Returns a description with the number of keys, but never the keys themselves. */
     @Override
     public String toString() {
       return keys.size() + " keys";

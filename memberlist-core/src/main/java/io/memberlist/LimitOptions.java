@@ -1,16 +1,16 @@
 package io.memberlist;
 
 /**
- * Group {@code limits}: limits on what peers can use.
+ * The {@code limits} settings, which cap the resources that peers can use.
  *
- * @param streams inbound streams at once, at least 1; further ones are closed
+ * @param streams the maximum concurrent inbound streams, at least 1; excess streams are closed
  */
 public record LimitOptions(int streams) {
 
-  /** 1024 streams. */
+  /** The default limit of 1024 streams. */
   public static final LimitOptions DEFAULT = Config.DEFAULTS.limits();
 
-  /** A copy with {@link #streams()} changed. */
+  /** Returns a copy with {@link #streams()} changed. */
   public LimitOptions withStreams(int value) {
     return new LimitOptions(value);
   }

@@ -12,33 +12,32 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node that takes part in a cluster. It is built, then started. After a shutdown it can be
- * started again with the same configuration. All methods may be called from any thread; queries
- * read a snapshot and never block.
+ * The local node of a cluster. It is created, then started, and can be restarted with the same
+ * configuration after a shutdown. All methods may be called from any thread; queries read a
+ * snapshot and never block.
  *
- * <p>Before {@link #start()} and after {@link #shutdown()} queries are empty, and {@link
- * #localNode()}, joins, sends and pings throw {@code IllegalStateException}. A waiting call that is
- * interrupted sets the thread's interrupt flag again and throws {@link
- * OperationInterruptedException}.
+ * <p>Before {@link #start()} and after {@link #shutdown()}, queries return empty results, and
+ * {@link #localNode()}, joins, sends and pings throw {@code IllegalStateException}. A blocking call
+ * that is interrupted restores the interrupt flag and throws {@link OperationInterruptedException}.
  */
 public interface Memberlist extends AutoCloseable {
 
-  /** Whether a node runs. */
+  /** The lifecycle status of a node. */
   enum Status {
-    /** Not started, shut down, or ended by itself: see {@link Memberlist#failure()}. */
+    /** Not started, shut down, or stopped by a fatal error (see {@link Memberlist#failure()}). */
     STOPPED,
-    /** Takes part in the cluster. */
+    /** Participating in the cluster. */
     RUNNING,
-    /** Has left but still answers, until it is shut down or joins anew. */
+    /** Has left the cluster, but still responds until it is shut down or joins again. */
     LEFT
   }
 
-  /** Builds a node: no thread, no socket. */
+  /** Creates a node without starting any threads or opening any sockets. */
   static Memberlist of(Config config) {
     return MemberlistFactory.of(config);
   }
 
-  /** Builds and starts a node. */
+  /** Creates and starts a node. */
   static Memberlist create(Config config) {
     var memberlist = of(config);
     memberlist.start();
@@ -46,30 +45,29 @@ public interface Memberlist extends AutoCloseable {
   }
 
   /**
-   * Binds the sockets and announces the node, but contacts nobody. When this returns, the event
-   * delegate has heard of this node's own join.
+   * Binds the sockets and announces the node, without contacting any other node. When this method
+   * returns, the event delegate has been notified of the local node's join.
    *
-   * @throws IllegalStateException unless stopped
-   * @throws TransportBindException if the port is in use or the address is not of this machine
-   * @throws MemberlistException for every other reason; nothing is left running or bound
+   * @throws IllegalStateException if the node is not stopped
+   * @throws TransportBindException if the port is in use or the address is not local
+   * @throws MemberlistException on any other failure; nothing is left running or bound
    */
   void start();
 
-  /** Whether the node runs. */
+  /** Returns the lifecycle status of this node. */
   Status status();
 
   /**
-   * Why the node has ended by itself, which it does when it cannot go on as a member; {@link
-   * EventDelegate#notifyFailure} tells of it. Empty if it has not, and from the next {@link
-   * #start()} on.
+   * Returns the fatal error that stopped this node, as reported to {@link
+   * EventDelegate#notifyFailure}. Empty if there was none; cleared by the next {@link #start()}.
    */
   default Optional<Throwable> failure() {
     return Optional.empty();
   }
 
   /**
-   * What keeps this node from doing its part as a member, as far as it can tell: empty if all is
-   * well. Never waits, whatever state the node is in.
+   * Returns the problems that this node has detected in its own operation, or an empty list if
+   * there are none. Never blocks, whatever the state of the node.
    */
   default List<Problem> problems() {
     return List.of();
@@ -79,114 +77,112 @@ public interface Memberlist extends AutoCloseable {
   JoinResult join(Collection<String> seeds);
 
   /**
-   * Joins a cluster: exchanges the member list with every address of every seed, at most 10 at a
-   * time. After {@link #leave} the node first announces itself anew. An answer alone does not mean
-   * that there is a cluster: {@link JoinResult#others()} is 0 if only this node itself has
-   * answered, or if another node has its name.
+   * Joins a cluster by exchanging member lists with every address of every seed (a known member),
+   * at most 10 at a time. After {@link #leave}, the node first announces itself again. A response
+   * does not imply a cluster: {@link JoinResult#others()} is 0 if only the local node responded, or
+   * if another node has its name.
    *
-   * <p>Once another node has let this one in, addresses that do not answer are waited for only
-   * about a second longer. The result lists them as timed out, though they may still answer later.
+   * <p>Once another node has accepted this one, the call waits only about one more second for the
+   * remaining addresses. The result lists them as timed out, though they may still respond later.
    *
-   * @param seeds {@code [name/]host[:port]}; none gives 0 and no exception
-   * @param deadline for the whole call; what was reached by then counts
-   * @throws NoSeedReachableException if none answered
-   * @throws ProtocolMismatchException if all seeds answered, but speak no common version
+   * @param seeds {@code [name/]host[:port]}; if empty, the counts are 0 and nothing is thrown
+   * @param deadline the time limit for the whole call; seeds reached by then count as joined
+   * @throws NoSeedReachableException if no seed responded
+   * @throws ProtocolMismatchException if all seeds responded but share no protocol version
    */
   JoinResult join(Collection<String> seeds, Duration deadline);
 
   /**
-   * Says goodbye and waits until the others know. The node goes on answering until {@link
-   * #shutdown()}. If it has left already, this returns at once.
+   * Leaves the cluster gracefully and waits until the other members know. The node keeps responding
+   * until {@link #shutdown()}. Returns immediately if it has already left.
    *
    * @param timeout how long to wait; zero means 60 s
-   * @throws OperationTimeoutException if it could not be confirmed; the node has left all the same
+   * @throws OperationTimeoutException if not confirmed in time; the node has still left
    */
   void leave(Duration timeout);
 
   /**
-   * Asks the delegate for the metadata again and announces them.
+   * Reloads the local node's metadata from the delegate and announces it.
    *
    * @param timeout how long to wait; zero means 60 s
-   * @throws NodeMetadataException if they are longer than 512 bytes
-   * @throws OperationTimeoutException if spreading was not confirmed in time
+   * @throws NodeMetadataException if the metadata exceeds 512 bytes
+   * @throws OperationTimeoutException if propagation was not confirmed in time
    */
   void updateNode(Duration timeout);
 
-  /** The members: all nodes that are alive or suspected, this one included. */
+  /** Returns all nodes that are alive or suspected, including the local node. */
   List<Node> members();
 
-  /** All nodes on record, also dead and left ones that are not yet pruned. */
+  /** Returns all known nodes, including those that failed or left and are not yet pruned. */
   List<Node> allNodes();
 
   /**
-   * Members that failed and are missed since: neither back, nor dismissed by {@link #forget}, nor
-   * given up after {@link RejoinOptions#forgetAfter()}. Each as it was last known, with the time of
-   * its failure as {@link Node#stateChange()}; the longest missing first. While rejoin is off, they
-   * are missed for as long as there is a record of them.
+   * Returns the failed members that have not returned, been removed by {@link #forget}, or expired
+   * after {@link RejoinOptions#forgetAfter()}, oldest failure first. Each is the last known
+   * snapshot, with the failure time as {@link Node#stateChange()}. If rejoin is disabled, a member
+   * is listed until its record is pruned.
    */
   default List<Node> missing() {
     return allNodes().stream().filter(node -> node.state() == NodeState.DEAD).toList();
   }
 
-  /** Number of {@link #members()}. */
+  /** Returns the number of {@link #members()}. */
   int numMembers();
 
-  /** The record of that name. */
+  /** Returns the node with the given name, if it is known. */
   Optional<Node> node(String name);
 
-  /** This node. */
+  /** Returns the local node. */
   Node localNode();
 
-  /** The address that this node announces, and why. */
+  /** Returns the address that this node announces, and why. */
   AdvertisedAddress advertisedAddress();
 
-  /** What this node has observed of the node of that name. */
+  /** Returns what the local node has observed about the named node. */
   Optional<NodeDetails> details(String name);
 
   /**
-   * How healthy this node finds itself: 0 is healthy. With each point it probes more slowly, so
-   * that it does not accuse others of its own delays.
+   * Returns this node's assessment of its own health, where 0 is healthy. The higher the score, the
+   * more slowly it probes, so that it does not mistake its own delays for failures of others.
    */
   int healthScore();
 
-  /** The configuration in effect: real port, defaults filled in. */
+  /** Returns the effective configuration, with the actual port and all defaults filled in. */
   Config config();
 
-  /** Counters and gauges; they outlive a restart. */
+  /** Returns the counters and gauges, which are retained across restarts. */
   Statistics statistics();
 
   /**
-   * Sets who sees single messages from now on, also after a restart of the node. There is one
-   * observer at a time; a new one replaces it.
+   * Sets the observer of individual messages, replacing any previous one. The observer is retained
+   * across restarts of the node.
    *
-   * @param observer null for none, which costs nothing
+   * @param observer the observer, or null for none (and no overhead)
    */
   void observe(@Nullable TrafficObserver observer);
 
-  /** How much is waiting in the queues of this node. */
+  /** Returns the current sizes of this node's queues. */
   QueueSizes queues();
 
-  /** The keyring; empty if there is none. */
+  /** Returns the keyring; empty if there is none. */
   Optional<Keyring> keyring();
 
-  /** Sends a message of the application as one datagram, which can get lost. */
+  /** Sends an application message as a single datagram, which may be lost. */
   void sendBestEffort(Node to, byte[] message);
 
   /**
-   * Sends a message of the application over a stream. This returns once the operating system has
-   * the whole message; the receiver does not confirm it.
+   * Sends an application message over a stream. This returns once the operating system has the
+   * whole message; the receiver does not acknowledge it.
    */
   void sendReliable(Node to, byte[] message);
 
-  /**
-   * Sends a message of the application as one datagram to an address that need not be a member's.
-   */
+  /** Sends an application message as a single datagram to any address, member or not. */
   void sendToAddress(Address to, byte[] message);
 
   /**
    * Measures the round-trip time to a node.
    *
-   * @throws NoPingResponseException if no ack came within {@code probeTimeout}
+   * @throws NoPingResponseException if no response arrives within {@code probeTimeout}
    */
   Duration ping(String nodeName, InetSocketAddress address);
 
@@ -196,20 +192,20 @@ public interface Memberlist extends AutoCloseable {
   /**
    * Exchanges the member list with one random member now.
    *
-   * @throws IllegalStateException if there is none
+   * @throws IllegalStateException if there is no other member
    */
   void sync();
 
   /**
    * Forgets a node that is dead or has left. This node no longer lists or searches for it; others
-   * are not told.
+   * are not notified.
    *
    * @return false if the name is unknown
    * @throws IllegalStateException if the node is alive or suspect
    */
   boolean forget(String name);
 
-  /** Stops the node without a goodbye. Does nothing if it is stopped. */
+  /** Stops the node without notifying the cluster. Does nothing if it is already stopped. */
   void shutdown();
 
   /** The same as {@link #shutdown()}; never throws. */

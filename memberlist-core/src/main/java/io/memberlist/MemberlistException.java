@@ -2,16 +2,16 @@ package io.memberlist;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a member cannot do, and why; never contains key material or payload. */
+/** Thrown when an operation on a node fails. Never contains key material or payloads. */
 public class MemberlistException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** With a sentence that says what was attempted and what helps. */
+  /** Creates an exception whose message says what was attempted and how to fix it. */
   public MemberlistException(String message) {
     super(message);
   }
 
-  /** With a cause. */
+  /** Creates an exception with the given message and cause. */
   public MemberlistException(String message, @Nullable Throwable cause) {
     super(message, cause);
   }

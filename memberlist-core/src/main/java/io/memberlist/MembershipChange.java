@@ -1,20 +1,20 @@
 package io.memberlist;
 
 /**
- * What happened to a member, as a value.
+ * A change to a member of the cluster.
  *
  * @param kind what happened
- * @param node the member afterwards
+ * @param node the member after the change
  */
 public record MembershipChange(Kind kind, Node node) {
 
-  /** What can happen, in the reference's order. */
+  /** The kinds of change, in the same order as in HashiCorp's memberlist. */
   public enum Kind {
-    /** It appeared or came back. */
+    /** The member joined or returned. */
     JOIN,
-    /** It died or left; its state tells which. */
+    /** The member failed or left; its state indicates which. */
     LEAVE,
-    /** Its metadata, versions or address changed. */
+    /** The member's metadata, versions or address changed. */
     UPDATE
   }
 }

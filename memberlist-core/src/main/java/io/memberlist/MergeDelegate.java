@@ -7,8 +7,8 @@ import java.util.List;
 public interface MergeDelegate {
 
   /**
-   * Asked on both sides of a join, with all records that the other side holds. Called on stream
-   * threads, possibly on several at once.
+   * Called on both sides of a join with all nodes known to the other side. Runs on stream threads,
+   * possibly concurrently.
    *
    * @throws VetoException to refuse the merge
    */

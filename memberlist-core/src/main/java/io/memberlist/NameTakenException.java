@@ -4,8 +4,8 @@ import io.memberlist.transport.Address;
 import java.net.InetSocketAddress;
 
 /**
- * Another living node of the cluster has the name of this one, which therefore was not taken in.
- * Each node needs a name of its own.
+ * Indicates that the local node was not admitted because another live node has the same name. Node
+ * names must be unique within a cluster.
  */
 public final class NameTakenException extends MemberlistException {
   private static final long serialVersionUID = 1L;
@@ -14,9 +14,9 @@ public final class NameTakenException extends MemberlistException {
   private final InetSocketAddress holder;
 
   /**
-   * With who has it.
+   * Creates an exception for the given name and its holder.
    *
-   * @param name the name that both want
+   * @param name the conflicting name
    * @param holder address of the node that has it
    */
   public NameTakenException(String name, InetSocketAddress holder) {
@@ -30,12 +30,12 @@ public final class NameTakenException extends MemberlistException {
     this.holder = holder;
   }
 
-  /** The name that both want. */
+  /** Returns the conflicting name. */
   public String name() {
     return name;
   }
 
-  /** Address of the node that has it. */
+  /** Returns the address of the node that holds the name. */
   public InetSocketAddress holder() {
     return holder;
   }

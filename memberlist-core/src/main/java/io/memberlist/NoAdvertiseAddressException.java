@@ -2,14 +2,14 @@ package io.memberlist;
 
 import java.util.List;
 
-/** This machine has no address that others could be told. */
+/** Thrown when this machine has no address that can be advertised to other members. */
 public final class NoAdvertiseAddressException extends MemberlistException {
   private static final long serialVersionUID = 1L;
 
   private final transient List<String> candidates;
   private final transient List<String> networks;
 
-  /** With every candidate and the reason why it was rejected. */
+  /** Creates an exception listing each candidate address and why it was rejected. */
   public NoAdvertiseAddressException(List<String> candidates) {
     super(
         "no address to advertise was found (candidates: "
@@ -20,9 +20,9 @@ public final class NoAdvertiseAddressException extends MemberlistException {
   }
 
   /**
-   * With the networks that were asked for and what there is instead.
+   * Creates an exception for when no local address is in the configured networks.
    *
-   * @param networks as configured
+   * @param networks the configured networks
    * @param candidates addresses of this machine and their interfaces
    */
   public NoAdvertiseAddressException(List<String> networks, List<String> candidates) {
@@ -36,12 +36,12 @@ public final class NoAdvertiseAddressException extends MemberlistException {
     this.networks = List.copyOf(networks);
   }
 
-  /** The configured networks if none of them fits, else empty. */
+  /** Returns the configured networks if none of them matched, otherwise an empty list. */
   public List<String> networks() {
     return networks;
   }
 
-  /** Candidates with the reason why each was rejected. */
+  /** Returns the candidates with the reason why each was rejected. */
   public List<String> candidates() {
     return candidates;
   }

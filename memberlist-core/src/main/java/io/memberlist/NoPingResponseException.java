@@ -2,19 +2,19 @@ package io.memberlist;
 
 import java.time.Duration;
 
-/** A ping was not answered in time. */
+/** Thrown when a ping is not answered in time. */
 public final class NoPingResponseException extends MemberlistException {
   private static final long serialVersionUID = 1L;
 
   private final String nodeName;
 
-  /** With the node and the time waited. */
+  /** Creates an exception for the given node and the time spent waiting. */
   public NoPingResponseException(String nodeName, Duration waited) {
     super("no response from node \"" + nodeName + "\" within " + waited.toMillis() + " ms");
     this.nodeName = nodeName;
   }
 
-  /** The node that was pinged. */
+  /** Returns the node that was pinged. */
   public String nodeName() {
     return nodeName;
   }

@@ -3,13 +3,13 @@ package io.memberlist;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** None of the seeds of a join answered. */
+/** Thrown when no seed responds to a join. */
 public final class NoSeedReachableException extends MemberlistException {
   private static final long serialVersionUID = 1L;
 
   private final transient List<SeedFailure> failures;
 
-  /** With what happened to each. */
+  /** Creates an exception with the failure of each seed. */
   public NoSeedReachableException(List<SeedFailure> failures) {
     super(
         failures.stream()
@@ -19,7 +19,7 @@ public final class NoSeedReachableException extends MemberlistException {
     failures.forEach(f -> addSuppressed(f.cause()));
   }
 
-  /** What happened to each seed. */
+  /** Returns the failure of each seed. */
   public List<SeedFailure> failures() {
     return failures;
   }

@@ -12,9 +12,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node as it was known at one moment: an immutable snapshot, safe to keep and to share.
+ * An immutable snapshot of a node, safe to keep and to share.
  *
- * <p>Two snapshots are equal if everything but the round-trip time is.
+ * <p>Equality is based on all fields except the round-trip time.
  */
 public final class Node {
 
@@ -29,17 +29,17 @@ public final class Node {
   private final @Nullable Duration lastRtt;
 
   /**
-   * Makes a snapshot; arrays are copied.
+   * Creates a snapshot; arrays are copied.
    *
    * @param name unique in the cluster
    * @param addressBytes as received: 4 or 16 bytes
    * @param port 0..65535
    * @param meta application metadata, empty if none
-   * @param state what is believed about the node
+   * @param state the state as seen by the local node
    * @param incarnation 0..4294967295
    * @param stateChange when {@code state} last changed
    * @param versions protocol versions announced
-   * @param lastRtt round-trip time of the last direct ack, null if none was received
+   * @param lastRtt round-trip time of the last direct ping answered, null if there was none
    */
   public Node(
       String name,
@@ -62,12 +62,12 @@ public final class Node {
     this.lastRtt = lastRtt;
   }
 
-  /** Unique in the cluster. */
+  /** Returns the node name, which is unique in the cluster. */
   public String name() {
     return name;
   }
 
-  /** Where the node announced itself; an IPv4-mapped address is an IPv4 address here. */
+  /** Returns the advertised address. An IPv4-mapped address is returned as IPv4. */
   public InetSocketAddress address() {
     try {
       return new InetSocketAddress(InetAddress.getByAddress(addressBytes), port);
@@ -77,60 +77,60 @@ public final class Node {
     }
   }
 
-  /** {@code host:port}, IPv6 hosts in brackets. */
+  /** Returns the address as {@code host:port}, with IPv6 hosts in brackets. */
   public String addressText() {
     return IpAddress.text(address().getAddress(), port);
   }
 
-  /** The IP address as text, IPv6 shortened and without brackets: {@code 2001:db8::5}. */
+  /** Returns the IP address; IPv6 is compressed and has no brackets, as in {@code 2001:db8::5}. */
   public String host() {
     return IpAddress.text(address().getAddress());
   }
 
-  /** The 4 or 16 address bytes exactly as the node announced them; a copy. */
+  /** Returns a copy of the 4 or 16 address bytes, exactly as the node announced them. */
   public byte[] addressBytes() {
     return addressBytes.clone();
   }
 
-  /** Port for packets and streams. */
+  /** Returns the port for packets and streams. */
   public int port() {
     return port;
   }
 
-  /** Application metadata; a copy, empty if there are none. */
+  /** Returns a copy of the application metadata, which is empty if there is none. */
   public byte[] meta() {
     return meta.clone();
   }
 
   /**
-   * The metadata as tags in Serf's encoding, in order of their names; empty unless the metadata are
-   * a tag map.
+   * Returns the metadata decoded as Serf tags, sorted by name, or an empty map if the metadata is
+   * not a tag map.
    */
   public Map<String, String> tags() {
     return Tags.isTagMap(meta) ? Tags.decode(meta) : Map.of();
   }
 
-  /** What was believed about the node. */
+  /** Returns the node's state as seen by the local node when the snapshot was taken. */
   public NodeState state() {
     return state;
   }
 
-  /** How often the node has announced itself anew, 0..4294967295. */
+  /** Returns the counter that the node raises whenever it re-announces itself, 0..4294967295. */
   public long incarnation() {
     return incarnation;
   }
 
-  /** When {@link #state()} last changed, by this machine's clock. */
+  /** Returns when {@link #state()} last changed, by this machine's clock. */
   public Instant stateChange() {
     return stateChange;
   }
 
-  /** Protocol versions the node announced; all 0 if it announced none. */
+  /** Returns the protocol versions the node announced; all 0 if it announced none. */
   public Versions versions() {
     return versions;
   }
 
-  /** Round-trip time of the last direct ack, null if there was none. */
+  /** Returns the round-trip time of the last direct ping answered, or null if there was none. */
   public @Nullable Duration lastRtt() {
     return lastRtt;
   }
@@ -159,7 +159,7 @@ public final class Node {
   }
 
   /**
-   * Which versions a node understands and speaks, of this protocol and of the application's own.
+   * The versions of the membership and application protocols that a node supports and uses.
    *
    * @param min lowest protocol version understood
    * @param max highest protocol version understood
@@ -170,7 +170,7 @@ public final class Node {
    */
   public record Versions(
       int min, int max, int current, int delegateMin, int delegateMax, int delegateCurrent) {
-    /** A node that announced no versions. */
+    /** The value for a node that announced no versions. */
     public static final Versions NONE = new Versions(0, 0, 0, 0, 0, 0);
   }
 }

@@ -5,15 +5,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this node has observed of a member.
+ * What the local node has observed about a member.
  *
  * @param node the member
- * @param lastAck when the last direct ack came; null if none did
- * @param failedProbes probes in a row that nobody answered
+ * @param lastAck when it last answered a direct ping; null if it never has
+ * @param failedProbes the number of consecutive unanswered probes
  * @param streamOnly whether the last probe was answered over the stream only
- * @param accusers names of the nodes that could not reach it; empty unless it is suspect
- * @param suspicionDeadline when it will be declared dead, as things stand; null unless it is
- *     suspect
+ * @param accusers names of the nodes that could not reach it; empty unless suspected
+ * @param suspicionDeadline when it is currently due to be declared dead; null unless suspected
  */
 public record NodeDetails(
     Node node,
@@ -22,7 +21,7 @@ public record NodeDetails(
     boolean streamOnly,
     List<String> accusers,
     @Nullable Instant suspicionDeadline) {
-  /** Copies the list. */
+  /** Creates an instance with a defensive copy of the list. */
   public NodeDetails {
     accusers = List.copyOf(accusers);
   }

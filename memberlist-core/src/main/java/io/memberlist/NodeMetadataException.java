@@ -1,13 +1,13 @@
 package io.memberlist;
 
-/** The metadata of the own node cannot be announced. */
+/** Thrown when the local node's metadata cannot be announced. */
 public final class NodeMetadataException extends MemberlistException {
   private static final long serialVersionUID = 1L;
 
   private final int size;
   private final int limit;
 
-  /** Too many bytes. */
+  /** Creates an exception for metadata that exceeds the size limit. */
   public NodeMetadataException(int size, int limit) {
     this(
         "the metadata of this node takes " + size + " bytes; at most " + limit + " are allowed",
@@ -15,19 +15,19 @@ public final class NodeMetadataException extends MemberlistException {
         limit);
   }
 
-  /** With a sentence of its own. */
+  /** Creates an exception with a custom message. */
   public NodeMetadataException(String message, int size, int limit) {
     super(message);
     this.size = size;
     this.limit = limit;
   }
 
-  /** Bytes the metadata take. */
+  /** Returns the size of the metadata in bytes. */
   public int size() {
     return size;
   }
 
-  /** Bytes allowed. */
+  /** Returns the maximum size in bytes. */
   public int limit() {
     return limit;
   }

@@ -1,17 +1,17 @@
 package io.memberlist;
 
-/** What this node believes about a member. The ordinal is the value on the wire. */
+/** The state of a member as seen by the local node. The ordinal is the value on the wire. */
 public enum NodeState {
-  /** Answers, as far as anybody knows. */
+  /** Responding, as far as is known. */
   ALIVE,
-  /** Did not answer somebody and has not objected yet; still a member. */
+  /** Failed to respond to a member and has not yet proved it is alive; still a member. */
   SUSPECT,
   /** Declared failed. */
   DEAD,
-  /** Said goodbye. */
+  /** Left the cluster gracefully. */
   LEFT;
 
-  /** Whether the node no longer counts as a member. */
+  /** Returns whether the node no longer counts as a member. */
   public boolean deadOrLeft() {
     return this == DEAD || this == LEFT;
   }

@@ -1,10 +1,10 @@
 package io.memberlist;
 
-/** A waiting thread was interrupted; its interrupt flag is set again. */
+/** Thrown when a waiting thread is interrupted. The interrupt flag is restored. */
 public final class OperationInterruptedException extends MemberlistException {
   private static final long serialVersionUID = 1L;
 
-  /** With a sentence that says what state was reached. */
+  /** Creates an exception whose message says how far the operation got. */
   public OperationInterruptedException(String message) {
     super(message);
   }

@@ -1,10 +1,10 @@
 package io.memberlist;
 
-/** A time limit expired; the message says how far things had come. */
+/** Thrown when an operation times out. The message says how far it got. */
 public final class OperationTimeoutException extends MemberlistException {
   private static final long serialVersionUID = 1L;
 
-  /** With a sentence that says what state was reached. */
+  /** Creates an exception whose message says how far the operation got. */
   public OperationTimeoutException(String message) {
     super(message);
   }

@@ -2,17 +2,17 @@ package io.memberlist;
 
 import java.time.Duration;
 
-/** Adds bytes to the answers to pings, and hears how long answers took. */
+/** Adds a payload to ping responses and is notified of round-trip times. */
 public interface PingDelegate {
 
   /**
-   * Bytes to send with every answer; they must fit into a packet. Called on the protocol thread, so
-   * it must be quick and not block.
+   * Returns the payload for every ping response, which must fit into a packet. Called on the
+   * protocol thread, so it must be quick and not block.
    */
   default byte[] ackPayload() {
     return new byte[0];
   }
 
-  /** A probe was answered directly. Called on the callbacks thread. */
+  /** Called on the callbacks thread when a probed node responds directly. */
   default void notifyPingComplete(Node node, Duration rtt, byte[] payload) {}
 }

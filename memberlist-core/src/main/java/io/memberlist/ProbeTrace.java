@@ -4,15 +4,15 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How a probe went. It has just ended, so it began {@code took} ago.
+ * The trace of a probe (a liveness check of one member) that has just ended.
  *
  * @param target name of the member probed
  * @param outcome how it ended
- * @param took from the ping to the end
- * @param waited how long the direct ping was waited for before others were asked; {@code took} if
- *     none were
- * @param helpers names of the members asked to ping the target, in this order
- * @param nacks how many of them said that they have no answer either
+ * @param took the time from the ping to the end of the probe
+ * @param waited the time spent waiting for a direct response before other members were asked;
+ *     {@code took} if none were
+ * @param helpers names of the members asked to ping the target, in order
+ * @param nacks how many helpers reported that they got no response either
  * @param stream whether a stream to the target was tried as well
  */
 public record ProbeTrace(
@@ -30,15 +30,15 @@ public record ProbeTrace(
     ANSWERED,
     /** An answer came late, or through another member. */
     ANSWERED_LATE,
-    /** Nothing came back but over the stream. */
+    /** The member responded only over a stream. */
     REACHED_BY_STREAM,
-    /** Nobody reached the member: it is suspected. */
+    /** No node could reach the member, so it is suspected. */
     UNANSWERED,
-    /** The ping could not be sent because of this node; says nothing about the member. */
+    /** The ping could not be sent due to a local error, which says nothing about the member. */
     NOT_SENT
   }
 
-  /** Keeps a copy of the list. */
+  /** Creates an instance with a defensive copy of the list. */
   public ProbeTrace {
     helpers = List.copyOf(helpers);
   }

@@ -3,28 +3,28 @@ package io.memberlist;
 import java.time.Instant;
 
 /**
- * Something that keeps a node from doing its part as a member, as it has found out itself.
+ * A problem that keeps a node from working properly as a member, as detected by the node itself.
  *
- * @param code what it is, for programs
- * @param text what it is and what to do, for people
+ * @param code the machine-readable kind of problem
+ * @param text a human-readable description and remedy
  * @param since when it began, as far as is known
  */
 public record Problem(Code code, String text, Instant since) {
 
   /** Kinds of problems; there may be more in later versions. */
   public enum Code {
-    /** The node has ended by itself: {@link Memberlist#failure()}. */
+    /** A fatal error has stopped the node; see {@link Memberlist#failure()}. */
     ENDED,
     /**
-     * The protocol has stood still for some seconds, so the others will declare this node dead: an
-     * {@link AliveDelegate} that waits, for instance.
+     * The protocol has been stalled for several seconds, for example by a blocking {@link
+     * AliveDelegate}, so other members will consider this node dead.
      */
     PROTOCOL_STALLED,
-    /** An event or message was handed to the application long ago and holds up all later ones. */
+    /** A long-running event or message callback is holding up all later ones. */
     CALLBACK_BLOCKED,
-    /** More than half of a queue is taken; what does not fit in is lost. */
+    /** A queue is more than half full. Entries that do not fit are dropped. */
     QUEUE_FILLING,
-    /** The operating system has dropped packets because they were not fetched in time. */
+    /** The operating system has dropped packets because they were not read in time. */
     PACKETS_LOST
   }
 }

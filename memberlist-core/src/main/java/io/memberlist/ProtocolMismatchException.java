@@ -1,6 +1,6 @@
 package io.memberlist;
 
-/** Two sides of a state exchange do not understand each other's protocol versions. */
+/** Thrown when the two sides of a state exchange have incompatible protocol versions. */
 public final class ProtocolMismatchException extends MemberlistException {
   private static final long serialVersionUID = 1L;
 
@@ -11,13 +11,13 @@ public final class ProtocolMismatchException extends MemberlistException {
   private final int max;
 
   /**
-   * With the record that does not fit.
+   * Creates an exception for the incompatible node.
    *
    * @param node name of the node
-   * @param delegate whether the application's versions are meant
+   * @param delegate whether the mismatch is in the application's protocol
    * @param current version the node speaks
-   * @param min lowest version everybody understands
-   * @param max highest version everybody understands
+   * @param min lowest version that all members support
+   * @param max highest version that all members support
    */
   public ProtocolMismatchException(String node, boolean delegate, int current, int min, int max) {
     super(
@@ -39,27 +39,27 @@ public final class ProtocolMismatchException extends MemberlistException {
     this.max = max;
   }
 
-  /** Name of the node whose record does not fit. */
+  /** Returns the name of the incompatible node. */
   public String node() {
     return node;
   }
 
-  /** Whether the application's versions are meant. */
+  /** Returns whether the mismatch is in the application's protocol. */
   public boolean delegate() {
     return delegate;
   }
 
-  /** Version that node speaks. */
+  /** Returns the version that the incompatible node uses. */
   public int current() {
     return current;
   }
 
-  /** Lowest version everybody understands. */
+  /** Returns the lowest version that all members support. */
   public int min() {
     return min;
   }
 
-  /** Highest version everybody understands. */
+  /** Returns the highest version that all members support. */
   public int max() {
     return max;
   }

@@ -5,14 +5,14 @@ import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 
 /**
- * Puts joins, leaves and updates into a queue, for applications that prefer to fetch events. While
- * the queue is full, it waits, and all later callbacks wait with it.
+ * Puts joins, leaves and updates into a queue, for applications that prefer to poll for events.
+ * While the queue is full, this delegate blocks and holds up all later callbacks.
  */
 public final class QueueEventDelegate implements EventDelegate {
 
   private final BlockingQueue<? super MembershipChange> queue;
 
-  /** With the queue to fill. */
+  /** Creates a delegate that adds events to the given queue. */
   public QueueEventDelegate(BlockingQueue<? super MembershipChange> queue) {
     this.queue = Objects.requireNonNull(queue, "queue");
   }

@@ -1,17 +1,17 @@
 package io.memberlist;
 
 /**
- * How many entries wait in the queues of a node at one moment; all 0 unless it runs.
+ * A snapshot of a node's queue sizes. All values are 0 unless the node is running.
  *
- * @param broadcasts rumours that are not spread yet
- * @param rumourSent how often the rumour that was sent most was sent so far
- * @param rumourLimit how often a rumour is sent before it is forgotten
- * @param handoff what waits for the protocol thread
- * @param messages user messages that wait for the delegate
- * @param callbacks events that wait for delegates
+ * @param broadcasts gossip messages still being propagated
+ * @param rumourSent the highest send count of any gossip message so far
+ * @param rumourLimit how many times a gossip message is sent before it is discarded
+ * @param handoff entries waiting for the protocol thread
+ * @param messages user messages waiting for the delegate
+ * @param callbacks events waiting for delegates
  */
 public record QueueSizes(
     int broadcasts, int rumourSent, int rumourLimit, int handoff, int messages, int callbacks) {
-  /** Nothing waits. */
+  /** An instance with all values 0. */
   public static final QueueSizes NONE = new QueueSizes(0, 0, 0, 0, 0, 0);
 }

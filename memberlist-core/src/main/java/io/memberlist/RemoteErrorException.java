@@ -1,18 +1,18 @@
 package io.memberlist;
 
-/** The peer answered with an error. */
+/** Thrown when a peer responds with an error. */
 public final class RemoteErrorException extends MemberlistException {
   private static final long serialVersionUID = 1L;
 
   private final String remoteText;
 
-  /** With the peer's own text, already cut and escaped. */
+  /** Creates an exception with the peer's error message, already truncated and escaped. */
   public RemoteErrorException(String remoteText) {
     super("remote error: " + remoteText);
     this.remoteText = remoteText;
   }
 
-  /** The peer's text. */
+  /** Returns the peer's error message. */
   public String remoteText() {
     return remoteText;
   }

@@ -9,24 +9,24 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Repeats what fails, such as a join, with pauses in between. Immutable.
+ * Retries a failing operation, such as a join, with pauses in between. Immutable.
  *
  * <pre>{@code
  * var retryer = Retryer.timer(Duration.ofMinutes(5), Duration.ofSeconds(1)).withGrowth(2, Duration.ofSeconds(30));
  * var result = retryer.call(() -> memberlist.join(seeds));
  * }</pre>
  *
- * @deprecated The Spring Boot starter repeats joins by itself, and {@link RejoinOptions} looks for
- *     members that were lost. Elsewhere call {@link Memberlist#join} again after a pause, or use a
- *     library for retries.
+ * @deprecated The Spring Boot starter retries joins automatically, and {@link RejoinOptions} looks
+ *     for members that were lost. Elsewhere call {@link Memberlist#join} again after a pause, or
+ *     use a retry library.
  */
 @Deprecated
 public final class Retryer {
 
-  /** Lets time pass. */
+  /** Strategy for waiting between attempts. */
   @FunctionalInterface
   public interface Sleep {
-    /** Returns when {@code duration} is over. */
+    /** Blocks for the given duration. */
     void sleep(Duration duration) throws InterruptedException;
   }
 
@@ -66,10 +66,10 @@ public final class Retryer {
   }
 
   /**
-   * Gives up after a number of tries.
+   * Creates a retryer that gives up after the given number of attempts.
    *
    * @param tries at least 1
-   * @param pause between two tries
+   * @param pause the delay between attempts
    */
   public static Retryer counter(int tries, Duration pause) {
     if (tries < 1) {
@@ -79,25 +79,25 @@ public final class Retryer {
   }
 
   /**
-   * Gives up when the next try would begin later than {@code budget} after the first.
+   * Creates a retryer that starts no attempt later than {@code budget} after the first.
    *
    * @param budget at least 0; there is always one try
-   * @param pause between two tries
+   * @param pause the delay between attempts
    */
   public static Retryer timer(Duration budget, Duration pause) {
     return of(Long.MAX_VALUE, notNegative("budget", budget), pause);
   }
 
-  /** Never gives up. */
+  /** Creates a retryer that never gives up. */
   public static Retryer forever(Duration pause) {
     return timer(UNLIMITED, pause);
   }
 
   /**
-   * Makes each pause longer than the one before.
+   * Returns a copy that multiplies the pause by {@code factor} after each attempt.
    *
    * @param factor at least 1
-   * @param longest where growing ends
+   * @param longest the maximum pause
    */
   public Retryer withGrowth(double factor, Duration longest) {
     if (!(factor >= 1)) {
@@ -108,7 +108,7 @@ public final class Retryer {
   }
 
   /**
-   * Varies each pause at random.
+   * Returns a copy that varies each pause at random.
    *
    * @param part 0.1 for up to 10 % more or less; within 0..1
    */
@@ -120,9 +120,9 @@ public final class Retryer {
   }
 
   /**
-   * Takes time and chance from elsewhere, for tests.
+   * Returns a copy that uses the given sources of time and randomness, for tests.
    *
-   * @param nanoTime monotonous
+   * @param nanoTime a monotonic clock
    * @param random within 0..1
    */
   public Retryer with(LongSupplier nanoTime, Sleep sleep, DoubleSupplier random) {
@@ -130,7 +130,7 @@ public final class Retryer {
   }
 
   /**
-   * Calls until nothing is thrown.
+   * Calls the operation until it succeeds or this retryer gives up.
    *
    * @return what the operation returned
    * @throws RuntimeException what the last try threw
@@ -151,7 +151,7 @@ public final class Retryer {
     }
   }
 
-  /** {@link #call} for what returns nothing. */
+  /** Like {@link #call}, for an operation without a result. */
   public void run(Runnable operation) {
     Objects.requireNonNull(operation, "operation");
     var ignored =
@@ -163,10 +163,10 @@ public final class Retryer {
   }
 
   /**
-   * The pause before the next try, for callers that schedule instead of waiting.
+   * Returns the pause before the next attempt, for callers that schedule instead of blocking.
    *
-   * @param tries that have failed, at least 1
-   * @param elapsed since the first began
+   * @param tries the number of failed attempts, at least 1
+   * @param elapsed the time since the first attempt began
    * @return empty to give up
    */
   public Optional<Duration> pauseAfter(int tries, Duration elapsed) {

@@ -19,8 +19,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settings as people type them, and as files, variables and shells hand them on. For those who read
- * a configuration of their own; {@link Config.Builder#set} and joins do the same by themselves.
+ * Utilities for parsing settings typed by users or read from files, variables and shells. For
+ * applications that read their own configuration; {@link Config.Builder#set} and joins already
+ * apply them.
  */
 public final class SettingText {
 
@@ -42,16 +43,16 @@ public final class SettingText {
   private SettingText() {}
 
   /**
-   * A text without blanks, line ends, a byte-order mark and one pair of quotes around it; some
-   * tools take quotes for a part of the value.
+   * Strips surrounding whitespace, line breaks, a byte-order mark and one pair of quotes, which
+   * some tools pass on as part of the value.
    */
   public static String plain(String text) {
     return PlainText.of(text);
   }
 
   /**
-   * The text of a file in UTF-8, or in whatever its byte-order mark says: editors and shells of
-   * Windows write UTF-16, too.
+   * Decodes file content as UTF-8, or as UTF-16 (which Windows editors and shells may write) if its
+   * byte-order mark says so.
    */
   public static String decode(byte[] file) {
     int start = file.length < 2 ? 0 : (file[0] & 0xff) << 8 | file[1] & 0xff;
@@ -61,8 +62,8 @@ public final class SettingText {
   }
 
   /**
-   * An IP address: as {@link #plain}, without the brackets that IPv6 has before a port, and
-   * shortened as in {@code 2001:db8::5}.
+   * Normalizes an IP address. Applies {@link #plain}, removes IPv6 brackets and compresses the
+   * address, as in {@code 2001:db8::5}.
    */
   public static String address(String text) {
     var plain = PlainText.of(text);
@@ -72,23 +73,23 @@ public final class SettingText {
     return ip == null ? plain : IpAddress.text(ip);
   }
 
-  /** The entries of a list, with commas, semicolons, blanks or line ends between them. */
+  /** Splits strings into entries at commas, semicolons, whitespace and line breaks. */
   public static List<String> list(Collection<String> texts) {
     return texts.stream().flatMap(text -> PlainText.words(text).stream()).toList();
   }
 
   /**
-   * The entries of a join, each {@code [name/]host[:port]}; separated as {@link #list}, but the
-   * name of a node may have blanks.
+   * Splits strings into seeds of the form {@code [name/]host[:port]}. Works like {@link #list},
+   * except that a node name may contain spaces.
    */
   public static List<String> seeds(Collection<String> texts) {
     return SeedList.of(texts);
   }
 
   /**
-   * Checks one entry of a join without asking anybody.
+   * Validates a seed without accessing the network.
    *
-   * @throws IllegalArgumentException if it can never work, saying why
+   * @throws IllegalArgumentException if the seed can never work; the message says why
    */
   public static void checkSeed(String entry) {
     var seed = Seed.parse(entry, USUAL_PORT);

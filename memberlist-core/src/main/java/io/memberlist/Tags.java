@@ -4,29 +4,29 @@ import io.memberlist.internal.wire.TagCodec;
 import java.util.Map;
 
 /**
- * Tags in node metadata, encoded as Serf does it, so that Serf agents can read them.
+ * Encodes and decodes tags in node metadata, in the format that Serf agents use.
  *
- * <p>All metadata of a node take at most 512 bytes; if they are longer, it does not start.
+ * <p>A node's metadata is limited to 512 bytes in total; a node with more does not start.
  */
 public final class Tags {
 
   private Tags() {}
 
-  /** Metadata for the tags, in order of their names; empty for no tags. */
+  /** Encodes the tags as metadata, sorted by name. Returns an empty array for no tags. */
   public static byte[] encode(Map<String, String> tags) {
     return TagCodec.encode(tags);
   }
 
-  /** Whether the metadata are a tag map. */
+  /** Returns whether the metadata is a tag map. */
   public static boolean isTagMap(byte[] meta) {
     return TagCodec.isTagMap(meta);
   }
 
   /**
-   * The tags, in order of their names, unmodifiable. Metadata without the leading {@code ff} are
-   * the value of the tag {@code role}, as in old releases of Serf; no metadata are no tags.
+   * Decodes metadata into an unmodifiable map sorted by name. Metadata without a leading {@code ff}
+   * byte becomes the {@code role} tag, as in old Serf releases; empty metadata yields no tags.
    *
-   * @throws IllegalArgumentException if there is a leading {@code ff}, but no tag map behind it
+   * @throws IllegalArgumentException if a leading {@code ff} is not followed by a tag map
    */
   public static Map<String, String> decode(byte[] meta) {
     return TagCodec.decode(meta);

@@ -4,18 +4,18 @@ import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sees the single messages of a running node, for pictures and traces; {@link
- * Memberlist#observe(TrafficObserver)} sets it. What it is told says nothing about what the node
- * does with a message.
+ * Observes the individual messages of a running node, for visualization and tracing. Register it
+ * with {@link Memberlist#observe(TrafficObserver)}. A notification does not imply that the node
+ * acts on the message.
  *
- * <p>Called on the threads that send, receive and probe, also concurrently: quick, never blocking.
- * An observer that throws is not called again.
+ * <p>Called on the threads that send, receive and probe, possibly concurrently, so it must be quick
+ * and not block. An observer that throws is not called again.
  */
 public interface TrafficObserver {
 
-  /** What a packet or stream is for; of several messages in a packet the first one counts. */
+  /** The purpose of a packet or stream. A packet is classified by its first message. */
   enum Kind {
-    /** Asks a member whether it is there. */
+    /** Checks whether a member is alive. */
     PING,
     /** Asks a member to ping another one. */
     INDIRECT_PING,
@@ -23,33 +23,33 @@ public interface TrafficObserver {
     ACK,
     /** Says that another member has not answered so far. */
     NACK,
-    /** News of members, with what applications spread. */
+    /** Membership updates, along with application broadcasts. */
     GOSSIP,
-    /** A whole table, over a stream. */
+    /** A full member list, sent over a stream. */
     EXCHANGE,
-    /** A message of an application. */
+    /** An application message. */
     APPLICATION
   }
 
   /**
-   * A packet or the request of a stream was handed to the operating system; what answers a stream
-   * belongs to its request.
+   * Called when a packet or stream request has been handed to the operating system. The response on
+   * a stream is treated as part of its request.
    *
-   * @param peer name of the node it is for; null if unknown
+   * @param peer name of the recipient; null if unknown
    * @param to its address
-   * @param bytes as they are on the wire, without the label of a stream
+   * @param bytes the size on the wire, excluding a stream's label
    */
   default void sent(Kind kind, @Nullable String peer, InetSocketAddress to, int bytes) {}
 
   /**
-   * A readable packet came in, or a stream with a readable request.
+   * Called when a readable packet or stream request arrives.
    *
-   * @param peer name that the sender gives itself; null if the message has none
+   * @param peer name reported by the sender; null if the message has none
    * @param from address it came from; its port is not the peer's if it came over a stream
-   * @param bytes of the packet; of a stream what is known, at least 0
+   * @param bytes the packet size, or for a stream the size as far as known; at least 0
    */
   default void received(Kind kind, @Nullable String peer, InetSocketAddress from, int bytes) {}
 
-  /** A probe of this node is over; told before a suspicion that comes of it. */
+  /** Called when a probe by the local node ends, before any resulting suspicion is reported. */
   default void probed(ProbeTrace trace) {}
 }

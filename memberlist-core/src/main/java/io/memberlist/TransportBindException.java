@@ -5,7 +5,7 @@ import io.memberlist.internal.net.MachineAddress;
 import java.net.BindException;
 import org.jspecify.annotations.Nullable;
 
-/** A socket could not be bound. */
+/** Thrown when a socket cannot be bound. */
 public final class TransportBindException extends MemberlistException {
   private static final long serialVersionUID = 1L;
 
@@ -18,11 +18,11 @@ public final class TransportBindException extends MemberlistException {
   private final boolean portInUse;
 
   /**
-   * With what was to be bound.
+   * Creates an exception for the given protocol, address and port.
    *
    * @param protocol {@code UDP} or {@code TCP}
-   * @param address of this machine
-   * @param port 0 if any free one was wanted
+   * @param address the local address
+   * @param port the port, or 0 if any free port was requested
    */
   public TransportBindException(
       String protocol, String address, int port, @Nullable Throwable cause) {
@@ -59,22 +59,22 @@ public final class TransportBindException extends MemberlistException {
         && MachineAddress.isOfThisMachine(IpAddress.inetAddress(ip));
   }
 
-  /** {@code UDP} or {@code TCP}. */
+  /** Returns the protocol, {@code UDP} or {@code TCP}. */
   public String protocol() {
     return protocol;
   }
 
-  /** The address that was to be bound. */
+  /** Returns the address that could not be bound. */
   public String address() {
     return address;
   }
 
-  /** The port that was to be bound. */
+  /** Returns the port that could not be bound. */
   public int port() {
     return port;
   }
 
-  /** Whether somebody else has the port. */
+  /** Returns whether the port is already in use. */
   public boolean portInUse() {
     return portInUse;
   }

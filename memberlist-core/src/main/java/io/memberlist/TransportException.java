@@ -3,19 +3,19 @@ package io.memberlist;
 import io.memberlist.transport.Address;
 import org.jspecify.annotations.Nullable;
 
-/** A peer could not be reached, or nothing could be sent to it. */
+/** Thrown when a peer cannot be reached or sending to it fails. */
 public final class TransportException extends MemberlistException {
   private static final long serialVersionUID = 1L;
 
   private final transient Address address;
 
-  /** With the peer. */
+  /** Creates an exception for the peer at the given address. */
   public TransportException(String message, Address address, @Nullable Throwable cause) {
     super(message, cause);
     this.address = address;
   }
 
-  /** The peer. */
+  /** Returns the address of the peer. */
   public Address address() {
     return address;
   }

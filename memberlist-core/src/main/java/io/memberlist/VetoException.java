@@ -2,24 +2,24 @@ package io.memberlist;
 
 import org.jspecify.annotations.Nullable;
 
-/** A delegate refuses; thrown by alive and merge delegates. */
+/** Thrown by an {@link AliveDelegate} or {@link MergeDelegate} to reject a node or a join. */
 public final class VetoException extends MemberlistException {
   private static final long serialVersionUID = 1L;
 
   private final @Nullable String vetoedBy;
 
-  /** With a reason. */
+  /** Creates an exception with the given reason. */
   public VetoException(String message) {
     this(message, null);
   }
 
-  /** With a reason and the name of who vetoed. */
+  /** Creates an exception with the given reason and the name of the vetoing party. */
   public VetoException(String message, @Nullable String vetoedBy) {
     super(message);
     this.vetoedBy = vetoedBy;
   }
 
-  /** Who vetoed; null if it did not say. */
+  /** Returns the name of the vetoing party, or null if none was given. */
   public @Nullable String vetoedBy() {
     return vetoedBy;
   }

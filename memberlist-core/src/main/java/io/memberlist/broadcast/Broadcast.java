@@ -4,12 +4,12 @@ package io.memberlist.broadcast;
 public interface Broadcast {
 
   /**
-   * Whether this broadcast makes {@code other} pointless. Asked only if neither of them is a {@link
-   * NamedBroadcast} or {@link UniqueBroadcast}.
+   * Returns whether this broadcast supersedes {@code other}. Called only if neither of them is a
+   * {@link NamedBroadcast} or {@link UniqueBroadcast}.
    */
   boolean invalidates(Broadcast other);
 
-  /** The bytes; their number must not change while queued. */
+  /** Returns the message, whose length must not change while it is queued. */
   byte[] message();
 
   /**

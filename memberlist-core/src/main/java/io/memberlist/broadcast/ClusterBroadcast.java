@@ -4,12 +4,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * Messages of the application to all members, each delivered at most once. A member that gets a
- * message for the first time gossips it on, so that it reaches members that the sender does not
- * know. Long messages go from the sender to each member over a stream instead. Thread-safe; starts
- * no threads.
+ * Broadcasts application messages to all members, delivering each at most once. A member forwards a
+ * new message by gossip, so it also reaches members that the sender does not know. Large messages
+ * are instead sent directly to each member over a stream. Thread-safe; starts no threads.
  *
- * <p>It belongs between a {@code Delegate} and its node:
+ * <p>Connect it to the node through a {@code Delegate}:
  *
  * <pre>{@code
  * var broadcast = new ClusterBroadcast(ClusterBroadcastOptions.DEFAULT, System::nanoTime, cluster);
@@ -25,26 +24,26 @@ import java.util.function.LongSupplier;
  * }
  * }</pre>
  *
- * <p>Equal bytes are one message for as long as they are remembered, so put an id into a message
- * that may be repeated. There is no order among messages, and a member that joins later does not
- * get earlier ones.
+ * <p>Identical messages count as duplicates for as long as they are remembered, so put an id into a
+ * message that may be repeated. Messages are unordered, and a member that joins later does not get
+ * earlier ones.
  */
 public final class ClusterBroadcast {
 
-  /** What is needed of the node. */
+  /** The operations that a broadcast needs from the node. */
   public interface Cluster {
 
-    /** Size of the cluster, which decides how often each member sends a message on. */
+    /** Returns the cluster size, which determines how often each member forwards a message. */
     int numNodes();
 
     /**
-     * Sends a message to every other member, each over a stream of its own. Called by the thread
-     * that publishes. The implementation decides whether to wait, and what to do about members that
-     * it cannot reach.
+     * Sends a message to every other member, each over a separate stream. Called on the publishing
+     * thread. The implementation decides whether to wait, and what to do about members that it
+     * cannot reach.
      */
     void sendReliable(byte[] message);
 
-    /** So many messages had to leave the full queue before they were sent often enough. */
+    /** Called with the number of messages evicted from the full queue before being spread. */
     default void dropped(long count) {}
   }
 
@@ -59,9 +58,9 @@ public final class ClusterBroadcast {
   private final AtomicLong reported = new AtomicLong();
 
   /**
-   * Nothing is known and nothing waits.
+   * Creates an instance with no remembered or queued messages.
    *
-   * @param nanoTime monotonous
+   * @param nanoTime a monotonic clock
    */
   public ClusterBroadcast(ClusterBroadcastOptions options, LongSupplier nanoTime, Cluster cluster) {
     this.options = options;
@@ -76,9 +75,9 @@ public final class ClusterBroadcast {
   }
 
   /**
-   * Sends a message to all other members: up to {@code maxGossipBytes} with the gossip, longer ones
-   * over streams before this returns, unless {@link Cluster#sendReliable} does it elsewhere. Should
-   * it come back, it is not {@link #received}.
+   * Sends a message to all other members. Messages of up to {@code maxGossipBytes} are gossiped;
+   * larger ones are sent over streams before this returns, unless {@link Cluster#sendReliable} is
+   * asynchronous. If the message comes back, {@link #received} treats it as a duplicate.
    *
    * @throws IllegalArgumentException if the message is empty or longer than {@code maxBytes}
    */
@@ -100,10 +99,9 @@ public final class ClusterBroadcast {
   }
 
   /**
-   * A member sent a message, no matter how. At first sight it is gossiped on, if it is short
-   * enough.
+   * Handles an incoming message, however it arrived, and gossips it if it is new and small enough.
    *
-   * @return whether it is to be delivered: true at first sight
+   * @return true if the message is new and should be delivered
    */
   public boolean received(byte[] message) {
     if (!known.add(message, nanoTime.getAsLong())) {
@@ -125,15 +123,15 @@ public final class ClusterBroadcast {
   }
 
   /**
-   * The messages that wait to be sent, or sent again, never more than max(1024, 2n): what {@code
-   * Delegate.broadcastQueue} returns, so that the node takes them from here and rests while there
-   * are none.
+   * Returns the queue of messages awaiting transmission or retransmission, at most max(1024, 2n)
+   * for n nodes. Return it from {@code Delegate.broadcastQueue} so that the node drains it and
+   * stays idle while it is empty.
    */
   public TransmitLimitedQueue queue() {
     return queue;
   }
 
-  /** Number of messages that would not be new. */
+  /** Returns the number of messages remembered for duplicate detection. */
   public int numRemembered() {
     return known.size();
   }

@@ -3,33 +3,33 @@ package io.memberlist.broadcast;
 import java.time.Duration;
 
 /**
- * Bounds of a {@link ClusterBroadcast}.
+ * The limits of a {@link ClusterBroadcast}.
  *
- * @param retransmitMult how often each member sends a message on, for every digit of the cluster's
+ * @param retransmitMult how many times each member forwards a message, per digit of the cluster
  *     size; at least 1
- * @param maxGossipBytes longest message that travels by gossip. It has to fit into a packet, of
- *     which label and encryption take their part. While many rumours wait, only a quarter of each
- *     packet is for messages
- * @param maxBytes longest message at all, at least {@code maxGossipBytes}
+ * @param maxGossipBytes the largest message sent by gossip. It must fit into a packet along with
+ *     the label and encryption overhead. While many membership updates are queued, only a quarter
+ *     of each packet is available for messages
+ * @param maxBytes the largest message allowed, at least {@code maxGossipBytes}
  * @param window how long a message is remembered after it was last seen; more than 0, and longer
- *     than a message goes round
- * @param maxRemembered most messages remembered, at least 1
+ *     than a message circulates
+ * @param maxRemembered the maximum number of messages remembered, at least 1
  */
 public record ClusterBroadcastOptions(
     int retransmitMult, int maxGossipBytes, int maxBytes, Duration window, int maxRemembered) {
 
   /**
-   * 8, 1 KiB, 1 MiB, 5 minutes, 100 000 messages. The multiplier is twice that of rumours, as no
-   * state exchange repairs what was missed: with 4 of them 1 of 100 members stays without a message
-   * in 1 % of all cases if 30 % of the packets are lost, with 8 in none of 1,000.
+   * The defaults: 8, 1 KiB, 1 MiB, 5 minutes and 100,000 messages. The multiplier is twice that of
+   * membership gossip because no state exchange repairs a missed message. At 30% packet loss, one
+   * of 100 members misses a message in 1% of cases with 4, and in none of 1,000 with 8.
    */
   public static final ClusterBroadcastOptions DEFAULT =
       new ClusterBroadcastOptions(8, 1024, 1024 * 1024, Duration.ofMinutes(5), 100_000);
 
   /**
-   * Checks the bounds.
+   * Validates the limits.
    *
-   * @throws IllegalArgumentException naming the one that is not possible
+   * @throws IllegalArgumentException if a limit is invalid; the message names it
    */
   public ClusterBroadcastOptions {
     atLeast("retransmitMult", retransmitMult, 1);
@@ -47,29 +47,29 @@ public record ClusterBroadcastOptions(
     }
   }
 
-  /** A copy with another multiplier. */
+  /** Returns a copy with {@link #retransmitMult()} changed. */
   public ClusterBroadcastOptions withRetransmitMult(int value) {
     return new ClusterBroadcastOptions(value, maxGossipBytes, maxBytes, window, maxRemembered);
   }
 
-  /** A copy with another limit of what travels by gossip. */
+  /** Returns a copy with {@link #maxGossipBytes()} changed. */
   public ClusterBroadcastOptions withMaxGossipBytes(int value) {
     return new ClusterBroadcastOptions(retransmitMult, value, maxBytes, window, maxRemembered);
   }
 
-  /** A copy with another limit of all messages. */
+  /** Returns a copy with {@link #maxBytes()} changed. */
   public ClusterBroadcastOptions withMaxBytes(int value) {
     return new ClusterBroadcastOptions(
         retransmitMult, maxGossipBytes, value, window, maxRemembered);
   }
 
-  /** A copy with another time to remember messages. */
+  /** Returns a copy with {@link #window()} changed. */
   public ClusterBroadcastOptions withWindow(Duration value) {
     return new ClusterBroadcastOptions(
         retransmitMult, maxGossipBytes, maxBytes, value, maxRemembered);
   }
 
-  /** A copy with another number of messages to remember. */
+  /** Returns a copy with {@link #maxRemembered()} changed. */
   public ClusterBroadcastOptions withMaxRemembered(int value) {
     return new ClusterBroadcastOptions(retransmitMult, maxGossipBytes, maxBytes, window, value);
   }

@@ -3,6 +3,6 @@ package io.memberlist.broadcast;
 /** A broadcast that replaces a queued one of the same name. */
 public interface NamedBroadcast extends Broadcast {
 
-  /** Not empty; does not change while queued. */
+  /** Returns the name, which must not be empty or change while the broadcast is queued. */
   String name();
 }

@@ -8,7 +8,7 @@ import static io.memberlist.metrics.Metric.Kind.TIMER;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything a node counts or measures: the metrics of HashiCorp's memberlist, and further ones.
+ * The metrics of a node, a superset of those in HashiCorp's memberlist.
  *
  * <p>A metric with a tag has one constant for each value of the tag; no tag ever holds a peer's
  * name or address.
@@ -79,13 +79,13 @@ public enum Metric {
   EVENTS_PENDING("memberlist.events.pending", GAUGE),
   EVENTS_DROPPED("memberlist.events.dropped", COUNTER);
 
-  /** How a metric is to be read. */
+  /** The type of a metric. */
   public enum Kind {
-    /** Only grows. */
+    /** A value that only increases. */
     COUNTER,
     /** Last value. */
     GAUGE,
-    /** Single values, of which the distribution matters. */
+    /** Individual values that form a distribution. */
     SAMPLE,
     /** Durations in nanoseconds. */
     TIMER
@@ -126,32 +126,32 @@ public enum Metric {
     this.referenceName = referenceName;
   }
 
-  /** Name of the meter, lower case with dots. */
+  /** Returns the name of the meter, lower case with dots. */
   public String meter() {
     return meter;
   }
 
-  /** How to read it. */
+  /** Returns the type of this metric. */
   public Kind kind() {
     return kind;
   }
 
-  /** {@code bytes}, or empty. */
+  /** Returns the unit, either {@code bytes} or an empty string. */
   public String unit() {
     return unit;
   }
 
-  /** Name of the tag, null if the metric has none. */
+  /** Returns the name of the tag, null if the metric has none. */
   public @Nullable String tag() {
     return tag;
   }
 
-  /** Value of the tag, null if the metric has none. */
+  /** Returns the value of the tag, null if the metric has none. */
   public @Nullable String tagValue() {
     return tagValue;
   }
 
-  /** Name in HashiCorp's memberlist, null if it has no such metric. */
+  /** Returns the name in HashiCorp's memberlist, null if it has no such metric. */
   public @Nullable String referenceName() {
     return referenceName;
   }

@@ -1,14 +1,14 @@
 package io.memberlist.metrics;
 
 /**
- * Takes single measurements, which {@link Statistics} does not keep. Called on the library's
- * threads: quick, non-blocking.
+ * Receives individual measurements, which {@link Statistics} does not keep. Called on the library's
+ * threads, so it must be quick and not block.
  */
 public interface MetricsListener {
 
-  /** A duration was measured. */
+  /** Records a duration. */
   default void timer(Metric metric, long nanos) {}
 
-  /** A value was sampled. */
+  /** Records a sampled value. */
   default void sample(Metric metric, long value) {}
 }

@@ -3,22 +3,22 @@ package io.memberlist.metrics;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * Counters, which only grow, and gauges of one node; they outlive its restarts. Thread-safe, never
- * blocks.
+ * The monotonic counters and the gauges of a node, retained across its restarts. Thread-safe and
+ * non-blocking.
  */
 public final class Statistics {
 
   private final AtomicLongArray values = new AtomicLongArray(Metric.values().length);
 
-  /** All zero. */
+  /** Creates an instance with all values set to zero. */
   public Statistics() {}
 
-  /** The counter or gauge; 0 for timers and samples. */
+  /** Returns the value of a counter or gauge, or 0 for timers and samples. */
   public long get(Metric metric) {
     return values.get(metric.ordinal());
   }
 
-  /** Raises a counter. */
+  /** Increments a counter by the given amount. */
   public void count(Metric metric, long delta) {
     values.addAndGet(metric.ordinal(), delta);
   }

@@ -1,5 +1,5 @@
 /**
- * What a node counts and measures.
+ * The metrics of a node.
  *
  * <p>Start at {@link io.memberlist.metrics.Metric}. Uses no other package of the library.
  */

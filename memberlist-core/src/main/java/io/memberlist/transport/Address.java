@@ -6,9 +6,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where to send: a resolved socket address and, if known, the name of the node there.
+ * A destination, consisting of a socket address and, if known, the name of the node there.
  *
- * @param socketAddress resolved
+ * @param socketAddress the resolved address
  * @param nodeName null if unknown
  */
 public record Address(InetSocketAddress socketAddress, @Nullable String nodeName) {

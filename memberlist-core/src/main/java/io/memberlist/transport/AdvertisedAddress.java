@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
  * @param reason such as {@code private address of eth0}
  */
 public record AdvertisedAddress(byte[] ip, int port, String reason) {
-  /** Copies the array. */
+  /** Creates an instance with a defensive copy of the array. */
   public AdvertisedAddress {
     ip = ip.clone();
   }
 
-  /** A copy of the address, 4 or 16 bytes. */
+  /** Returns a copy of the address, 4 or 16 bytes. */
   @Override
   public byte[] ip() {
     return ip.clone();

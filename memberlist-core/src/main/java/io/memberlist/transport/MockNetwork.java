@@ -27,15 +27,15 @@ public final class MockNetwork {
   private final Map<Integer, MockTransport> byPort = new ConcurrentHashMap<>();
   private final Map<String, MockTransport> byName = new ConcurrentHashMap<>();
 
-  /** Makes a transport on this network for each life of a node. */
+  /** Returns a factory that creates a transport on this network each time a node starts. */
   public TransportFactory factory() {
     return context -> connect(context.nodeName(), context.statistics());
   }
 
   /**
-   * Adds a transport; a later one of the same name takes the name over.
+   * Adds a transport, which takes over the name from any earlier transport that had it.
    *
-   * @param name of the node
+   * @param name the node name
    * @param statistics where received bytes are counted
    */
   public MockTransport connect(String name, Statistics statistics) {

@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A transport on a {@link MockNetwork}. Packets arrive in order and are lost only if 1024 of them
- * wait already; streams are pipes in memory.
+ * A transport on a {@link MockNetwork}. Packets arrive in order and are lost only if 1024 are
+ * already queued; streams are in-memory pipes.
  *
  * @deprecated Use {@code VirtualCluster} of {@code memberlist-test}.
  */
@@ -65,7 +65,7 @@ public final class MockTransport implements Transport {
     return thread;
   }
 
-  /** Always the own one, in 16-byte form. */
+  /** Returns this transport's own address in 16-byte form, ignoring the arguments. */
   @Override
   public AdvertisedAddress finalAdvertiseAddress(@Nullable String ip, int configuredPort) {
     return new AdvertisedAddress(
@@ -147,7 +147,7 @@ public final class MockTransport implements Transport {
     return new InetSocketAddress(HOST, port);
   }
 
-  /** Takes the transport off the network. Packets that wait are lost. */
+  /** Removes the transport from the network and discards any queued packets. */
   @Override
   public void shutdown() {
     reader.shutdown();

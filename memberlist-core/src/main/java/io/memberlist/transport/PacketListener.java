@@ -3,16 +3,16 @@ package io.memberlist.transport;
 import java.net.InetSocketAddress;
 
 /**
- * Takes received packets; called by the transport's reading thread, one packet at a time per
+ * Handles received packets; called by the transport's reading thread, one packet at a time per
  * thread.
  */
 @FunctionalInterface
 public interface PacketListener {
 
   /**
-   * A packet of at least one byte arrived.
+   * Called when a packet of at least one byte arrives.
    *
-   * @param buffer belongs to the transport again when this returns
+   * @param buffer the data; the transport may reuse it once this method returns
    * @param offset first byte
    * @param length number of bytes
    * @param from sender
@@ -21,9 +21,9 @@ public interface PacketListener {
   void onPacket(byte[] buffer, int offset, int length, InetSocketAddress from, long receivedNanos);
 
   /**
-   * The transport has ended by itself and receives nothing any more, so the node ends as well.
+   * Called when the transport has failed and can no longer receive, which also stops the node.
    *
-   * @param why what ended it
+   * @param why the cause
    */
   default void onFailure(Throwable why) {}
 }

@@ -12,20 +12,20 @@ import java.net.InetSocketAddress;
  */
 public interface StreamConnection extends Closeable {
 
-  /** Bytes from the peer; a read past the deadline throws {@code SocketTimeoutException}. */
+  /** Returns the input; a read past the deadline throws {@code SocketTimeoutException}. */
   InputStream input() throws IOException;
 
-  /** Bytes to the peer. */
+  /** Returns the output for writing to the peer. */
   OutputStream output() throws IOException;
 
-  /** The other end. */
+  /** Returns the address of the peer. */
   InetSocketAddress remoteAddress();
 
   /**
-   * Absolute deadline of all further reads and writes. A write that cannot be given a time limit
-   * may overrun it; the library then closes the connection.
+   * Sets an absolute deadline for all subsequent reads and writes. A write that cannot be given a
+   * time limit may overrun it; the library then closes the connection.
    *
-   * @param nanoTime by {@code System.nanoTime()}
+   * @param nanoTime the deadline as a {@code System.nanoTime()} value
    */
   void deadline(long nanoTime);
 }

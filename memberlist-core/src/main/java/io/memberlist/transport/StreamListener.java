@@ -1,9 +1,9 @@
 package io.memberlist.transport;
 
-/** Takes accepted streams; must not block. */
+/** Handles accepted streams. Implementations must not block. */
 @FunctionalInterface
 public interface StreamListener {
 
-  /** A stream was accepted; the listener owns it from now on. */
+  /** Called when a stream is accepted. The listener takes ownership of it. */
   void onStream(StreamConnection connection);
 }

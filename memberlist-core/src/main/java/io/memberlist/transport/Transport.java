@@ -5,30 +5,30 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries packets and streams from one start of a node to its shutdown. A {@link TransportFactory}
- * makes it, already bound.
+ * Carries a node's packets and streams from startup to shutdown. Instances are created, already
+ * bound, by a {@link TransportFactory}.
  */
 public interface Transport {
 
   /**
-   * What to announce, given what was configured. Called once when the node starts, and again when
-   * the address may have changed.
+   * Returns the address to advertise, given the configured one. Called once when the node starts,
+   * and again when the address may have changed.
    *
    * @param ip configured IP literal, null if none
    * @param port configured port, 0 if none
    */
   AdvertisedAddress finalAdvertiseAddress(@Nullable String ip, int port);
 
-  /** Port that is bound, for packets and streams. */
+  /** Returns the bound port, used for both packets and streams. */
   int boundPort();
 
-  /** Begins to receive; called once. */
+  /** Starts receiving. Called once. */
   void start(PacketListener packets, StreamListener streams);
 
   /**
    * Sends one packet, best effort.
    *
-   * @return {@code System.nanoTime()} of sending
+   * @return the {@code System.nanoTime()} at which it was sent
    */
   long writeTo(byte[] buffer, int offset, int length, Address to) throws IOException;
 
@@ -36,8 +36,8 @@ public interface Transport {
   StreamConnection dial(Address to, Duration timeout) throws IOException;
 
   /**
-   * How many received packets the operating system has dropped because they were not fetched in
-   * time; 0 if it does not tell.
+   * Returns the number of incoming packets that the operating system dropped because they were not
+   * read in time, or 0 if it does not report this.
    */
   default long droppedPackets() {
     return 0;

@@ -1,8 +1,8 @@
 /**
- * How packets and streams travel: the transport SPI, the UDP/TCP transport and an in-memory one.
+ * The transport SPI, the UDP/TCP transport and an in-memory one.
  *
  * <p>Start at {@link io.memberlist.transport.Transport}. May use {@code internal.net} and {@code
- * metrics}, and of the root package the exceptions.
+ * metrics}, and the exceptions of the root package.
  */
 @NullMarked
 package io.memberlist.transport;

@@ -22,9 +22,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All meters of a node. Counters and gauges read the node's {@link Statistics}; durations and
- * samples come in as {@link MetricsListener}, so it has to be {@code Config.metricsListener} as
- * well. Works with several registries; {@link #close} removes the meters from them.
+ * Binds a node's metrics to Micrometer. Counters and gauges read the node's {@link Statistics};
+ * durations and samples arrive through {@link MetricsListener}, so also set this object as {@code
+ * Config.metricsListener}. Works with several registries; {@link #close} removes the meters from
+ * them.
  */
 public final class MemberlistMetrics implements MeterBinder, MetricsListener, AutoCloseable {
 
@@ -37,12 +38,12 @@ public final class MemberlistMetrics implements MeterBinder, MetricsListener, Au
   private final List<Bound> bound = new CopyOnWriteArrayList<>();
 
   /**
-   * Meters that are not bound to a registry yet.
+   * Creates an instance that is not yet bound to a registry.
    *
-   * @param statistics of the node; asked when a registry is bound
+   * @param statistics supplies the node's statistics when a registry is bound
    * @param name value of the tag {@code name}
-   * @param labels further tags
-   * @param referenceNames whether metrics that HashiCorp's memberlist has keep its names
+   * @param labels additional tags
+   * @param referenceNames whether to use HashiCorp memberlist's metric names where they exist
    */
   public MemberlistMetrics(
       Supplier<Statistics> statistics,
@@ -53,14 +54,14 @@ public final class MemberlistMetrics implements MeterBinder, MetricsListener, Au
   }
 
   /**
-   * As {@link #MemberlistMetrics(Supplier, String, Map, boolean)}, with gauges that somebody else
-   * knows better than the node.
+   * Like {@link #MemberlistMetrics(Supplier, String, Map, boolean)}, but reads some gauges from
+   * other sources.
    *
-   * @param statistics of the node; asked when a registry is bound
-   * @param gauges what to read instead of the statistics
+   * @param statistics supplies the node's statistics when a registry is bound
+   * @param gauges the sources to read instead of the statistics
    * @param name value of the tag {@code name}
-   * @param labels further tags
-   * @param referenceNames whether metrics that HashiCorp's memberlist has keep its names
+   * @param labels additional tags
+   * @param referenceNames whether to use HashiCorp memberlist's metric names where they exist
    */
   public MemberlistMetrics(
       Supplier<Statistics> statistics,
