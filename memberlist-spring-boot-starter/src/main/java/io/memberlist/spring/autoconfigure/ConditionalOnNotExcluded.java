@@ -7,15 +7,15 @@ import java.lang.annotation.Target;
 import org.springframework.context.annotation.Conditional;
 
 /**
- * For a part of an auto-configuration that was one by itself: whoever excludes that one goes
- * without the part, and keeps the rest. Without a value for the auto-configuration around the
- * parts, which the old ones import: excluded, it stays away all the same.
+ * Matches unless the given auto-configuration is excluded. On a nested configuration that used to
+ * be standalone, it lets users exclude just that part by its old name. Without a value, it keeps an
+ * excluded auto-configuration inactive even when a deprecated one imports it.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 @Conditional(NotExcluded.class)
 public @interface ConditionalOnNotExcluded {
 
-  /** The auto-configuration that the part was; none for the annotated class itself. */
+  /** The former standalone auto-configuration; defaults to the annotated class. */
   Class<?>[] value() default {};
 }

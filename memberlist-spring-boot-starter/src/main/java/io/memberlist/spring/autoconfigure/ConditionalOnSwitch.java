@@ -8,8 +8,8 @@ import java.lang.annotation.Target;
 import org.springframework.context.annotation.Conditional;
 
 /**
- * Matches if properties are on, however that is written: Boot binds {@code yes}, {@code on} and
- * {@code 1} to a boolean as well as {@code true}, but its own condition takes them for off.
+ * Matches if the given properties are enabled. Unlike Spring Boot's own condition, it accepts
+ * {@code yes}, {@code on} and {@code 1} as well as {@code true}, as property binding does.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Events waiting to be published, numbered without a gap. A plain bean shared by those with a
- * lifecycle, which must not depend on one another. A backlog is logged. When it is long, further
- * changes of members wait in the node, which merges what cancels out.
+ * A queue of consecutively numbered events awaiting publication, shared by the lifecycle beans,
+ * which must not depend on one another. A backlog is logged. If it grows large, further membership
+ * changes are held in the node, which coalesces those that cancel out.
  */
 public final class EventQueue {
 
@@ -50,9 +50,9 @@ public final class EventQueue {
   private boolean warned;
 
   /**
-   * A queue that takes events.
+   * Creates an empty queue.
    *
-   * @param properties whether anybody will take them, and the backlog to warn of
+   * @param properties determine whether events are enabled and the backlog size to warn at
    */
   public EventQueue(MemberlistProperties properties) {
     this(properties.getEvents().isEnabled(), properties.getEvents().getWarnQueueSize());

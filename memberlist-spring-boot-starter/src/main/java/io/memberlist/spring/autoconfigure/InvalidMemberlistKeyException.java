@@ -1,6 +1,6 @@
 package io.memberlist.spring.autoconfigure;
 
-/** An encryption key among the properties is not valid; never shows the key. */
+/** Thrown when an encryption key in the properties is invalid. Never reveals the key. */
 public final class InvalidMemberlistKeyException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -13,12 +13,12 @@ public final class InvalidMemberlistKeyException extends RuntimeException {
     this.problem = problem;
   }
 
-  /** Full name of the property, with the index of a list entry. */
+  /** Returns the full name of the property, with the index of a list entry. */
   public String getProperty() {
     return property;
   }
 
-  /** What is wrong, as a sentence. */
+  /** Returns a sentence describing the problem. */
   public String getProblem() {
     return problem;
   }

@@ -4,16 +4,16 @@ import io.memberlist.ConfigException.Violation;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Properties under {@code memberlist} are not valid; all of them at once. */
+/** Thrown when {@code memberlist} properties are invalid. Reports all violations at once. */
 public final class InvalidMemberlistPropertyException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final transient List<Violation> violations;
 
   /**
-   * With what is wrong.
+   * Creates an exception for the given violations.
    *
-   * @param violations their fields are full names of properties
+   * @param violations the violations, whose fields are full property names
    */
   public InvalidMemberlistPropertyException(List<Violation> violations) {
     super(
@@ -23,7 +23,7 @@ public final class InvalidMemberlistPropertyException extends RuntimeException {
     this.violations = List.copyOf(violations);
   }
 
-  /** What is wrong; fields are full names of properties. */
+  /** Returns the violations, whose fields are full property names. */
   public List<Violation> getViolations() {
     return violations;
   }

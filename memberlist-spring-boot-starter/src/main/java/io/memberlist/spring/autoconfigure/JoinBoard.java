@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** Where the lifecycle writes, and the endpoint and the live page read, how joining goes. */
+/** Holds the join status, written by the lifecycle and read by the endpoint and the live page. */
 public final class JoinBoard implements Supplier<JoinProgress> {
 
   private volatile JoinStatus status = JoinStatus.initial(List.of());
 
   JoinBoard() {}
 
-  /** How joining goes. */
+  /** Returns the current join status. */
   public JoinStatus status() {
     return status;
   }

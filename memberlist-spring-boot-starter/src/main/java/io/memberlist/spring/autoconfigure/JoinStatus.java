@@ -7,15 +7,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How joining goes.
+ * The progress of joining the cluster.
  *
  * @param seeds as configured
- * @param joined whether this node has been among others since the start; that it has answered
- *     itself does not count
- * @param attempts since the start
+ * @param joined whether this node has been in a cluster with other nodes since startup; reaching
+ *     only itself does not count
+ * @param attempts the number of attempts since startup
  * @param lastSuccess null if there was none
  * @param lastFailure null if there was none
- * @param failures of the last failed attempt, reason by seed
+ * @param failures the reasons for the last failed attempt, by seed
  * @param nextAttempt null unless a retry is scheduled
  */
 public record JoinStatus(

@@ -19,8 +19,8 @@ import org.springframework.core.io.Resource;
 import org.springframework.util.ResourceUtils;
 
 /**
- * Keys in a file, as Serf keeps them: a JSON array of base64 texts, the first one primary. Written
- * anew when the keys of the running node change, if it is a file that can be written.
+ * A keyring file in Serf's format, a JSON array of base64 strings with the primary key first. If
+ * the file is writable, it is rewritten whenever the keys of the running node change.
  */
 public final class KeyringFile {
 
@@ -34,10 +34,10 @@ public final class KeyringFile {
   }
 
   /**
-   * The file that the property names, null if it is not set. A path without a scheme is a file, as
-   * elsewhere in Boot; only if there is none, it is looked for in the class path.
+   * Returns the configured file, or null if the property is not set. As elsewhere in Spring Boot, a
+   * path without a scheme refers to the file system; the classpath is only a fallback.
    *
-   * @throws InvalidMemberlistKeyException if the property is there, but empty
+   * @throws InvalidMemberlistKeyException if the property is set but empty
    */
   static @Nullable KeyringFile of(MemberlistProperties properties, Environment environment) {
     var text = MemberlistConfigProperties.plain(environment.getProperty(PROPERTY));
@@ -56,7 +56,7 @@ public final class KeyringFile {
     return new KeyringFile(file.exists() || !bound.exists() ? file : bound);
   }
 
-  /** The keys as texts. */
+  /** Returns the keys as strings. */
   List<String> keys() {
     List<Object> entries;
     try {
@@ -94,10 +94,10 @@ public final class KeyringFile {
   }
 
   /**
-   * Writes the keys, for the owner of the file only, all or nothing.
+   * Writes the keys atomically, making the file accessible to its owner only.
    *
    * @return false if the keys did not come from a file that can be written
-   * @throws UncheckedIOException if writing failed; the file is as before then
+   * @throws UncheckedIOException if writing failed; the file is left unchanged
    */
   public boolean write(Keyring keyring) {
     try {
@@ -115,7 +115,7 @@ public final class KeyringFile {
     }
   }
 
-  /** Writes the keys; the running node has them anyway, so a failure is only logged. */
+  /** Writes the keys. A failure is only logged, because the running node already has them. */
   public void update(Keyring keyring) {
     try {
       if (!write(keyring)) {

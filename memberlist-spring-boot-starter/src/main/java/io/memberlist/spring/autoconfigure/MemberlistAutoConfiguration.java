@@ -24,9 +24,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
-/**
- * A member of a cluster for every application: its configuration, the node, events and lifecycle.
- */
+/** Auto-configuration for a cluster node, including its configuration, events and lifecycle. */
 @AutoConfiguration
 @ConditionalOnNotExcluded
 @ConditionalOnClass(Memberlist.class)

@@ -2,7 +2,7 @@ package io.memberlist.spring.autoconfigure;
 
 import io.memberlist.Config;
 
-/** Changes the configuration of the node after everything else, in the order of {@code @Order}. */
+/** Callback for customizing the node's configuration. Applied last, in {@code @Order} order. */
 @FunctionalInterface
 public interface MemberlistConfigCustomizer {
 

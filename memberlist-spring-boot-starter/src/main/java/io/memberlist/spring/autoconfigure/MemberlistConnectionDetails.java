@@ -5,20 +5,20 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.service.connection.ConnectionDetails;
 
 /**
- * How to get into the cluster. The seeds of a bean of this type replace those of the properties;
- * label and keys do so only if the bean has any.
+ * Details required to connect to a cluster. A bean of this type overrides the seeds in the
+ * properties, and also the label and keys if it provides them.
  */
 public interface MemberlistConnectionDetails extends ConnectionDetails {
 
-  /** Members to join, {@code [name/]host[:port]}. */
+  /** Returns the members to join, {@code [name/]host[:port]}. */
   List<String> getSeeds();
 
-  /** Label of the cluster; null for that of the properties, empty for none. */
+  /** Returns the cluster label; null to use the properties, or empty for no label. */
   default @Nullable String getLabel() {
     return null;
   }
 
-  /** Keys in base64, the first is primary; empty for those of the properties. */
+  /** Returns the keys in base64, primary first, or an empty list to use the properties. */
   default List<String> getKeys() {
     return List.of();
   }

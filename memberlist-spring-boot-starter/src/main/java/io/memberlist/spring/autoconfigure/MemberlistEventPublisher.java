@@ -36,9 +36,9 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Publishes what happens to members as application events: one after the other, in order, on a
- * thread of its own. What happens before the first listener exists waits; what happened before the
- * end is still delivered.
+ * Publishes membership changes as application events, one at a time and in order, on a dedicated
+ * thread. Events are queued until listeners are registered, and those that occur before shutdown
+ * are still delivered.
  */
 public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate, SmartLifecycle {
 
@@ -59,11 +59,11 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
   private record Last(@Nullable Node node, List<String> accusers) {}
 
   /**
-   * Delivers nothing until it is started.
+   * Creates a publisher, which delivers no events until it is started.
    *
-   * @param memberlist source of the events, asked for only when one is delivered
+   * @param memberlist source of the events, resolved only when one is delivered
    * @param publisher usually the application context
-   * @param queue what waits to be delivered
+   * @param queue the events awaiting delivery
    */
   public MemberlistEventPublisher(
       ObjectProvider<Memberlist> memberlist,
@@ -164,12 +164,12 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
         .orElse("A listener");
   }
 
-  /** Number of events waiting to be delivered. */
+  /** Returns the number of events waiting to be delivered. */
   public int pending() {
     return queue.size();
   }
 
-  /** A listener that has not returned for long holds up all later events. */
+  /** Returns a problem if a long-running listener is holding up later events. */
   public List<Problem> problems() {
     return problems(Instant.now());
   }
@@ -190,10 +190,10 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
   }
 
   /**
-   * Waits until listeners are done with everything that has happened so far; for tests. Returns at
-   * once for a listener.
+   * Waits until listeners have processed all events so far. Intended for tests. Returns immediately
+   * if called from a listener.
    *
-   * @return false if they were not in time, or the calling thread was interrupted
+   * @return false if the wait timed out or the calling thread was interrupted
    */
   public boolean awaitDelivered(Duration limit) {
     if (Thread.currentThread() == delivery) {
@@ -226,7 +226,7 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
         .removeIf(name -> !name.equals(source.config().name()) && source.node(name).isEmpty());
   }
 
-  /** Delivers the backlog, at most 2 s, and drops the rest. */
+  /** Delivers queued events for up to 2 seconds and drops the rest. */
   @Override
   public void stop() {
     var running = delivery;

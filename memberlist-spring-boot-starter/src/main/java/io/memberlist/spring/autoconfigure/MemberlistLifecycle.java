@@ -18,8 +18,8 @@ import org.springframework.core.env.Environment;
 
 /**
  * Starts and joins the node when the web server's port is known, and leaves before the web server
- * refuses requests. The node is shut down later, by {@link MemberlistShutdownLifecycle}. One that
- * has ended by itself is started again.
+ * refuses requests. The node is shut down later, by {@link MemberlistShutdownLifecycle}. A node
+ * stopped by a fatal error is restarted.
  */
 public class MemberlistLifecycle implements SmartLifecycle {
 
@@ -38,14 +38,14 @@ public class MemberlistLifecycle implements SmartLifecycle {
   private volatile boolean left;
 
   /**
-   * Starts nothing.
+   * Creates the lifecycle without starting the node.
    *
    * @param memberlist the node
-   * @param properties how to join and to leave
-   * @param seeds whom to join
-   * @param events takes what happens
-   * @param board takes how joining goes
-   * @param environment tells the time limit of a shutdown phase, and whether threads are virtual
+   * @param properties the join and leave settings
+   * @param seeds the members to join
+   * @param events receives lifecycle events
+   * @param board receives the join status
+   * @param environment provides the shutdown phase timeout and whether threads are virtual
    */
   public MemberlistLifecycle(
       Memberlist memberlist,
@@ -88,11 +88,11 @@ public class MemberlistLifecycle implements SmartLifecycle {
   }
 
   /**
-   * Starts the node, anew if it has left, and joins: in the background, or with {@code fail-fast}
-   * before this returns.
+   * Starts the node, restarting it if it has left, and joins the cluster. The join runs in the
+   * background, or completes before this method returns if {@code fail-fast} is set.
    *
    * @throws io.memberlist.MemberlistException if the node cannot start, or with {@code fail-fast}
-   *     cannot join; it does not run then
+   *     cannot join; the node is left stopped
    */
   @Override
   public void start() {
@@ -100,7 +100,7 @@ public class MemberlistLifecycle implements SmartLifecycle {
   }
 
   /**
-   * Starts the node, anew if it has left, and joins in the background even with {@code fail-fast}.
+   * Like {@link #start()}, but joins in the background even if {@code fail-fast} is set.
    *
    * @throws io.memberlist.MemberlistException if the node cannot start
    */
@@ -207,7 +207,7 @@ public class MemberlistLifecycle implements SmartLifecycle {
     }
   }
 
-  /** Ends the attempts to join, if they still go on. */
+  /** Cancels any ongoing attempts to join. */
   public void cancelJoin() {
     var task = join;
     join = null;
@@ -216,7 +216,7 @@ public class MemberlistLifecycle implements SmartLifecycle {
     }
   }
 
-  /** Leaves on a thread of its own, so that other beans of the phase stop meanwhile. */
+  /** Leaves on a separate thread, so that other beans in the same phase can stop concurrently. */
   @Override
   public void stop(Runnable callback) {
     Runnable task =
@@ -265,8 +265,8 @@ public class MemberlistLifecycle implements SmartLifecycle {
   }
 
   /**
-   * Also a node that was started by hand is to leave; one that the context is to start is not yet
-   * running.
+   * Returns whether this lifecycle is running. If auto-startup is disabled, a manually started node
+   * also counts, so that it leaves the cluster on shutdown.
    */
   @Override
   public boolean isRunning() {

@@ -5,8 +5,8 @@ import io.memberlist.spring.event.MemberlistStoppedEvent;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Shuts the node down after the web server has stopped: until then running requests may still query
- * and send.
+ * Shuts the node down after the web server has stopped, so that in-flight requests can still query
+ * it and send messages.
  */
 public class MemberlistShutdownLifecycle implements SmartLifecycle {
 
@@ -14,10 +14,10 @@ public class MemberlistShutdownLifecycle implements SmartLifecycle {
   private final EventQueue events;
 
   /**
-   * Shuts nothing down yet.
+   * Creates a lifecycle that shuts down the given node.
    *
    * @param memberlist the node
-   * @param events is told when it has stopped
+   * @param events receives an event when the node has stopped
    */
   public MemberlistShutdownLifecycle(Memberlist memberlist, EventQueue events) {
     this.memberlist = memberlist;

@@ -4,10 +4,10 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.annotation.Import;
 
 /**
- * The web server's port in the announcement of the application.
+ * Auto-configuration that announces the web server's port.
  *
- * @deprecated a part of {@link MemberlistAutoConfiguration}; for those who exclude it or import it
- *     by itself
+ * @deprecated now part of {@link MemberlistAutoConfiguration}; retained for applications that
+ *     exclude or import it directly
  */
 @Deprecated(since = "1.0")
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)

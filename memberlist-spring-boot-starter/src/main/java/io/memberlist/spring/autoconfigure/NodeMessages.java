@@ -2,19 +2,19 @@ package io.memberlist.spring.autoconfigure;
 
 import io.memberlist.broadcast.TransmitLimitedQueue;
 
-/** Shares the node's user messages, as long as no Delegate bean owns them. */
+/** Sends and receives user messages through the node, unless a Delegate bean handles them. */
 public interface NodeMessages {
 
   /**
-   * Takes a message that came in.
+   * Handles an incoming message.
    *
-   * @return false if it is not one of these messages, and somebody else's business
+   * @return false if the message is not meant for this handler
    */
   boolean handle(byte[] message);
 
-  /** What goes out with the gossip is taken from here, and nowhere else. */
+  /** Returns the queue that supplies all messages to be gossiped. */
   TransmitLimitedQueue broadcastQueue();
 
-  /** A Delegate bean of that name owns the messages, so neither of the others is called. */
+  /** Signals that the named Delegate bean handles messages, so the other methods are not called. */
   void replacedByDelegate(String bean);
 }

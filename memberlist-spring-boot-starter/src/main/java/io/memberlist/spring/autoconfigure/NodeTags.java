@@ -11,14 +11,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tags this node announces: those of the application, which may change while the node runs, and
- * those the starter adds. A change is announced by {@link io.memberlist.Memberlist#updateNode}.
+ * The tags this node announces: application tags, which may change while the node runs, and those
+ * the starter adds. A change is announced by {@link io.memberlist.Memberlist#updateNode}.
  *
  * <p>Thread-safe.
  */
 public final class NodeTags {
 
-  /** Names that begin like this belong to the starter. */
+  /** The prefix of tag names that are reserved for the starter. */
   public static final String RESERVED = "boot.";
 
   private static final int LIMIT = 512;
@@ -30,7 +30,7 @@ public final class NodeTags {
   private final List<Runnable> preparations = new CopyOnWriteArrayList<>();
   private volatile boolean replaced;
 
-  /** Tags of the application to begin with. */
+  /** Creates an instance with the given initial application tags. */
   NodeTags(Map<String, String> tags) {
     application.putAll(tags);
   }
@@ -51,9 +51,9 @@ public final class NodeTags {
   }
 
   /**
-   * Sets a tag of the application.
+   * Sets an application tag.
    *
-   * @return what it was, null if it is new
+   * @return the previous value, or null if there was none
    * @throws NodeMetadataException if the name is reserved
    */
   public synchronized @Nullable String put(String name, String value) {
@@ -62,26 +62,26 @@ public final class NodeTags {
   }
 
   /**
-   * Removes a tag of the application.
+   * Removes an application tag.
    *
-   * @return what it was, null if there was none
+   * @return the previous value, or null if there was none
    */
   public synchronized @Nullable String remove(String name) {
     return application.remove(name);
   }
 
-  /** Sets, or with null removes, a tag of the starter; whether that changed anything. */
+  /** Sets a starter tag, or removes it if the value is null. Returns whether the tag changed. */
   public synchronized boolean announce(String name, @Nullable String value) {
     var before = value == null ? starter.remove(name) : starter.put(name, value);
     return value == null ? before != null : !value.equals(before);
   }
 
-  /** Tags of the application; a copy. */
+  /** Returns a copy of the application tags. */
   public synchronized Map<String, String> application() {
     return new LinkedHashMap<>(application);
   }
 
-  /** All tags; those of the application win. A copy. */
+  /** Returns a copy of all tags. Application tags take precedence. */
   public synchronized Map<String, String> all() {
     var all = new LinkedHashMap<>(starter);
     all.putAll(application);
@@ -89,8 +89,8 @@ public final class NodeTags {
   }
 
   /**
-   * Registers something that is called each time before the node's metadata are asked for, also
-   * when it starts; it may set tags of the starter.
+   * Registers a callback that runs before each read of the node's metadata, including at startup.
+   * The callback may set starter tags.
    */
   public void beforeAnnouncing(Runnable preparation) {
     preparations.add(preparation);
@@ -101,7 +101,7 @@ public final class NodeTags {
     preparations.forEach(Runnable::run);
   }
 
-  /** Whether a Delegate bean supplies the metadata of this node, so that no tag is announced. */
+  /** Returns whether a Delegate bean supplies the node's metadata, so no tags are announced. */
   public boolean replacedByDelegate() {
     return replaced;
   }
@@ -111,9 +111,9 @@ public final class NodeTags {
   }
 
   /**
-   * All tags as metadata.
+   * Encodes all tags as metadata.
    *
-   * @throws NodeMetadataException if they take more bytes than {@code limit}; names the largest
+   * @throws NodeMetadataException if they exceed {@code limit} bytes; it names the largest tags
    */
   public byte[] encode(int limit) {
     var tags = all();

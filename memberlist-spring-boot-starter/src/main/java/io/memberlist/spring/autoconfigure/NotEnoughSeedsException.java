@@ -5,8 +5,8 @@ import io.memberlist.SeedFailure;
 import java.util.List;
 
 /**
- * Fewer seeds answered than {@code memberlist.join.min-seeds} demands, or enough, but this node
- * refused all members there.
+ * Thrown when fewer seeds respond than {@code memberlist.join.min-seeds} requires, or when enough
+ * respond but the local node rejects all of their members.
  */
 public final class NotEnoughSeedsException extends MemberlistException {
   private static final long serialVersionUID = 1L;
@@ -29,17 +29,17 @@ public final class NotEnoughSeedsException extends MemberlistException {
     this.failures = List.copyOf(failures);
   }
 
-  /** Addresses other than the own one that answered, at least 1. */
+  /** Returns the number of addresses that responded, excluding the local node's; at least 1. */
   public int getAnswered() {
     return answered;
   }
 
-  /** How many of them were wanted. */
+  /** Returns the number of responses required. */
   public int getWanted() {
     return wanted;
   }
 
-  /** What happened to those that did not answer. */
+  /** Returns the failures of the seeds that did not respond. */
   public List<SeedFailure> getFailures() {
     return failures;
   }

@@ -19,9 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The other members in a file, {@code name/host:port} a line, so that a node that starts again
- * finds them without a seed. Whoever says goodbye is taken out; who failed stays as long as it is
- * on record.
+ * Stores the other members in a file, one {@code name/host:port} per line, so that a restarted node
+ * can find them without a seed. Members that leave are removed; failed members stay until their
+ * record is pruned.
  *
  * <p>Thread-safe. Changes are written within a second, and when the application ends.
  */
@@ -38,7 +38,7 @@ public final class PeersFile implements EventDelegate, AutoCloseable {
   /** Name of the own node, which is always the first to join. */
   private @Nullable String local;
 
-  /** Reads the file, if it is there. */
+  /** Creates an instance and reads the file, if it exists. */
   PeersFile(Path file) {
     this.file = file.toAbsolutePath();
     this.before = read(file);
@@ -56,12 +56,12 @@ public final class PeersFile implements EventDelegate, AutoCloseable {
     }
   }
 
-  /** Those that were members before the node started, for it to join. */
+  /** Returns the members known before the node started, for use as seeds. */
   synchronized Collection<String> before() {
     return before;
   }
 
-  /** The own node is the first to join each time it starts. */
+  /** Records a member. The first call after each start is for the local node. */
   @Override
   public synchronized void notifyJoin(Node node) {
     if (local == null) {
@@ -117,7 +117,7 @@ public final class PeersFile implements EventDelegate, AutoCloseable {
     }
   }
 
-  /** Writes the last change. */
+  /** Writes any pending change. */
   @Override
   public synchronized void close() {
     closed = true;

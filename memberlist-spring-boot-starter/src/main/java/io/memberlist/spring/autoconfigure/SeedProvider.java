@@ -3,14 +3,14 @@ package io.memberlist.spring.autoconfigure;
 import java.util.List;
 
 /**
- * A source of members to join besides {@code memberlist.join.seeds}: a bean of this type is asked
- * anew before every attempt to join and to rejoin.
+ * A source of members to join in addition to {@code memberlist.join.seeds}. Beans of this type are
+ * queried before every join and rejoin attempt.
  */
 @FunctionalInterface
 public interface SeedProvider {
 
   /**
-   * What is known now; may block. Called on the thread that joins.
+   * Returns the currently known seeds. Called on the joining thread; may block.
    *
    * @return members, {@code [name/]host[:port]}; may be empty
    */

@@ -8,8 +8,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 
 /**
- * Whom to join, asked anew each time: the connection details, then every {@link SeedProvider}, then
- * the members of before.
+ * Supplies the members to join. Each call queries the connection details, then every {@link
+ * SeedProvider}, then the members known before the node started.
  */
 public final class Seeds implements Supplier<List<String>> {
 
@@ -31,12 +31,12 @@ public final class Seeds implements Supplier<List<String>> {
     this.standalone = standalone;
   }
 
-  /** Those of the connection details alone; asks no provider. */
+  /** Returns only the seeds from the connection details, without querying any provider. */
   public List<String> configured() {
     return standalone ? List.of() : List.copyOf(details.getSeeds());
   }
 
-  /** Whether there is anybody to ask. */
+  /** Returns whether there is any seed or seed provider. */
   boolean any() {
     return !standalone
         && (!details.getSeeds().isEmpty()
@@ -44,7 +44,7 @@ public final class Seeds implements Supplier<List<String>> {
             || before.stream().anyMatch(file -> !file.before().isEmpty()));
   }
 
-  /** All, each once. A provider that fails is logged and left out. */
+  /** Returns all seeds without duplicates. A provider that fails is logged and skipped. */
   @Override
   public List<String> get() {
     if (standalone) {

@@ -10,12 +10,12 @@ import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.core.convert.support.DefaultConversionService;
 
 /**
- * What another member removes from its cache as well. A key travels as a text with the name of its
- * type, out of a closed list; any other key clears the whole cache.
+ * An event that makes other members evict a cache entry. The key is sent as a string with a type
+ * name from a fixed list; a key of any other type clears the whole cache.
  *
- * @param cache name
- * @param type of the key, null for the whole cache
- * @param key as a text, null for the whole cache
+ * @param cache the cache name
+ * @param type the key type, null for the whole cache
+ * @param key the key as a string, null for the whole cache
  */
 @ClusterEvent("memberlist.cache-eviction")
 public record CacheEviction(String cache, @Nullable String type, @Nullable String key) {

@@ -7,14 +7,14 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A type of application event that {@link ClusterEventPublisher} takes to all members. Only types
- * with this annotation are ever read from the network.
+ * Marks an application event type that {@link ClusterEventPublisher} delivers to all members. Only
+ * types with this annotation are ever read from the network.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
 public @interface ClusterEvent {
 
-  /** Name on the wire, by which receivers choose the type; the same in every application. */
+  /** The name that identifies the type on the wire. Must be the same in every application. */
   String value();
 }

@@ -1,25 +1,25 @@
 package io.memberlist.spring.cluster;
 
-/** Writes and reads the content of cluster events; of several beans the first that can is used. */
+/** Serializes and deserializes cluster events. The first bean that supports a type is used. */
 public interface ClusterEventCodec {
 
-  /** Name on the wire, by which receivers choose the codec. */
+  /** Returns the name that identifies this codec to receivers. */
   String name();
 
-  /** Whether it can write and read the type. */
+  /** Returns whether this codec can write and read the given type. */
   boolean supports(Class<?> type);
 
   /**
    * Writes an event.
    *
-   * @throws RuntimeException if that is not possible
+   * @throws RuntimeException if the event cannot be serialized
    */
   byte[] write(Object event);
 
   /**
    * Reads an event. The bytes come from the network.
    *
-   * @throws RuntimeException if they are not such an event
+   * @throws RuntimeException if they are not a valid event of the given type
    */
   <T> T read(byte[] body, Class<T> type);
 }

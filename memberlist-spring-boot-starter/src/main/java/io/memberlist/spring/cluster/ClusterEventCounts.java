@@ -3,10 +3,10 @@ package io.memberlist.spring.cluster;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/** What became of cluster events on this node. Thread-safe. */
+/** Counts the cluster events on this node by outcome. Thread-safe. */
 public final class ClusterEventCounts {
 
-  /** What can become of one. */
+  /** The outcome of a cluster event. */
   public enum Outcome {
     /** Published here. */
     PUBLISHED,
@@ -23,7 +23,7 @@ public final class ClusterEventCounts {
     /** Dropped because a queue was full. */
     DROPPED;
 
-    /** As metrics spell it. */
+    /** Returns the name used in metrics. */
     public String text() {
       return name().toLowerCase(Locale.ROOT);
     }
@@ -31,14 +31,14 @@ public final class ClusterEventCounts {
 
   private final AtomicLongArray counts = new AtomicLongArray(Outcome.values().length);
 
-  /** All zero. */
+  /** Creates an instance with all values set to zero. */
   public ClusterEventCounts() {}
 
   void count(Outcome outcome, long number) {
     counts.addAndGet(outcome.ordinal(), number);
   }
 
-  /** How many there were since the application started. */
+  /** Returns the number of events with the given outcome since the application started. */
   public long get(Outcome outcome) {
     return counts.get(outcome.ordinal());
   }

@@ -4,16 +4,16 @@ package io.memberlist.spring.cluster;
 public interface ClusterEventPublisher {
 
   /**
-   * Sends an event to every member, at most once each and in no order. Short ones go with the
-   * gossip, long ones to each member by itself; this does not wait for either.
+   * Sends an event to every member asynchronously. Delivery is at most once and unordered. Small
+   * events are gossiped; large ones are sent directly to each member.
    *
-   * <p>Within a transaction it is sent after the commit, so that whoever hears of it finds in the
-   * database what it is about; after a rollback it is not sent.
+   * <p>Within a transaction, the event is sent after the commit, so that receivers can see the
+   * related changes in the database. It is not sent after a rollback.
    *
-   * @param event of a type with {@link ClusterEvent}
+   * @param event an instance of a type annotated with {@link ClusterEvent}
    * @return the id that receivers see
-   * @throws IllegalArgumentException if the type is not declared, nothing can write it, or it is
-   *     too long
+   * @throws IllegalArgumentException if the type is not declared, no codec supports it, or the
+   *     event is too large
    * @throws IllegalStateException if the node is not running, or a Delegate bean owns the messages
    */
   String publish(Object event);

@@ -16,8 +16,8 @@ import org.springframework.core.type.filter.AnnotationTypeFilter;
 import org.springframework.util.ClassUtils;
 
 /**
- * The types that may be read from the network, by their names on the wire. No other is ever made
- * from what a peer sends, and no name of a class travels.
+ * The registry of event types that may be read from the network, keyed by wire name. No other type
+ * is ever instantiated from a peer's data, and class names are never transmitted.
  */
 public final class ClusterEventTypes {
 
@@ -29,7 +29,7 @@ public final class ClusterEventTypes {
   private boolean scanned;
 
   /**
-   * These and no others.
+   * Creates a registry of exactly the given types.
    *
    * @throws IllegalStateException if two have the same name
    */
@@ -43,7 +43,7 @@ public final class ClusterEventTypes {
   }
 
   /**
-   * These by the names of their classes, which were found when the application was built.
+   * Creates a registry from class names that were discovered at build time.
    *
    * @throws IllegalArgumentException if one of them does not exist
    */
@@ -54,7 +54,7 @@ public final class ClusterEventTypes {
             .toList());
   }
 
-  /** All types with {@link ClusterEvent} in the packages. */
+  /** Creates a registry of all types annotated with {@link ClusterEvent} in the given packages. */
   public static ClusterEventTypes in(
       Collection<String> packages, @Nullable ClassLoader classLoader) {
     var scanner = new ClassPathScanningCandidateComponentProvider(false);
@@ -69,14 +69,14 @@ public final class ClusterEventTypes {
   }
 
   /**
-   * Those that listeners hear, wherever they lie. Nothing is looked at before the first event
-   * arrives.
+   * Creates a registry of the types that listeners accept, in any package. Discovery is deferred
+   * until the first event arrives.
    *
-   * @param beans of the application: its context, or its factory of beans
-   * @param classLoader of the application
-   * @param packages looked through only if a listener hears more than its declaration names, such
-   *     as every object
-   * @param only whether types of all other packages are left out
+   * @param beans the application context or its bean factory
+   * @param classLoader the application's class loader
+   * @param packages the packages to scan, only if a listener accepts more types than it names, for
+   *     example any object
+   * @param only whether to exclude types outside those packages
    */
   public static ClusterEventTypes heardIn(
       BeanFactory beans, @Nullable ClassLoader classLoader, List<String> packages, boolean only) {
@@ -84,7 +84,7 @@ public final class ClusterEventTypes {
         List.of(), new Search(beans, classLoader, List.copyOf(packages), only));
   }
 
-  /** These types and one more. */
+  /** Returns a copy that also contains the given type. */
   public ClusterEventTypes and(Class<?> type) {
     var more = new ClusterEventTypes(byName.values(), search);
     more.add(type);
@@ -158,13 +158,13 @@ public final class ClusterEventTypes {
     return annotation.value();
   }
 
-  /** All of them, in no order; those in the packages included, though no listener may hear them. */
+  /** Returns all types in no particular order, including scanned types that have no listener. */
   public Collection<Class<?>> all() {
     search(null);
     return List.copyOf(byName.values());
   }
 
-  /** Number of types. */
+  /** Returns the number of types. */
   public int size() {
     return all().size();
   }

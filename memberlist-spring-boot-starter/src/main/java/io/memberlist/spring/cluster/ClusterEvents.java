@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationEventPublisher;
 
 /**
- * Cluster events of this node, both ways. Received ones are given to listeners on the thread of the
- * user messages; the own ones, and sending to single members, have a thread of their own.
+ * Sends and receives this node's cluster events. Received events are delivered on the user message
+ * thread; local delivery and direct sends to members use a separate thread.
  */
 public final class ClusterEvents implements ClusterEventPublisher, NodeMessages, AutoCloseable {
 
@@ -49,15 +49,15 @@ public final class ClusterEvents implements ClusterEventPublisher, NodeMessages,
   private volatile boolean connected;
 
   /**
-   * Sends and receives nothing yet.
+   * Creates an instance without sending or receiving anything.
    *
    * @param memberlist the node; looked up when it is needed
-   * @param types that may be received
+   * @param types the types that may be received
    * @param codecs the first that supports a type writes it
-   * @param options bounds
-   * @param locally whether the own listeners hear what is published here
-   * @param publisher gets received events
-   * @param background sends to single members, and delivers locally; its queue is bounded
+   * @param options the broadcast limits
+   * @param locally whether events published here are also delivered to local listeners
+   * @param publisher publishes received events
+   * @param background runs direct sends and local delivery; its queue is bounded
    */
   public ClusterEvents(
       Supplier<Memberlist> memberlist,
@@ -142,9 +142,9 @@ public final class ClusterEvents implements ClusterEventPublisher, NodeMessages,
   }
 
   /**
-   * Takes a user message if it is a cluster event. For a Delegate bean that owns the messages.
+   * Handles a user message if it is a cluster event. Call it from a Delegate that owns messages.
    *
-   * @return false if it is something else
+   * @return false if the message is not a cluster event
    */
   @Override
   public boolean handle(byte[] message) {
@@ -253,7 +253,7 @@ public final class ClusterEvents implements ClusterEventPublisher, NodeMessages,
     return broadcast.queue();
   }
 
-  /** Messages to send along with the gossip. For a Delegate bean that owns the messages. */
+  /** Returns the messages to piggyback on gossip. Call it from a Delegate that owns messages. */
   public List<byte[]> getBroadcasts(int overhead, int limit) {
     connected = true;
     return broadcast.queue().getBroadcasts(overhead, limit);
@@ -270,7 +270,7 @@ public final class ClusterEvents implements ClusterEventPublisher, NodeMessages,
     replaced = true;
   }
 
-  /** What became of events. */
+  /** Returns the event counts by outcome. */
   public ClusterEventCounts counts() {
     return counts;
   }

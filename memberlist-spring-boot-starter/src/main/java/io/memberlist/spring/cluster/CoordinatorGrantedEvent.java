@@ -2,7 +2,7 @@ package io.memberlist.spring.cluster;
 
 import org.springframework.context.ApplicationEvent;
 
-/** This application has become the coordinator among its instances. */
+/** Published when this instance becomes the application's coordinator. */
 public final class CoordinatorGrantedEvent extends ApplicationEvent {
   private static final long serialVersionUID = 1L;
 
@@ -10,7 +10,7 @@ public final class CoordinatorGrantedEvent extends ApplicationEvent {
     super(source);
   }
 
-  /** The bean that tells who the coordinator is. */
+  /** Returns the bean that tracks the current coordinator. */
   public MemberlistCoordinator getCoordinator() {
     return (MemberlistCoordinator) getSource();
   }

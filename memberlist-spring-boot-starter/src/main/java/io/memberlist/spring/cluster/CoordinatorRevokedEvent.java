@@ -2,7 +2,7 @@ package io.memberlist.spring.cluster;
 
 import org.springframework.context.ApplicationEvent;
 
-/** This application is no longer the coordinator among its instances. */
+/** Published when this instance stops being the application's coordinator. */
 public final class CoordinatorRevokedEvent extends ApplicationEvent {
   private static final long serialVersionUID = 1L;
 
@@ -10,7 +10,7 @@ public final class CoordinatorRevokedEvent extends ApplicationEvent {
     super(source);
   }
 
-  /** The bean that tells who the coordinator is. */
+  /** Returns the bean that tracks the current coordinator. */
   public MemberlistCoordinator getCoordinator() {
     return (MemberlistCoordinator) getSource();
   }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param codec of the body
  * @param body content, as the settings of the origin have it
  * @param common the same as every application reads it; empty if that is the body, null if there is
- *     no such form. Members of old do not look at it
+ *     no such form. Older versions ignore it
  */
 record Envelope(
     String id,

@@ -9,7 +9,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** JSON by Jackson. */
+/** A {@link ClusterEventCodec} that reads and writes JSON using Jackson. */
 public final class JacksonClusterEventCodec implements ClusterEventCodec {
 
   private static final byte[] THE_SAME = {};
@@ -17,7 +17,7 @@ public final class JacksonClusterEventCodec implements ClusterEventCodec {
   private final Supplier<JsonMapper> mapper;
   private final @Nullable Supplier<JsonMapper> standard;
 
-  /** Uses the mapper as it is; all applications of the cluster need one that is set up alike. */
+  /** Creates a codec that uses the mapper as is. All applications must configure theirs alike. */
   public JacksonClusterEventCodec(JsonMapper mapper) {
     this(() -> mapper, null);
   }
@@ -29,11 +29,11 @@ public final class JacksonClusterEventCodec implements ClusterEventCodec {
   }
 
   /**
-   * Understands other applications however each has set up its Jackson: writes with a mapper that
-   * nobody sets up, and besides with the application's own, for members that know no other and for
-   * types that need its modules.
+   * Creates a codec that works however other applications configure Jackson. It writes events with
+   * a standard mapper and also with the application's, for members that support only that form and
+   * for types that need its modules.
    *
-   * @param beans have the application's mapper; looked up when there is an event
+   * @param beans provides the application's mapper, which is looked up on the first event
    */
   public static JacksonClusterEventCodec ofApplication(BeanFactory beans) {
     Supplier<JsonMapper> standard = SingletonSupplier.of(JacksonClusterEventCodec::standard);
@@ -109,7 +109,7 @@ public final class JacksonClusterEventCodec implements ClusterEventCodec {
     }
   }
 
-  /** The origin may be set up like this application, or not at all: field names tell. */
+  /** Reads an event with the application's or the standard mapper, whichever fits its fields. */
   @Override
   public <T> T read(byte[] body, Class<T> type) {
     if (standard != null) {

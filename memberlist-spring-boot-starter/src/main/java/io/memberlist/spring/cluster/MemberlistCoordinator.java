@@ -39,11 +39,12 @@ import org.springframework.core.ResolvableType;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
- * The one instance of this application that does what only one should do: the member that started
- * first, among those that are alive. Best effort, not a lock: during a partition each side has one,
- * and for a moment there may be none or two.
+ * Selects the earliest-started live instance of this application for work that only one instance
+ * should do. This is best effort, not a lock. During a network partition each side has a
+ * coordinator, and there may briefly be none or two.
  *
- * <p>It looks at no member before somebody asks, or listens to its events; from then on regularly.
+ * <p>Members are checked periodically, but only once this bean is queried or its events have a
+ * listener.
  */
 public final class MemberlistCoordinator
     implements ApplicationListener<MemberlistEvent>,
@@ -80,13 +81,12 @@ public final class MemberlistCoordinator
   private volatile boolean looked;
 
   /**
-   * There is none yet.
+   * Creates an instance with no coordinator selected yet.
    *
    * @param memberlist the node; looked up when it is needed
-   * @param settleTime how long the view must not have changed
-   * @param minMembers alive instances below which there is none
-   * @param publisher is told when this application becomes the coordinator, and when it no longer
-   *     is
+   * @param settleTime how long the membership must have been stable
+   * @param minMembers the minimum number of live instances required for a coordinator
+   * @param publisher is notified when this instance gains or loses the coordinator role
    */
   public MemberlistCoordinator(
       Supplier<Memberlist> memberlist,
@@ -104,7 +104,7 @@ public final class MemberlistCoordinator
     this.timer = new ScheduledThreadPoolExecutor(1, threads, new DiscardPolicy());
   }
 
-  /** Listeners are known now, and the node has not started yet. */
+  /** Checks for coordinator event listeners once they are registered, before the node starts. */
   @Override
   public void afterSingletonsInstantiated() {
     if (publisher instanceof ApplicationContext context && hasListener(context)) {
@@ -133,13 +133,13 @@ public final class MemberlistCoordinator
             || adapter.supportsEventType(ResolvableType.forClass(CoordinatorRevokedEvent.class)));
   }
 
-  /** Whether this application is the coordinator. */
+  /** Returns whether this application is the coordinator. */
   public boolean isCoordinator() {
     var name = current();
     return name.isPresent() && name.get().equals(memberlist.get().config().name());
   }
 
-  /** Name of the node of the coordinator; empty if there is none. */
+  /** Returns the coordinator's node name, or empty if there is no coordinator. */
   public Optional<String> current() {
     if (memberlist.get().status() != Memberlist.Status.RUNNING) {
       return Optional.empty();

@@ -5,7 +5,7 @@ import org.springframework.core.ResolvableType;
 import org.springframework.core.ResolvableTypeProvider;
 
 /**
- * A cluster event with where it comes from, for listeners that want to know.
+ * A cluster event together with its origin, for listeners that need both.
  *
  * @param <T> type of the event
  */
@@ -25,27 +25,27 @@ public final class ReceivedClusterEvent<T> implements ResolvableTypeProvider {
     this.local = local;
   }
 
-  /** The event itself. */
+  /** Returns the event itself. */
   public T getEvent() {
     return event;
   }
 
-  /** Name of the node that published it, as it says. */
+  /** Returns the name of the publishing node, as reported by that node. */
   public String getOrigin() {
     return origin;
   }
 
-  /** The id that {@link ClusterEventPublisher#publish} returned. */
+  /** Returns the id that {@link ClusterEventPublisher#publish} returned. */
   public String getId() {
     return id;
   }
 
-  /** When it was published, by the clock of its origin. */
+  /** Returns when the event was published, according to the publishing node's clock. */
   public Instant getInstant() {
     return instant;
   }
 
-  /** Whether this application published it. */
+  /** Returns whether this application published it. */
   public boolean isLocal() {
     return local;
   }

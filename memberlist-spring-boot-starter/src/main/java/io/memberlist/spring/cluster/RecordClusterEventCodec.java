@@ -24,15 +24,15 @@ import org.springframework.util.NumberUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Records of texts, numbers, booleans, enums, bytes, other records, lists and maps with texts as
- * keys, as msgpack: for applications without Jackson. What is read follows the declared types
- * alone.
+ * A MessagePack codec for applications without Jackson. Supports records of strings, numbers,
+ * booleans, enums, bytes, other records, lists and maps with string keys. Deserialization uses only
+ * the declared types.
  */
 public final class RecordClusterEventCodec implements ClusterEventCodec {
 
   private final Map<Class<?>, Shape> shapes = new ConcurrentHashMap<>();
 
-  /** Needs nothing. */
+  /** Creates a codec. */
   public RecordClusterEventCodec() {}
 
   @Override
@@ -40,7 +40,7 @@ public final class RecordClusterEventCodec implements ClusterEventCodec {
     return "record";
   }
 
-  /** Types that contain themselves are not possible, so that no message makes reading deep. */
+  /** Returns whether the type is supported. Recursive types are not, to bound nesting depth. */
   @Override
   public boolean supports(Class<?> type) {
     return type.isRecord() && supports(ResolvableType.forClass(type), new HashSet<>());

@@ -7,10 +7,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Calls of the method do nothing unless this application is the coordinator among its instances:
+ * Skips calls to the annotated method unless this instance is the application's coordinator. Meant
  * for {@code @Scheduled} methods. Best effort, not a lock; see {@link MemberlistCoordinator}.
  *
- * <p>The method returns nothing, and is called from outside of its bean.
+ * <p>The method must return {@code void} and be called from outside its bean.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)

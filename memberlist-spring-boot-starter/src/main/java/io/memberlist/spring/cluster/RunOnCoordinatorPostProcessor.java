@@ -29,9 +29,8 @@ import org.springframework.scheduling.config.TaskManagementConfigUtils;
 import org.springframework.util.ClassUtils;
 
 /**
- * Makes {@link RunOnCoordinator} work: calls go on only where this application coordinates. Every
- * bean comes by while the application starts, so classes of Spring itself are not looked at, and
- * what makes proxies is not there before it is needed.
+ * Proxies beans so that {@link RunOnCoordinator} methods run only on the coordinator. Because it
+ * sees every bean at startup, it skips Spring's own classes and sets up proxying lazily.
  */
 public final class RunOnCoordinatorPostProcessor
     implements BeanPostProcessor, BeanFactoryAware, Ordered {
@@ -46,7 +45,7 @@ public final class RunOnCoordinatorPostProcessor
   private @Nullable BeanFactory beans;
   private @Nullable Proxies proxies;
 
-  /** Asks the coordinator at every call; it is looked up at the first. */
+  /** Creates a post-processor that looks up the coordinator lazily and checks it on each call. */
   public RunOnCoordinatorPostProcessor(Supplier<MemberlistCoordinator> coordinator) {
     this.coordinator = coordinator;
   }
@@ -56,7 +55,7 @@ public final class RunOnCoordinatorPostProcessor
     this.beans = beans;
   }
 
-  /** As the other annotations that make proxies. */
+  /** Returns the lowest precedence, like the processors of other proxy-based annotations. */
   @Override
   public int getOrder() {
     return LOWEST_PRECEDENCE;

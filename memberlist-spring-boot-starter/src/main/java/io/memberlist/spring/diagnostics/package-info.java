@@ -1,5 +1,6 @@
 /**
- * What Boot prints when the node could not be configured or started: what is wrong, and the remedy.
+ * Failure analysis that explains why the node could not be configured or started, and how to fix
+ * it.
  *
  * <p>Registered in {@code META-INF/spring.factories}. Start at {@link
  * io.memberlist.spring.diagnostics.PropertyOrigins} for how a value is traced to its file.

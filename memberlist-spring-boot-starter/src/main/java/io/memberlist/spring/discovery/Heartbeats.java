@@ -17,8 +17,8 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
- * Tells Spring Cloud that what the discovery clients find has changed: at most one event per 100
- * ms, of which the last is never lost.
+ * Notifies Spring Cloud when the discovered instances change. Publishes at most one event per 100
+ * ms and never drops the last change.
  */
 public final class Heartbeats implements ApplicationListener<MemberlistEvent>, AutoCloseable {
 
@@ -34,11 +34,11 @@ public final class Heartbeats implements ApplicationListener<MemberlistEvent>, A
   private Map<String, List<MemberlistServiceInstance>> known = Map.of();
 
   /**
-   * Watches these.
+   * Creates a listener that watches the given instances.
    *
-   * @param instances what members offer
-   * @param publisher gets the events
-   * @param node name of the own node, for the name of the thread
+   * @param instances the service instances in the cluster
+   * @param publisher publishes the heartbeat events
+   * @param node name of the local node, for the name of the thread
    */
   public Heartbeats(Instances instances, ApplicationEventPublisher publisher, String node) {
     this.instances = instances;

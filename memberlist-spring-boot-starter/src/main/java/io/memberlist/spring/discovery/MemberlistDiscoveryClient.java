@@ -4,17 +4,17 @@ import java.util.List;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 
-/** Members of the cluster for those who ask Spring Cloud. Never waits. */
+/** A Spring Cloud discovery client backed by the cluster's members. Never blocks. */
 public final class MemberlistDiscoveryClient implements DiscoveryClient {
 
   private final Instances instances;
   private final int order;
 
   /**
-   * Finds these.
+   * Creates a client for the given instances.
    *
-   * @param instances what members offer
-   * @param order among several discovery clients
+   * @param instances the service instances in the cluster
+   * @param order the order of this client among discovery clients
    */
   public MemberlistDiscoveryClient(Instances instances, int order) {
     this.instances = instances;
@@ -37,7 +37,7 @@ public final class MemberlistDiscoveryClient implements DiscoveryClient {
   }
 
   /**
-   * Whether it can find anything.
+   * Verifies that discovery is available.
    *
    * @throws IllegalStateException if the node is not running
    */

@@ -5,17 +5,17 @@ import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** As {@link MemberlistDiscoveryClient}, for reactive callers. */
+/** The reactive counterpart of {@link MemberlistDiscoveryClient}. */
 public final class MemberlistReactiveDiscoveryClient implements ReactiveDiscoveryClient {
 
   private final Instances instances;
   private final int order;
 
   /**
-   * Finds these.
+   * Creates a client for the given instances.
    *
-   * @param instances what members offer
-   * @param order among several discovery clients
+   * @param instances the service instances in the cluster
+   * @param order the order of this client among discovery clients
    */
   public MemberlistReactiveDiscoveryClient(Instances instances, int order) {
     this.instances = instances;

@@ -8,14 +8,14 @@ import java.util.Optional;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.serviceregistry.Registration;
 
-/** The own application as an instance, as it is announced now. */
+/** The local application's service instance, as currently announced. */
 public final class MemberlistRegistration implements Registration {
 
   private final Memberlist memberlist;
   private final NodeTags tags;
 
   /**
-   * Describes the own instance.
+   * Creates a registration for the local instance.
    *
    * @param memberlist the node
    * @param tags what it announces
@@ -52,7 +52,7 @@ public final class MemberlistRegistration implements Registration {
         .orElseGet(() -> tag(ServiceTags.HOST, memberlist.config().bindAddr()));
   }
 
-  /** 0 without a web server. */
+  /** Returns the port, or 0 if there is no web server. */
   @Override
   public int getPort() {
     return instance().map(ServiceInstance::getPort).orElse(0);

@@ -73,12 +73,12 @@ public final class MemberlistServiceInstance implements ServiceInstance {
     return Map.copyOf(metadata);
   }
 
-  /** The member, as it was when this was asked for. */
+  /** Returns a snapshot of the member at the time of the lookup. */
   public Node getNode() {
     return node;
   }
 
-  /** Name of the node. */
+  /** Returns the name of the node. */
   @Override
   public String getInstanceId() {
     return node.name();
@@ -89,7 +89,7 @@ public final class MemberlistServiceInstance implements ServiceInstance {
     return serviceId;
   }
 
-  /** Host name or IP address; an IPv6 address in brackets, as clients put it into addresses. */
+  /** Returns the host name or IP address. An IPv6 address is in brackets, for use in URLs. */
   @Override
   public String getHost() {
     return uri.getHost();
@@ -116,15 +116,15 @@ public final class MemberlistServiceInstance implements ServiceInstance {
   }
 
   /**
-   * Tags of the member, and where its actuator is: {@code management.port} if that is another port,
-   * {@code management.context-path} if that is not {@code /actuator}.
+   * Returns the member's tags, plus {@code management.port} if the actuator uses a separate port
+   * and {@code management.context-path} if its path is not {@code /actuator}.
    */
   @Override
   public Map<String, String> getMetadata() {
     return metadata;
   }
 
-  /** Equal if the same member is called in the same way. */
+  /** Compares the node name, service id, URI and metadata. */
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof MemberlistServiceInstance that

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
 
 /**
- * Takes the own instance out of service and back, as Spring Cloud's endpoint {@code
- * serviceregistry} does. It is registered as long as the node runs, so registering does nothing.
+ * Takes the local instance in and out of service, as used by Spring Cloud's {@code serviceregistry}
+ * endpoint. The instance is registered while the node runs, so registering it does nothing.
  */
 public final class MemberlistServiceRegistry implements ServiceRegistry<MemberlistRegistration> {
 
@@ -19,9 +19,9 @@ public final class MemberlistServiceRegistry implements ServiceRegistry<Memberli
   private final BooleanSupplier announced;
 
   /**
-   * Changes nothing yet.
+   * Creates a registry without changing the instance's status.
    *
-   * @param outOfService takes the instance out of service, or with false back
+   * @param outOfService called with true to take the instance out of service, false to restore it
    * @param announced whether it is announced as accepting traffic
    */
   public MemberlistServiceRegistry(Consumer<Boolean> outOfService, BooleanSupplier announced) {

@@ -12,7 +12,7 @@ public final class ServiceTags {
   /** {@code 1} for https, else absent. */
   public static final String SECURE = "boot.secure";
 
-  /** Port of the management server, if it is another one. */
+  /** Port of the management server, if it differs from the web server's. */
   public static final String MANAGEMENT_PORT = "boot.mgmt";
 
   /** Path of the actuator; absent for {@code /actuator}. */
@@ -24,7 +24,7 @@ public final class ServiceTags {
   /** {@code 0} while the application refuses traffic, else absent. */
   public static final String UP = "boot.up";
 
-  /** Start of the node in milliseconds since 1970, decimal. */
+  /** Start time of the node in epoch milliseconds, as a decimal string. */
   public static final String SINCE = "boot.since";
 
   /** Zone of the application. */

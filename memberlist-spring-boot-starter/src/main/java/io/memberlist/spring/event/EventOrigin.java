@@ -4,9 +4,9 @@ import io.memberlist.Memberlist;
 import java.time.Instant;
 
 /**
- * Where and when an event happened; what every {@link MemberlistEvent} is made with.
+ * Where and when an event happened. Required to create any {@link MemberlistEvent}.
  *
- * @param memberlist the node it is about, or that saw it
+ * @param memberlist the node that the event concerns or that observed it
  * @param sequence place in the order of events, from 1
  * @param at when it happened, which may be long before a slow listener sees it
  */

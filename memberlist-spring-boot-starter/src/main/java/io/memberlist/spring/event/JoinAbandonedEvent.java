@@ -1,23 +1,23 @@
 package io.memberlist.spring.event;
 
-/** The node has used up its attempts to join, and tries no more. */
+/** Published when the node has exhausted its join attempts and gives up. */
 public class JoinAbandonedEvent extends MemberlistEvent {
   private static final long serialVersionUID = 1L;
 
   private final int attempt;
 
   /**
-   * Made by the lifecycle.
+   * Creates a new event.
    *
    * @param origin where and when it happened
-   * @param attempt the last one
+   * @param attempt the number of the last attempt
    */
   public JoinAbandonedEvent(EventOrigin origin, int attempt) {
     super(origin);
     this.attempt = attempt;
   }
 
-  /** Number of the last attempt. */
+  /** Returns the number of the last attempt. */
   public int getAttempt() {
     return attempt;
   }

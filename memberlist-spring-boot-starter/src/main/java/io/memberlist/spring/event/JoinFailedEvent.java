@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** An attempt to join the cluster failed. */
+/** Published when an attempt to join the cluster fails. */
 public class JoinFailedEvent extends MemberlistEvent {
   private static final long serialVersionUID = 1L;
 
@@ -15,10 +15,10 @@ public class JoinFailedEvent extends MemberlistEvent {
   private final @Nullable Duration nextDelay;
 
   /**
-   * Made by the lifecycle.
+   * Creates a new event.
    *
    * @param origin where and when it happened
-   * @param attempt counts from 1
+   * @param attempt the attempt number, starting at 1
    * @param failures reason by seed
    * @param nextDelay pause before the next attempt, null if there is none
    */
@@ -30,17 +30,17 @@ public class JoinFailedEvent extends MemberlistEvent {
     this.nextDelay = nextDelay;
   }
 
-  /** Number of the attempt, from 1. */
+  /** Returns the number of the attempt, from 1. */
   public int getAttempt() {
     return attempt;
   }
 
-  /** Reason by seed. */
+  /** Returns the failure reason for each seed. */
   public Map<String, String> getFailures() {
     return failures;
   }
 
-  /** Pause before the next attempt, null if there is none. */
+  /** Returns the pause before the next attempt, null if there is none. */
   public @Nullable Duration getNextDelay() {
     return nextDelay;
   }

@@ -1,6 +1,6 @@
 package io.memberlist.spring.event;
 
-/** An attempt to join the cluster succeeded. */
+/** Published when an attempt to join the cluster succeeds. */
 public class JoinSucceededEvent extends MemberlistEvent {
   private static final long serialVersionUID = 1L;
 
@@ -9,12 +9,12 @@ public class JoinSucceededEvent extends MemberlistEvent {
   private final boolean rejoin;
 
   /**
-   * Made by the lifecycle.
+   * Creates a new event.
    *
    * @param origin where and when it happened
-   * @param contacted addresses that answered
-   * @param attempt counts from 1
-   * @param rejoin whether a rejoin round reached somebody
+   * @param contacted the number of other nodes' addresses that responded
+   * @param attempt the attempt number, starting at 1; 0 for a rejoin
+   * @param rejoin whether this was a rejoin rather than the initial join
    */
   public JoinSucceededEvent(EventOrigin origin, int contacted, int attempt, boolean rejoin) {
     super(origin);
@@ -23,17 +23,17 @@ public class JoinSucceededEvent extends MemberlistEvent {
     this.rejoin = rejoin;
   }
 
-  /** Number of addresses that answered. */
+  /** Returns the number of other nodes' addresses that responded. */
   public int getContacted() {
     return contacted;
   }
 
-  /** Number of the attempt, from 1; 0 for a rejoin. */
+  /** Returns the number of the attempt, from 1; 0 for a rejoin. */
   public int getAttempt() {
     return attempt;
   }
 
-  /** Whether a rejoin round reached somebody, rather than the join at start. */
+  /** Returns whether this was a rejoin rather than the initial join. */
   public boolean isRejoin() {
     return rejoin;
   }

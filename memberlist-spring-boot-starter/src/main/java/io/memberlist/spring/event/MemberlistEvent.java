@@ -6,8 +6,8 @@ import java.time.ZoneOffset;
 import org.springframework.context.ApplicationEvent;
 
 /**
- * Something happened to a node or its cluster. The source is the {@link Memberlist}, the timestamp
- * is when it happened.
+ * Base class for events about a node or its cluster. The source is the {@link Memberlist}, and the
+ * timestamp is when the event occurred.
  */
 public abstract class MemberlistEvent extends ApplicationEvent {
   private static final long serialVersionUID = 1L;
@@ -15,7 +15,7 @@ public abstract class MemberlistEvent extends ApplicationEvent {
   private final long sequence;
 
   /**
-   * For subclasses.
+   * Creates a new event.
    *
    * @param origin where and when it happened
    */
@@ -24,14 +24,14 @@ public abstract class MemberlistEvent extends ApplicationEvent {
     this.sequence = origin.sequence();
   }
 
-  /** The node this event is about, or that saw it. */
+  /** Returns the node that this event concerns or that observed it. */
   public Memberlist getMemberlist() {
     return (Memberlist) getSource();
   }
 
   /**
-   * Grows by one from event to event, also across restarts; the first is 1. Messages count on their
-   * own.
+   * Returns the sequence number, which starts at 1 and increases by one per event, even across node
+   * restarts. Messages are numbered separately.
    */
   public long getSequence() {
     return sequence;

@@ -1,8 +1,8 @@
 package io.memberlist.spring.event;
 
 /**
- * The node has ended by itself, since it could not go on as a member. It is started again, unless
- * {@code memberlist.restart} is false.
+ * Published when a fatal error stops the local node. The node is restarted unless {@code
+ * memberlist.restart} is false.
  */
 public class MemberlistFailedEvent extends MemberlistStoppedEvent {
   private static final long serialVersionUID = 1L;
@@ -10,17 +10,17 @@ public class MemberlistFailedEvent extends MemberlistStoppedEvent {
   private final Throwable cause;
 
   /**
-   * Made by the publisher.
+   * Creates a new event.
    *
    * @param origin where and when it happened
-   * @param cause why
+   * @param cause the error that stopped the node
    */
   public MemberlistFailedEvent(EventOrigin origin, Throwable cause) {
     super(origin);
     this.cause = cause;
   }
 
-  /** Why it has ended. */
+  /** Returns the error that stopped the node. */
   public Throwable getCause() {
     return cause;
   }

@@ -2,24 +2,24 @@ package io.memberlist.spring.event;
 
 import java.net.InetSocketAddress;
 
-/** The node runs; others may join it. */
+/** Published when the local node has started and other nodes can join it. */
 public class MemberlistStartedEvent extends MemberlistEvent {
   private static final long serialVersionUID = 1L;
 
   private final InetSocketAddress address;
 
   /**
-   * Made by the lifecycle.
+   * Creates a new event.
    *
    * @param origin where and when it happened
-   * @param address what others are told
+   * @param address the advertised address
    */
   public MemberlistStartedEvent(EventOrigin origin, InetSocketAddress address) {
     super(origin);
     this.address = address;
   }
 
-  /** The address that others are told. */
+  /** Returns the address advertised to other members. */
   public InetSocketAddress getAddress() {
     return address;
   }

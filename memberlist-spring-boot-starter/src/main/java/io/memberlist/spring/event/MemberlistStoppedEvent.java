@@ -1,11 +1,11 @@
 package io.memberlist.spring.event;
 
-/** The node was shut down. This is its last event until it starts again. */
+/** Published when the local node has shut down. This is its last event until it restarts. */
 public class MemberlistStoppedEvent extends MemberlistEvent {
   private static final long serialVersionUID = 1L;
 
   /**
-   * Made by the lifecycle.
+   * Creates a new event.
    *
    * @param origin where and when it happened
    */

@@ -1,15 +1,13 @@
 package io.memberlist.spring.event;
 
-/**
- * A user message arrived. Published on the library's message thread, with a sequence of its own.
- */
+/** Published on the library's message thread when a user message arrives. Numbered separately. */
 public class MessageReceivedEvent extends MemberlistEvent {
   private static final long serialVersionUID = 1L;
 
   private final byte[] payload;
 
   /**
-   * Made by the publisher.
+   * Creates a new event.
    *
    * @param origin where and when it happened
    * @param payload the message, copied
@@ -19,7 +17,7 @@ public class MessageReceivedEvent extends MemberlistEvent {
     this.payload = payload.clone();
   }
 
-  /** The message; a copy. */
+  /** Returns a copy of the message. */
   public byte[] getPayload() {
     return payload.clone();
   }

@@ -2,17 +2,17 @@ package io.memberlist.spring.event;
 
 import io.memberlist.Node;
 
-/** Somebody at another address claims the name of a node. */
+/** Published when a node at another address claims the name of an existing node. */
 public class NodeConflictEvent extends NodeEvent {
   private static final long serialVersionUID = 1L;
 
   private final transient Node other;
 
   /**
-   * Made by the publisher.
+   * Creates a new event.
    *
    * @param origin where and when it happened
-   * @param node as it was right after the change
+   * @param node the node immediately after the change
    * @param other the claimant
    */
   public NodeConflictEvent(EventOrigin origin, Node node, Node other) {
@@ -20,7 +20,7 @@ public class NodeConflictEvent extends NodeEvent {
     this.other = other;
   }
 
-  /** The claimant, who is refused; only name, address, port and metadata are known. */
+  /** Returns the rejected node. Only its name, address, port and metadata are known. */
   public Node getOther() {
     return other;
   }

@@ -2,7 +2,7 @@ package io.memberlist.spring.event;
 
 import io.memberlist.Node;
 
-/** Something happened to one node of the cluster, perhaps the own one. */
+/** Base class for events about a single node, which may be the local node. */
 public abstract class NodeEvent extends MemberlistEvent {
   private static final long serialVersionUID = 1L;
 
@@ -10,10 +10,10 @@ public abstract class NodeEvent extends MemberlistEvent {
   private final boolean local;
 
   /**
-   * For subclasses.
+   * Creates a new event.
    *
    * @param origin where and when it happened
-   * @param node as it was right after the change
+   * @param node the node immediately after the change
    */
   protected NodeEvent(EventOrigin origin, Node node) {
     super(origin);
@@ -21,12 +21,12 @@ public abstract class NodeEvent extends MemberlistEvent {
     this.local = node.name().equals(origin.memberlist().config().name());
   }
 
-  /** The node as it was right after the change. */
+  /** Returns the node as it was right after the change. */
   public Node getNode() {
     return node;
   }
 
-  /** Whether it is the own node. */
+  /** Returns whether this event is about the local node. */
   public boolean isLocal() {
     return local;
   }

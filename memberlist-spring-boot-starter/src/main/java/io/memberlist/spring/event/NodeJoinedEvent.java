@@ -3,17 +3,20 @@ package io.memberlist.spring.event;
 import io.memberlist.Node;
 import org.jspecify.annotations.Nullable;
 
-/** A node appeared, or came back after it had failed or left; also the own node at its start. */
+/**
+ * Published when a node joins or returns after failing or leaving, and for the local node when it
+ * starts.
+ */
 public class NodeJoinedEvent extends NodeEvent {
   private static final long serialVersionUID = 1L;
 
   private final transient @Nullable Node previousNode;
 
   /**
-   * Made by the publisher.
+   * Creates a new event.
    *
    * @param origin where and when it happened
-   * @param node as it was right after the change
+   * @param node the node immediately after the change
    * @param previousNode last snapshot published under that name, null if there is none
    */
   public NodeJoinedEvent(EventOrigin origin, Node node, @Nullable Node previousNode) {
@@ -21,7 +24,7 @@ public class NodeJoinedEvent extends NodeEvent {
     this.previousNode = previousNode;
   }
 
-  /** Last snapshot published under that name, null if there is none. */
+  /** Returns the last snapshot published under that name, null if there is none. */
   public @Nullable Node getPreviousNode() {
     return previousNode;
   }

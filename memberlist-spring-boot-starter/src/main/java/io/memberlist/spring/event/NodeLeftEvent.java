@@ -4,31 +4,31 @@ import io.memberlist.Node;
 import io.memberlist.NodeState;
 
 /**
- * A node is no longer a member, whatever the reason; a failure is the subclass {@link
- * NodeFailedEvent}.
+ * Published when a node stops being a member for any reason. Failures are published as the subclass
+ * {@link NodeFailedEvent}.
  */
 public class NodeLeftEvent extends NodeEvent {
   private static final long serialVersionUID = 1L;
 
   /** Why a node is gone. */
   public enum Reason {
-    /** It said goodbye. */
+    /** The node left gracefully. */
     LEFT,
-    /** It did not answer any more. */
+    /** The node stopped responding. */
     FAILED
   }
 
   /**
-   * Made by the publisher.
+   * Creates a new event.
    *
    * @param origin where and when it happened
-   * @param node as it was right after the change
+   * @param node the node immediately after the change
    */
   public NodeLeftEvent(EventOrigin origin, Node node) {
     super(origin, node);
   }
 
-  /** Why it is gone. */
+  /** Returns why the node is no longer a member. */
   public Reason getReason() {
     return getNode().state() == NodeState.LEFT ? Reason.LEFT : Reason.FAILED;
   }

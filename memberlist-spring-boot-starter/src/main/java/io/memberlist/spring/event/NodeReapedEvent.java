@@ -2,15 +2,15 @@ package io.memberlist.spring.event;
 
 import io.memberlist.Node;
 
-/** The record of a failed or left node was dropped. */
+/** Published when the record of a node that failed or left is removed. */
 public class NodeReapedEvent extends NodeEvent {
   private static final long serialVersionUID = 1L;
 
   /**
-   * Made by the publisher.
+   * Creates a new event.
    *
    * @param origin where and when it happened
-   * @param node as it was right after the change
+   * @param node the node immediately after the change
    */
   public NodeReapedEvent(EventOrigin origin, Node node) {
     super(origin, node);

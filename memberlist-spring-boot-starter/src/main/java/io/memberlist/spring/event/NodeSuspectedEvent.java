@@ -3,17 +3,17 @@ package io.memberlist.spring.event;
 import io.memberlist.Node;
 import java.util.List;
 
-/** A node did not answer somebody; it still counts as a member. */
+/** Published when a node is suspected because it failed to respond. It is still a member. */
 public class NodeSuspectedEvent extends NodeEvent {
   private static final long serialVersionUID = 1L;
 
   private final transient List<String> accusers;
 
   /**
-   * Made by the publisher.
+   * Creates a new event.
    *
    * @param origin where and when it happened
-   * @param node as it was right after the change
+   * @param node the node immediately after the change
    * @param accusers names of the nodes that could not reach it
    */
   public NodeSuspectedEvent(EventOrigin origin, Node node, List<String> accusers) {
@@ -21,7 +21,7 @@ public class NodeSuspectedEvent extends NodeEvent {
     this.accusers = List.copyOf(accusers);
   }
 
-  /** Names of the nodes that could not reach it. */
+  /** Returns the names of the nodes that could not reach it. */
   public List<String> getAccusers() {
     return accusers;
   }

@@ -1,5 +1,5 @@
 /**
- * What an application can listen to: membership changes, joins and messages as application events.
+ * Application events for membership changes, joins and messages.
  *
  * <p>Start at {@link io.memberlist.spring.event.MemberlistEvent}.
  */

@@ -4,15 +4,15 @@ import io.micrometer.common.KeyValues;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationConvention;
 
-/** The observation {@code memberlist.join}: an attempt to join. */
+/** The {@code memberlist.join} observation, which covers one join attempt. */
 public final class JoinObservation {
 
-  /** Unless there is a bean, or a global convention for these observations. */
+  /** The default convention, used unless there is a convention bean or a global convention. */
   static final Convention USUAL = new Convention() {};
 
   private JoinObservation() {}
 
-  /** An attempt. */
+  /** The context of a join attempt. */
   public static final class Context extends Observation.Context {
 
     private final int attempt;
@@ -21,13 +21,13 @@ public final class JoinObservation {
       this.attempt = attempt;
     }
 
-    /** Its number since the node started, from 1. */
+    /** Returns the attempt number since the node started, counting from 1. */
     public int getAttempt() {
       return attempt;
     }
   }
 
-  /** Name and key values; a bean of this type replaces the usual ones. */
+  /** Defines the observation's name and key values. A bean of this type replaces the default. */
   public interface Convention extends ObservationConvention<Context> {
 
     @Override

@@ -4,21 +4,21 @@ import io.micrometer.common.KeyValues;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationConvention;
 
-/** The observation {@code memberlist.leave}: the goodbye, until it has spread. */
+/** The {@code memberlist.leave} observation, which lasts until a leave has propagated. */
 public final class LeaveObservation {
 
-  /** Unless there is a bean, or a global convention for these observations. */
+  /** The default convention, used unless there is a convention bean or a global convention. */
   static final Convention USUAL = new Convention() {};
 
   private LeaveObservation() {}
 
-  /** A goodbye. */
+  /** The context of a leave. */
   public static final class Context extends Observation.Context {
 
     Context() {}
   }
 
-  /** Name and key values; a bean of this type replaces the usual ones. */
+  /** Defines the observation's name and key values. A bean of this type replaces the default. */
   public interface Convention extends ObservationConvention<Context> {
 
     @Override

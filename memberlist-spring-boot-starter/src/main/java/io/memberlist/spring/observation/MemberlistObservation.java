@@ -6,13 +6,13 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationConvention;
 import io.micrometer.observation.docs.ObservationDocumentation;
 
-/** What is observed of a node, with the names and key values that dashboards and traces see. */
+/** The observations of a node, with the names and key values used in dashboards and traces. */
 public enum MemberlistObservation implements ObservationDocumentation {
 
   /** An attempt to join. */
   JOIN(JoinObservation.Convention.class, HighCardinality.ATTEMPT),
 
-  /** The goodbye, until it has spread. */
+  /** A graceful leave, until it has propagated. */
   LEAVE(LeaveObservation.Convention.class),
 
   /** A message sent reliably. */
@@ -50,7 +50,7 @@ public enum MemberlistObservation implements ObservationDocumentation {
         LowCardinality.OUTCOME.withValue(context.getError() == null ? "success" : "failure"));
   }
 
-  /** Keys with few values, also of meters. */
+  /** Low-cardinality keys, added to both meters and traces. */
   public enum LowCardinality implements KeyName {
     /** {@code success} or {@code failure}. */
     OUTCOME {
@@ -61,7 +61,7 @@ public enum MemberlistObservation implements ObservationDocumentation {
     }
   }
 
-  /** Keys with many values, of traces only. */
+  /** High-cardinality keys, added to traces only. */
   public enum HighCardinality implements KeyName {
     /** Number of the attempt to join since the node started. */
     ATTEMPT {

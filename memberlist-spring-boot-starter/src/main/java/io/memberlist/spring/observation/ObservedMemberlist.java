@@ -23,17 +23,15 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A node whose joins, leaves and reliable sends are observed; everything else is the node's own.
- */
+/** A decorator that observes joins, leaves and reliable sends, and delegates everything else. */
 public final class ObservedMemberlist implements Memberlist {
 
   /**
-   * How observations are named; null for the registry's global convention, or else the usual one.
+   * The conventions to use. Null selects the registry's global convention, or else the default.
    *
-   * @param join of attempts to join
-   * @param leave of the goodbye
-   * @param send of reliable sends
+   * @param join the convention for join attempts
+   * @param leave the convention for leaves
+   * @param send the convention for reliable sends
    */
   public record Conventions(
       JoinObservation.@Nullable Convention join,
@@ -46,10 +44,10 @@ public final class ObservedMemberlist implements Memberlist {
   private final IntSupplier attempts;
 
   /**
-   * Observes a node.
+   * Creates a decorator for the given node.
    *
    * @param target the node
-   * @param registry takes the observations
+   * @param registry records the observations
    * @param conventions names and key values; looked up when they are needed
    * @param attempts number of attempts to join since the node started
    */

@@ -4,15 +4,15 @@ import io.micrometer.common.KeyValues;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationConvention;
 
-/** The observation {@code memberlist.send}: a message sent reliably. */
+/** The {@code memberlist.send} observation, which covers one reliable send. */
 public final class SendObservation {
 
-  /** Unless there is a bean, or a global convention for these observations. */
+  /** The default convention, used unless there is a convention bean or a global convention. */
   static final Convention USUAL = new Convention() {};
 
   private SendObservation() {}
 
-  /** A message. */
+  /** The context of a reliable send. */
   public static final class Context extends Observation.Context {
 
     private final String target;
@@ -21,13 +21,13 @@ public final class SendObservation {
       this.target = target;
     }
 
-    /** Name of the node that the message is for. */
+    /** Returns the name of the node that the message is for. */
     public String getTarget() {
       return target;
     }
   }
 
-  /** Name and key values; a bean of this type replaces the usual ones. */
+  /** Defines the observation's name and key values. A bean of this type replaces the default. */
   public interface Convention extends ObservationConvention<Context> {
 
     @Override

@@ -1,6 +1,6 @@
 /**
- * Observations of what a node does for the application: attempts to join, the goodbye, reliable
- * sends. None of probes and gossip, whose rate is constant and high.
+ * Observations of join attempts, leaves and reliable sends. Probes and gossip are not observed,
+ * because they run at a constant, high rate.
  *
  * <p>Start at {@link io.memberlist.spring.observation.ObservedMemberlist}.
  */

@@ -16,19 +16,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event of the past.
+ * Description of a past event.
  *
  * @param sequence its number
  * @param at when it happened
  * @param type name of its class
- * @param node whom it is about
+ * @param node the node it concerns
  * @param address of that node
- * @param reason of a departure: {@code LEFT} or {@code FAILED}; why the own node has ended by
- *     itself
- * @param accusers of a suspected or recovered node
+ * @param reason {@code LEFT} or {@code FAILED} for a departure, or the fatal error that stopped the
+ *     local node
+ * @param accusers the nodes that could not reach a suspected or recovered node
  * @param attempt number of an attempt to join
  * @param contacted addresses that answered an attempt to join
- * @param rejoin whether it was no join at start
+ * @param rejoin whether it was a rejoin rather than the initial join
  * @param failures reason by seed
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -17,22 +17,22 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node. The last three are shown only where one node is asked for.
+ * Description of a node. The last three components appear only when a single node is requested.
  *
- * @param name unique
+ * @param name the unique node name
  * @param address {@code host:port}
  * @param state {@code ALIVE}, {@code SUSPECT}, {@code DEAD} or {@code LEFT}
- * @param local whether it is the own node
+ * @param local whether it is the local node
  * @param incarnation 0..4294967295
  * @param since instant of the last change of state
- * @param rtt round-trip time of the last direct ack
- * @param tags if the metadata are tags
- * @param meta if there are any
- * @param protocol versions
+ * @param rtt round-trip time of the last direct ping answered
+ * @param tags the tags, if the metadata is a tag map
+ * @param meta the metadata, if any
+ * @param protocol versions of the membership protocol
  * @param delegateProtocol versions of the application's protocol
- * @param bind of the own node
- * @param probe of other nodes
- * @param suspicion of suspect nodes
+ * @param bind the bind address, for the local node only
+ * @param probe probe results, for remote nodes only
+ * @param suspicion details, for suspected nodes only
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record MemberDescriptor(
@@ -56,7 +56,7 @@ public record MemberDescriptor(
    *
    * @param bytes length
    * @param base64 content
-   * @param text the same if printable and not tags
+   * @param text the content as a string, if it is printable and not a tag map
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Meta(int bytes, String base64, @Nullable String text) {}
@@ -65,7 +65,7 @@ public record MemberDescriptor(
   public record Versions(int min, int max, int current) {}
 
   /**
-   * Where the own node listens.
+   * Where the local node listens.
    *
    * @param address IP address
    * @param port for packets and streams
@@ -74,20 +74,20 @@ public record MemberDescriptor(
   public record Bind(String address, int port, String advertiseReason) {}
 
   /**
-   * What probing found.
+   * The results of probing a node.
    *
-   * @param lastAck instant of the last direct ack
-   * @param failures probes in a row that nobody answered
+   * @param lastAck when it last answered a direct ping
+   * @param failures the number of consecutive unanswered probes
    * @param streamOnly whether only streams get through
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Probe(@Nullable String lastAck, int failures, boolean streamOnly) {}
 
   /**
-   * Why it may be declared dead.
+   * Details of a suspected failure.
    *
-   * @param accusers who could not reach it
-   * @param deadline instant when it will be, as things stand
+   * @param accusers the nodes that could not reach the member
+   * @param deadline when it is currently due to be declared dead
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Suspicion(List<String> accusers, @Nullable String deadline) {}
@@ -97,7 +97,7 @@ public record MemberDescriptor(
     return of(node, memberlist, null, null, null);
   }
 
-  /** Those in one of the states, the own node first, then by name. */
+  /** Those in one of the states, the local node first, then by name. */
   static List<MemberDescriptor> all(Memberlist memberlist, Set<NodeState> states) {
     var local = memberlist.config().name();
     return memberlist.allNodes().stream()

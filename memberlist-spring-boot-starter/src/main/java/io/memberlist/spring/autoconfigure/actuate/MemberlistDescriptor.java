@@ -14,19 +14,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code GET /actuator/memberlist} shows. Absent values are left out; times and durations are
- * ISO-8601 texts.
+ * The response of {@code GET /actuator/memberlist}. Absent values are omitted; times and durations
+ * are ISO-8601 strings.
  *
  * @param status {@code STOPPED}, {@code RUNNING} or {@code LEFT}
- * @param local name of the own node
- * @param cluster what it is a member of
+ * @param local name of the local node
+ * @param cluster a summary of the cluster
  * @param coordinator name of the coordinator, null if there is none
- * @param join how joining went
- * @param queues what waits in the node; null if not running
- * @param members records of all states, the own one first, then by name
- * @param missing members that failed and are neither back, nor dismissed, nor given up: as they
- *     were last known, the longest missing first; null if there are none
- * @param problems what keeps the node from doing its part; null if all is well
+ * @param join the join status
+ * @param queues the queue sizes; null if not running
+ * @param members nodes in any state, the local node first and the rest by name
+ * @param missing the last known state of failed members that have not returned, been forgotten or
+ *     expired, oldest failure first; null if there are none
+ * @param problems the problems that the node has detected; null if there are none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record MemberlistDescriptor(
@@ -40,7 +40,7 @@ public record MemberlistDescriptor(
     @Nullable List<MemberDescriptor> missing,
     @Nullable List<Trouble> problems) {
 
-  /** With nobody missing and no problems. */
+  /** Creates a descriptor with no missing members and no problems. */
   public MemberlistDescriptor(
       String status,
       String local,
@@ -55,8 +55,8 @@ public record MemberlistDescriptor(
   /**
    * A problem.
    *
-   * @param code what it is, for programs
-   * @param text what it is and what to do
+   * @param code the machine-readable kind of problem
+   * @param text a description and remedy
    * @param since instant when it began
    */
   public record Trouble(String code, String text, String since) {}
@@ -66,7 +66,7 @@ public record MemberlistDescriptor(
    *
    * @param label null for none
    * @param encryption whether it is on
-   * @param protocolVersion spoken
+   * @param protocolVersion the protocol version in use
    * @param healthScore local health, 0 is healthy; null if not running
    * @param size alive and suspect members; null if not running
    * @param states number of records by state; null if not running
@@ -81,10 +81,10 @@ public record MemberlistDescriptor(
       @Nullable States states) {}
 
   /**
-   * Encryption.
+   * The encryption status.
    *
    * @param enabled whether there is a key
-   * @param keys their number
+   * @param keys the number of keys
    */
   public record Encryption(boolean enabled, int keys) {}
 
@@ -92,14 +92,14 @@ public record MemberlistDescriptor(
   public record States(int alive, int suspect, int dead, int left) {}
 
   /**
-   * Joining.
+   * The join status.
    *
    * @param seeds as configured
    * @param joined whether an attempt succeeded or another member is alive
-   * @param attempts since start
-   * @param lastSuccess instant
+   * @param attempts the number of attempts since startup
+   * @param lastSuccess when an attempt last succeeded
    * @param lastFailure the last attempt that failed
-   * @param nextAttempt instant, while a retry is scheduled
+   * @param nextAttempt when the next retry is due, if one is scheduled
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Join(
@@ -113,15 +113,15 @@ public record MemberlistDescriptor(
   /**
    * A failed attempt.
    *
-   * @param at instant
+   * @param at when it failed
    * @param failures reason by seed
    */
   public record Failure(String at, Map<String, String> failures) {}
 
   /**
-   * Entries that wait.
+   * The number of entries in each queue.
    *
-   * @param broadcasts rumours to spread
+   * @param broadcasts gossip messages to propagate
    * @param handoff for the protocol thread
    * @param messages user messages
    * @param callbacks for delegates

@@ -18,11 +18,11 @@ import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 
 /**
- * The cluster as this node sees it, and what can be done with the node. {@link
- * MemberlistEndpointWebExtension} offers it over HTTP, {@link MemberlistEndpointJmxExtension} over
+ * Actuator endpoint for inspecting the cluster and managing the local node. {@link
+ * MemberlistEndpointWebExtension} exposes it over HTTP, {@link MemberlistEndpointJmxExtension} over
  * JMX.
  *
- * <p>Reading takes a snapshot and never waits.
+ * <p>Read operations use a snapshot and never block.
  */
 @Endpoint(id = "memberlist", defaultAccess = Access.READ_ONLY)
 public class MemberlistEndpoint {
@@ -49,14 +49,14 @@ public class MemberlistEndpoint {
     this.events = events;
   }
 
-  /** Everything at a glance. */
+  /** Returns an overview of the node and the cluster. */
   @ReadOperation
   public MemberlistDescriptor memberlist() {
     return cluster.get();
   }
 
   /**
-   * {@code members}, {@code keys}, {@code config} or {@code events}.
+   * Returns the {@code members}, {@code keys}, {@code config} or {@code events} section.
    *
    * @param state states of the members to show, separated by commas; null for all
    */
@@ -70,7 +70,7 @@ public class MemberlistEndpoint {
     };
   }
 
-  /** One member: {@code members} and its name. */
+  /** Returns the named member. The section must be {@code members}. */
   public MemberDescriptor entry(String section, String... name) {
     if (!section.equals("members")) {
       throw unknown(section);
@@ -83,12 +83,12 @@ public class MemberlistEndpoint {
   }
 
   /**
-   * {@code join}, {@code leave}, {@code start}, {@code sync}, or {@code keys} to add a key.
+   * Performs {@code join}, {@code leave}, {@code start}, {@code sync} or {@code keys} (adds a key).
    *
    * @param seeds for join, separated by commas; null for the configured ones
    * @param timeout for join and leave; null for 10 s
    * @param key for keys, in base64
-   * @param primary for keys: whether it encrypts from now on
+   * @param primary for keys, whether to make it the primary key
    */
   public @Nullable Object operate(
       String operation,
@@ -109,7 +109,7 @@ public class MemberlistEndpoint {
     };
   }
 
-  /** {@code tags} and a name sets a tag; {@code keys} and a fingerprint makes a key primary. */
+  /** Sets a tag by name ({@code tags}) or makes a key primary by fingerprint ({@code keys}). */
   public Object change(String section, String[] name, @Nullable String value) {
     return switch (section) {
       case "tags" -> node.setTag(join(name), value, NodeOperations.USUAL_LIMIT);
@@ -119,7 +119,7 @@ public class MemberlistEndpoint {
   }
 
   /**
-   * {@code tags} and a name, {@code keys} and a fingerprint, or {@code members} and a name.
+   * Removes an entry from {@code tags} or {@code members} by name, or {@code keys} by fingerprint.
    *
    * @return always null
    */

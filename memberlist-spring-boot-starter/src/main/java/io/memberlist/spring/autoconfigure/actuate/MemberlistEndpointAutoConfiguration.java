@@ -31,7 +31,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
-/** The node in the actuator: {@code /actuator/memberlist}, where it is exposed, and the info. */
+/** Auto-configuration for {@code /actuator/memberlist}, if exposed, and the info contributor. */
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
 @ConditionalOnNotExcluded
 @ConditionalOnClass({Endpoint.class, ConditionalOnAvailableEndpoint.class})

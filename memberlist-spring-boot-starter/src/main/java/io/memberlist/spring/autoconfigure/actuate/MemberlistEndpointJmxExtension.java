@@ -9,8 +9,8 @@ import org.springframework.boot.actuate.endpoint.jmx.annotation.EndpointJmxExten
 import org.springframework.boot.convert.DurationStyle;
 
 /**
- * {@link MemberlistEndpoint} over JMX: an operation by its name, with arguments that a person can
- * type into a console.
+ * JMX extension of {@link MemberlistEndpoint}. Operations are selected by name and take arguments
+ * that can be typed into a console.
  */
 @EndpointJmxExtension(endpoint = MemberlistEndpoint.class)
 public class MemberlistEndpointJmxExtension {
@@ -21,19 +21,19 @@ public class MemberlistEndpointJmxExtension {
     this.delegate = delegate;
   }
 
-  /** As {@link MemberlistEndpoint#section}. */
+  /** Delegates to {@link MemberlistEndpoint#section}. */
   @ReadOperation
   public Object section(String section, @Nullable String state) {
     return delegate.section(section, state);
   }
 
-  /** As {@link MemberlistEndpoint#entry}. */
+  /** Delegates to {@link MemberlistEndpoint#entry}. */
   @ReadOperation
   public Object entry(String section, String name) {
     return delegate.entry(section, name);
   }
 
-  /** As {@link MemberlistEndpoint#operate}. */
+  /** Delegates to {@link MemberlistEndpoint#operate}. */
   @WriteOperation
   public @Nullable Object operate(
       String operation,
@@ -48,13 +48,13 @@ public class MemberlistEndpointJmxExtension {
     return text == null || text.isBlank() ? null : DurationStyle.detectAndParse(text.strip());
   }
 
-  /** As {@link MemberlistEndpoint#change}. */
+  /** Delegates to {@link MemberlistEndpoint#change}. */
   @WriteOperation
   public Object change(String section, String name, @Nullable String value) {
     return delegate.change(section, new String[] {name}, value);
   }
 
-  /** As {@link MemberlistEndpoint#remove}. */
+  /** Delegates to {@link MemberlistEndpoint#remove}. */
   @DeleteOperation
   public void remove(String section, String name) {
     delegate.remove(section, name);

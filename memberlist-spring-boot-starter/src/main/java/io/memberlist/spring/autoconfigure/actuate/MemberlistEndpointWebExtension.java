@@ -14,7 +14,7 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
 
 /**
- * {@link MemberlistEndpoint} over HTTP: paths, and status codes.
+ * Web extension of {@link MemberlistEndpoint} that maps paths and HTTP status codes.
  *
  * <p>Each operation takes the whole path as one selector. With a second one in front of it, Spring
  * Boot puts both into the array on WebFlux, and since 4.2 on Web MVC, too.
@@ -30,7 +30,7 @@ public class MemberlistEndpointWebExtension {
     this.memberlist = memberlist;
   }
 
-  /** {@link #section}, or {@link #entry} if a name follows. */
+  /** Dispatches to {@link #section}, or to {@link #entry} if the path includes a name. */
   @ReadOperation
   public WebEndpointResponse<Object> read(
       @Selector(match = Match.ALL_REMAINING) String[] path, @Nullable String state) {
@@ -41,7 +41,7 @@ public class MemberlistEndpointWebExtension {
     };
   }
 
-  /** {@link #operate}, or {@link #change} if a name follows. */
+  /** Dispatches to {@link #operate}, or to {@link #change} if the path includes a name. */
   @WriteOperation
   public WebEndpointResponse<Object> write(
       @Selector(match = Match.ALL_REMAINING) String[] path,
@@ -57,7 +57,7 @@ public class MemberlistEndpointWebExtension {
     };
   }
 
-  /** {@link #remove}. */
+  /** Dispatches to {@link #remove}. */
   @DeleteOperation
   public WebEndpointResponse<Object> delete(@Selector(match = Match.ALL_REMAINING) String... path) {
     return path.length == 0 ? refused(nothing()) : remove(path[0], rest(path));
@@ -74,17 +74,17 @@ public class MemberlistEndpointWebExtension {
     return Arrays.copyOfRange(path, 1, path.length);
   }
 
-  /** As {@link MemberlistEndpoint#section}: 200, 400, 404. */
+  /** Calls {@link MemberlistEndpoint#section}. Status codes: 200, 400, 404. */
   public WebEndpointResponse<Object> section(String section, @Nullable String state) {
     return respond(() -> delegate.section(section, state));
   }
 
-  /** As {@link MemberlistEndpoint#entry}: 200, 404. */
+  /** Calls {@link MemberlistEndpoint#entry}. Status codes: 200, 404. */
   public WebEndpointResponse<Object> entry(String section, String... name) {
     return respond(() -> delegate.entry(section, name));
   }
 
-  /** As {@link MemberlistEndpoint#operate}: 200, 204, 400, 404, 409, 502, 503. */
+  /** Calls {@link MemberlistEndpoint#operate}. Status codes: 200, 204, 400, 404, 409, 502, 503. */
   public WebEndpointResponse<Object> operate(
       String operation,
       @Nullable String seeds,
@@ -94,12 +94,12 @@ public class MemberlistEndpointWebExtension {
     return respond(() -> delegate.operate(operation, seeds, timeout, key, primary));
   }
 
-  /** As {@link MemberlistEndpoint#change}: 200, 400, 404, 409, 503, 504. */
+  /** Calls {@link MemberlistEndpoint#change}. Status codes: 200, 400, 404, 409, 503, 504. */
   public WebEndpointResponse<Object> change(String section, String[] name, @Nullable String value) {
     return respond(() -> delegate.change(section, name, value));
   }
 
-  /** As {@link MemberlistEndpoint#remove}: 204, 404, 409, 503. */
+  /** Calls {@link MemberlistEndpoint#remove}. Status codes: 204, 404, 409, 503. */
   public WebEndpointResponse<Object> remove(String section, String... name) {
     return respond(() -> delegate.remove(section, name));
   }

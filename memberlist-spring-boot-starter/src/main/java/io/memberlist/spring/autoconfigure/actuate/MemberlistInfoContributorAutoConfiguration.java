@@ -4,10 +4,10 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.annotation.Import;
 
 /**
- * The node in {@code /actuator/info}.
+ * Auto-configuration that adds the node to {@code /actuator/info}.
  *
- * @deprecated a part of {@link MemberlistEndpointAutoConfiguration}; for those who exclude it or
- *     import it by itself
+ * @deprecated now part of {@link MemberlistEndpointAutoConfiguration}; retained for applications
+ *     that exclude or import it directly
  */
 @Deprecated(since = "1.0")
 @AutoConfiguration(after = MemberlistEndpointAutoConfiguration.class)

@@ -8,8 +8,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.context.annotation.Bean;
 
 /**
- * Masks keys in {@code /env} and {@code /configprops}, whether or not our own endpoint is exposed
- * and the node enabled: the properties are there all the same.
+ * Masks keys in {@code /env} and {@code /configprops}. Applies even if the memberlist endpoint is
+ * not exposed or the node is disabled, because the properties are still present.
  */
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
 @ConditionalOnClass(SanitizingFunction.class)

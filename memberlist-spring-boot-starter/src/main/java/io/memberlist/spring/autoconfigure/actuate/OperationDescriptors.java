@@ -5,22 +5,22 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Smaller answers of the endpoint, a record each. */
+/** Records for the endpoint's smaller responses. */
 public final class OperationDescriptors {
 
   private OperationDescriptors() {}
 
-  /** Members, the own one first. */
+  /** The members, local node first. */
   public record Members(List<MemberDescriptor> members) {}
 
-  /** The last events, newest first. */
+  /** The most recent events, newest first. */
   public record Events(List<EventDescriptor> events) {}
 
   /** The keyring, primary key first. */
   public record Keys(boolean enabled, List<Key> keys) {}
 
   /**
-   * A key, never its value.
+   * Description of a key, without its value.
    *
    * @param fingerprint first 8 bytes of SHA-256 in hexadecimal digits
    * @param bits 128, 192 or 256
@@ -28,13 +28,13 @@ public final class OperationDescriptors {
    */
   public record Key(String fingerprint, int bits, boolean primary) {}
 
-  /** The effective configuration by name of the property. */
+  /** The effective configuration, keyed by property name. */
   public record Configuration(Map<String, Object> config) {}
 
   /**
    * A setting.
    *
-   * @param value number, boolean, text, list or map; null if there is none
+   * @param value number, boolean, string, list or map; null if there is none
    * @param source {@code preset}, {@code property} or {@code customizer}
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -44,9 +44,9 @@ public final class OperationDescriptors {
   public record Secret(boolean set) {}
 
   /**
-   * What came of joining.
+   * The result of a join.
    *
-   * @param contacted addresses of others that answered
+   * @param contacted the number of other nodes' addresses that responded
    * @param failures reason by seed, if none answered
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -58,14 +58,14 @@ public final class OperationDescriptors {
   /** State of the node. */
   public record Status(String status) {}
 
-  /** Tags that the application chose for the own node. */
+  /** The application tags of the local node. */
   public record OwnTags(Map<String, String> tags) {}
 
   /**
-   * Why something was refused.
+   * The reason a request was rejected.
    *
-   * @param error a sentence
-   * @param property the field of the request that is to blame
+   * @param error the error message
+   * @param property the request field that caused the error
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Failure(String error, @Nullable String property) {}

@@ -40,7 +40,7 @@ public final class ServiceAnnouncement
   private volatile boolean accepting;
   private volatile boolean outOfService;
 
-  /** Announces what the properties say, in the tags of that node. */
+  /** Creates an announcement that publishes the given properties in the node's tags. */
   public ServiceAnnouncement(
       MemberlistDiscoveryProperties properties,
       NodeTags tags,
@@ -54,7 +54,7 @@ public final class ServiceAnnouncement
     tags.beforeAnnouncing(this::describe);
   }
 
-  /** Of the own context only: those of child contexts bubble up. */
+  /** Tracks the readiness of this context, ignoring events propagated from child contexts. */
   @Override
   public void onApplicationEvent(AvailabilityChangeEvent<ReadinessState> event) {
     if (event.getSource() instanceof ApplicationContext source && source != context) {
@@ -64,13 +64,13 @@ public final class ServiceAnnouncement
     update();
   }
 
-  /** Takes this instance out of service, or back, whatever the application's readiness. */
+  /** Sets whether this instance is out of service regardless of the application's readiness. */
   public void setOutOfService(boolean out) {
     outOfService = out;
     update();
   }
 
-  /** Whether others are told that this instance accepts traffic. */
+  /** Returns whether this instance is announced as accepting traffic. */
   public boolean isUp() {
     return !outOfService && (accepting || !properties.isFollowReadiness());
   }

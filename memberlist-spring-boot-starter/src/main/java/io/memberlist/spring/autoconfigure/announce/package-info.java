@@ -1,5 +1,5 @@
 /**
- * Announcing the application as an instance of a service; needs no Spring Cloud.
+ * Announces the application as a service instance. Does not require Spring Cloud.
  *
  * <p>Start at {@link io.memberlist.spring.autoconfigure.announce.ServiceAnnouncement}.
  */

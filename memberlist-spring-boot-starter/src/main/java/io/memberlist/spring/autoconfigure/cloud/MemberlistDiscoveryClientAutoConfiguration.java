@@ -6,10 +6,10 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.context.annotation.Import;
 
 /**
- * Members for those who ask Spring Cloud and wait for the answer.
+ * Auto-configuration for the blocking Spring Cloud discovery client.
  *
- * @deprecated a part of {@link MemberlistInstancesAutoConfiguration}; for those who exclude it or
- *     import it by itself
+ * @deprecated now part of {@link MemberlistInstancesAutoConfiguration}; retained for applications
+ *     that exclude or import it directly
  */
 @Deprecated(since = "1.0")
 @AutoConfiguration(after = MemberlistInstancesAutoConfiguration.class)

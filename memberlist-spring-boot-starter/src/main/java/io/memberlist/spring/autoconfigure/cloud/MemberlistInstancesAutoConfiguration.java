@@ -32,7 +32,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Fallback;
 import reactor.core.publisher.Flux;
 
-/** Members as instances of services for Spring Cloud: discovery clients and load balancing. */
+/** Auto-configuration for Spring Cloud discovery clients and load balancing across members. */
 @AutoConfiguration(
     after = MemberlistAutoConfiguration.class,
     beforeName = {

@@ -21,8 +21,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * For the context that Spring Cloud makes for each service; not a {@code @Configuration}, so that
- * no component scan picks it up.
+ * Configures the context that Spring Cloud creates for each service; not a {@code @Configuration},
+ * so that no component scan picks it up.
  */
 public class MemberlistLoadBalancerClientConfiguration {
 

@@ -1,5 +1,5 @@
 /**
- * Discovery and load balancing by Spring Cloud.
+ * Auto-configuration for Spring Cloud discovery and load balancing.
  *
  * <p>Start at {@link
  * io.memberlist.spring.autoconfigure.cloud.MemberlistInstancesAutoConfiguration}.

@@ -4,10 +4,10 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.annotation.Import;
 
 /**
- * Removals from caches on all members.
+ * Auto-configuration for cluster-wide cache eviction.
  *
- * @deprecated a part of {@link MemberlistClusterEventsAutoConfiguration}; for those who exclude it
- *     or import it by itself
+ * @deprecated now part of {@link MemberlistClusterEventsAutoConfiguration}; retained for
+ *     applications that exclude or import it directly
  */
 @Deprecated(since = "1.0")
 @AutoConfiguration(after = MemberlistClusterEventsAutoConfiguration.class)

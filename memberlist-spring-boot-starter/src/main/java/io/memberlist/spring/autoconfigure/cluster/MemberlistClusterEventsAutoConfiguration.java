@@ -45,7 +45,7 @@ import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
-/** Application events for all members, and with them removals from caches. */
+/** Auto-configuration for cluster-wide application events and cache eviction. */
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
 @ConditionalOnNotExcluded
 @ConditionalOnBean(name = "memberlistJoinBoard")

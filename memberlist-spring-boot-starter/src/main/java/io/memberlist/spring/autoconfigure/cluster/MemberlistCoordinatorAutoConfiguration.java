@@ -21,7 +21,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
-/** A coordinator among the instances of the application. */
+/** Auto-configuration for choosing a coordinator among the instances of the application. */
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
 @ConditionalOnBean(name = "memberlistJoinBoard")
 @ConditionalOnSingleCandidate(Memberlist.class)

@@ -1,5 +1,5 @@
 /**
- * Cluster events and the coordinator, switched by properties.
+ * Auto-configuration for cluster events and the coordinator, controlled by properties.
  *
  * <p>Start at {@link
  * io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration}.

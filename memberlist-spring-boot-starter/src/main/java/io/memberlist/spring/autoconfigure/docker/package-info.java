@@ -1,5 +1,5 @@
 /**
- * Members that run in containers of Docker Compose or Testcontainers, as seeds.
+ * Support for using members in Docker Compose or Testcontainers containers as seeds.
  *
  * <p>Start at {@link io.memberlist.spring.autoconfigure.docker.KnownImages}.
  */

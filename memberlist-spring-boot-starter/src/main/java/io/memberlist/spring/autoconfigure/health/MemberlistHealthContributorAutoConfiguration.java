@@ -23,9 +23,9 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 
 /**
- * Health of the node, unless {@code management.health.memberlist.enabled} is false; several nodes
- * are told apart by the names of their beans. Where the starter is switched off it is unknown, for
- * a health group may name it all the same.
+ * Auto-configuration for the node's health indicator, unless {@code
+ * management.health.memberlist.enabled} is false. Multiple nodes are identified by bean name. If
+ * the starter is disabled, the indicator reports unknown, as a health group may still refer to it.
  */
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
 @ConditionalOnClass({HealthContributor.class, ConditionalOnEnabledHealthIndicator.class})

@@ -14,7 +14,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 
-/** Meters of the node in every registry. */
+/** Auto-configuration that binds the node's meters to every registry. */
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
 @ConditionalOnClass({MeterRegistry.class, MeterBinder.class})
 @ConditionalOnBean(value = Memberlist.class, name = "memberlistJoinBoard")

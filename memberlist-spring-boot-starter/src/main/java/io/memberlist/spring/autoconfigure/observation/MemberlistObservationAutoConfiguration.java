@@ -17,7 +17,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.context.annotation.Bean;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Joins, leaves and reliable sends as observations. */
+/** Auto-configuration for observing joins, leaves and reliable sends. */
 @AutoConfiguration(
     after = MemberlistAutoConfiguration.class,
     afterName =

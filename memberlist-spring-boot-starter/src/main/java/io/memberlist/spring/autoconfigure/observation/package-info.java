@@ -1,5 +1,5 @@
 /**
- * Observations of the node, where Micrometer's registry of them is.
+ * Auto-configuration for observing the node when a Micrometer observation registry is present.
  *
  * <p>Start at {@link
  * io.memberlist.spring.autoconfigure.observation.MemberlistObservationAutoConfiguration}.
