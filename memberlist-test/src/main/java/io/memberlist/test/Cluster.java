@@ -4,62 +4,60 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** A cluster under test; its nodes are called {@code node-1} and up. */
+/** A cluster under test. Its nodes are named {@code node-1}, {@code node-2} and so on. */
 public interface Cluster extends AutoCloseable {
 
-  /** All nodes, those that do not run included. */
+  /** Returns all nodes, including those that are not running. */
   List<? extends ClusterNode> nodes();
 
   /**
-   * A node by number, from 1.
+   * Returns the node with the given number, starting at 1.
    *
    * @throws IllegalArgumentException if there is none
    */
   ClusterNode node(int number);
 
   /**
-   * A node by name.
+   * Returns the node with the given name.
    *
    * @throws IllegalArgumentException if there is none
    */
   ClusterNode node(String name);
 
-  /** What all nodes told their applications. */
+  /** Returns the membership events reported by all nodes. */
   EventHistory history();
 
-  /** Cuts the named nodes off from all others, both ways; earlier cuts stay. */
+  /** Isolates the named nodes from all others in both directions. Earlier partitions remain. */
   void partition(String... names);
 
-  /** Ends all cuts. */
+  /** Removes all partitions. */
   void heal();
 
-  /**
-   * Whether every node that runs and has not left has exactly those nodes as members, all alive.
-   */
+  /** Returns whether the running nodes that have not left see exactly one another, all alive. */
   boolean converged();
 
   /**
-   * Waits until {@link #converged()}, five minutes of virtual time or one minute of real time.
+   * Waits until {@link #converged()}, for up to five minutes of virtual time or one of real time.
    *
-   * @throws AssertionError if that time is over
+   * @throws AssertionError if the time limit is exceeded
    */
   void awaitConverged();
 
   /**
    * Waits until {@link #converged()}.
    *
-   * @throws AssertionError if that takes longer
+   * @throws AssertionError if the time limit is exceeded
    */
   void awaitConverged(Duration limit);
 
   /**
    * Waits until a condition holds.
    *
-   * @throws AssertionError if that takes longer
+   * @throws AssertionError if the time limit is exceeded
    */
   void awaitUntil(BooleanSupplier condition, Duration limit);
 
-  /** Ends all nodes. */
+  /** Stops all nodes. */
   @Override
   void close();
 }

@@ -3,34 +3,34 @@ package io.memberlist.test;
 import io.memberlist.Memberlist;
 import java.util.List;
 
-/** A node of a cluster under test, and what became known of its application. */
+/** A node of a cluster under test, with a record of what its application received. */
 public interface ClusterNode {
 
-  /** Name in the cluster. */
+  /** Returns the name in the cluster. */
   String name();
 
-  /** What the application of this node holds; the same object after a restart. */
+  /** Returns the node's {@link Memberlist}, which stays the same instance across restarts. */
   Memberlist memberlist();
 
-  /** Whether its process runs. */
+  /** Returns whether the node is running. */
   boolean running();
 
-  /** The process ends without a goodbye; nothing if it does not run. */
+  /** Stops the node abruptly, without leaving the cluster. Does nothing if it is not running. */
   void kill();
 
   /**
-   * The process starts again, with an empty memory, and joins through the others that run.
+   * Restarts the node with no previous state and joins through the other running nodes.
    *
-   * @throws IllegalStateException if it runs
+   * @throws IllegalStateException if the node is running
    */
   void restart();
 
-  /** What it told its application; a copy of this moment. */
+  /** Returns a snapshot of the membership events that this node has reported. */
   EventHistory events();
 
-  /** Messages that its application received, in order; copies of this moment. */
+  /** Returns copies of the messages that the application has received so far, in order. */
   List<byte[]> messages();
 
-  /** What its delegates threw; the node goes on, as in production. */
+  /** Returns the exceptions thrown by delegates. As in production, they do not stop the node. */
   List<Throwable> failures();
 }

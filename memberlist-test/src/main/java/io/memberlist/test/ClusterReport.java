@@ -1,10 +1,10 @@
 package io.memberlist.test;
 
-/** Goes along with the failure of a test and tells how to repeat the run. */
+/** Attached to a test failure to explain how to reproduce the run. */
 public final class ClusterReport extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /** With what to tell; has no stack trace. */
+  /** Creates a report with the given message and no stack trace. */
   public ClusterReport(String text) {
     super(text, null, false, false);
   }

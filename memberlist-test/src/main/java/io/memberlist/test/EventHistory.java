@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * What the nodes of a cluster told their applications, in order. Grows while the cluster runs; the
- * narrowed histories are copies of one moment. May be used by any thread.
+ * The membership events reported by the nodes of a cluster, in order. The history grows while the
+ * cluster runs; filtered histories are snapshots. Thread-safe.
  */
 public final class EventHistory {
 
@@ -33,22 +33,22 @@ public final class EventHistory {
     wait(Math.max(1, NANOSECONDS.toMillis(nanos)));
   }
 
-  /** Everything so far. */
+  /** Returns all events recorded so far, in order. */
   public synchronized List<Notice> all() {
     return List.copyOf(notices);
   }
 
-  /** What one node told. */
+  /** Returns the events reported by the given node. */
   public EventHistory seenBy(String observer) {
     return narrowed(notice -> notice.observer().equals(observer));
   }
 
-  /** What was told of one member. */
+  /** Returns the events about the given member. */
   public EventHistory about(String subject) {
     return narrowed(notice -> notice.subject().name().equals(subject));
   }
 
-  /** What was told of a kind. */
+  /** Returns the events of the given kind. */
   public EventHistory of(Kind kind) {
     return narrowed(notice -> notice.kind() == kind);
   }
@@ -57,12 +57,12 @@ public final class EventHistory {
     return new EventHistory(new ArrayList<>(all().stream().filter(wanted).toList()));
   }
 
-  /** Forgets everything so far. */
+  /** Discards all events recorded so far. */
   public synchronized void clear() {
     notices.clear();
   }
 
-  /** One line each. */
+  /** Returns the events, one per line. */
   @Override
   public String toString() {
     return String.join("\n", all().stream().map(Notice::toString).toList());

@@ -3,16 +3,16 @@ package io.memberlist.test;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What to print of a cluster in virtual time when a test has failed. */
+/** Formats the state of a virtual cluster after a test failure. */
 public final class FailureReport {
 
   private FailureReport() {}
 
   /**
-   * One line: seed, virtual time, how to repeat the run.
+   * Returns one line with the random seed, the virtual time and how to reproduce the run.
    *
-   * @param annotation what takes the seed as an attribute, such as {@code @MemberlistCluster}; null
-   *     if there is none
+   * @param annotation the annotation that accepts the seed, such as {@code @MemberlistCluster};
+   *     null if there is none
    */
   public static String summary(VirtualCluster cluster, @Nullable String annotation) {
     var attribute = annotation == null ? "" : annotation + "(seed = " + cluster.seed() + ") or ";
@@ -26,7 +26,7 @@ public final class FailureReport {
         cluster.seed());
   }
 
-  /** The summary, what the nodes see, and the last messages. */
+  /** Returns the summary, each node's view of the cluster and the most recent messages. */
   public static String full(VirtualCluster cluster, @Nullable String annotation) {
     var text = new StringBuilder(summary(cluster, annotation));
     text.append(Views.of(cluster.nodes()));

@@ -9,16 +9,16 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Gives every test method of a class, or one method, a cluster of its own, as a parameter:
+ * Injects a fresh cluster as a parameter into one test method, or every test method of a class:
  *
  * <ul>
  *   <li>{@link VirtualCluster} (or {@link Cluster}): in memory, in virtual time. Nothing waits, and
- *       a seed decides everything that chance has a part in.
- *   <li>{@link RealCluster}: real nodes with sockets and threads, on free ports of loopback.
+ *       a seed determines all random behaviour.
+ *   <li>{@link RealCluster}: real nodes with sockets and threads, on free loopback ports.
  * </ul>
  *
  * A test class that implements {@link NodeConfigurer} configures the nodes. When a test fails, the
- * seed, the virtual time and the last messages are printed, with the way to repeat the run.
+ * seed, the virtual time and the last messages are printed, with instructions to reproduce the run.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
@@ -30,15 +30,15 @@ public @interface MemberlistCluster {
   /** Number of nodes. */
   int nodes() default 3;
 
-  /** Whether they have joined and know each other; otherwise they run and know nobody. */
+  /** Whether the nodes start out joined. If false, they run but do not know one another. */
   boolean joined() default true;
 
   /**
-   * The seed of all chance in virtual time; 0 takes another one in each test. The property {@value
-   * Seeds#PROPERTY} of JVM or JUnit overrides it.
+   * The random seed of a virtual cluster; 0 picks a new one for each test. The JVM or JUnit
+   * property {@value Seeds#PROPERTY} overrides it.
    */
   long seed() default 0;
 
-  /** Configures the nodes, before the test class does; has a constructor without parameters. */
+  /** A configurer applied before that of the test class. Must have a no-argument constructor. */
   Class<? extends NodeConfigurer> configurer() default NodeConfigurer.class;
 }

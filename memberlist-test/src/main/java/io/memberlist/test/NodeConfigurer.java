@@ -3,18 +3,18 @@ package io.memberlist.test;
 import io.memberlist.Config;
 
 /**
- * Says what the nodes of a cluster under test are like; above all, which delegates they have. A
- * test class that implements it configures the clusters of its own tests.
+ * Configures the nodes of a cluster under test, in particular their delegates. A test class that
+ * implements it configures the clusters of its own tests.
  */
 @FunctionalInterface
 public interface NodeConfigurer {
 
   /**
    * Changes the configuration of one node before the cluster starts. Name, address, port and
-   * transport are the cluster's matter: what is set here does not count.
+   * transport are set by the cluster, so changes to them are ignored.
    *
    * @param node name of the node, {@code node-1} and up
-   * @param config preset already, to be changed
+   * @param config the builder to modify, with the preset already applied
    */
   void configure(String node, Config.Builder config);
 }

@@ -5,34 +5,34 @@ import java.time.Duration;
 import java.util.Locale;
 
 /**
- * Something that a node told its application about a member.
+ * A membership event that a node reported to its application.
  *
  * @param at time since the start of the cluster; virtual time in a virtual one
- * @param observer name of the node that told it
+ * @param observer name of the node that reported it
  * @param kind what happened
- * @param subject the member afterwards
+ * @param subject the member after the event
  */
 public record Notice(Duration at, String observer, Kind kind, Node subject) {
 
   /** What can happen to a member. */
   public enum Kind {
-    /** It appeared, or came back. */
+    /** The member joined or returned. */
     JOINED,
-    /** It said goodbye. */
+    /** The node left gracefully. */
     LEFT,
-    /** It was declared dead. */
+    /** The member was declared dead. */
     FAILED,
-    /** Its metadata, versions or address changed. */
+    /** The member's metadata, versions or address changed. */
     UPDATED,
-    /** Others could not reach it. */
+    /** Other nodes could not reach the member. */
     SUSPECTED,
-    /** It was suspected, and proved to be alive. */
+    /** The member was suspected but turned out to be alive. */
     RECOVERED,
-    /** The record of it was dropped. */
+    /** The member's record was removed. */
     REAPED
   }
 
-  /** As {@code 1.250 s: node-1 saw node-2 FAILED}. */
+  /** Returns a string such as {@code 1.250 s: node-1 saw node-2 FAILED}. */
   @Override
   public String toString() {
     return String.format(

@@ -10,9 +10,9 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
- * A cluster of real nodes in this process: sockets on free ports of loopback, threads, and real
- * time. For what virtual time cannot show: threads, transports, the machine. Waits for conditions,
- * never for a fixed time.
+ * A cluster of real nodes in this process, using free loopback ports, threads and real time. Use it
+ * for what virtual time cannot test, such as threading, transports and the machine itself. It waits
+ * for conditions, never for a fixed time.
  *
  * <pre>{@code
  * try (var cluster = RealCluster.ofNodes(3).joined()) {
@@ -33,7 +33,7 @@ public final class RealCluster implements Cluster {
 
   RealCluster() {}
 
-  /** Describes a cluster of so many nodes. */
+  /** Returns a builder for a cluster with the given number of nodes. */
   public static RealClusterBuilder ofNodes(int number) {
     return new RealClusterBuilder(number);
   }
@@ -70,7 +70,7 @@ public final class RealCluster implements Cluster {
     return history;
   }
 
-  /** Packets are lost and connections fail; those that are open stay. */
+  /** Isolates the named nodes. Packets are lost and new connections fail; open ones survive. */
   @Override
   public void partition(String... names) {
     var one = Arrays.stream(names).map(name -> node(name).name()).collect(Collectors.toSet());

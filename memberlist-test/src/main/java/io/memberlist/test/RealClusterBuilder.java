@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Describes a cluster of real nodes; the last call says in which condition it begins. */
+/** A builder for a {@link RealCluster}. The final call determines the initial state. */
 public final class RealClusterBuilder {
 
   private final int nodes;
@@ -19,19 +19,19 @@ public final class RealClusterBuilder {
     this.nodes = nodes;
   }
 
-  /** Base configuration of all nodes; {@link Config#local()} by default. */
+  /** Sets the base configuration of all nodes; {@link Config#local()} by default. */
   public RealClusterBuilder preset(Supplier<Config.Builder> base) {
     preset = base;
     return this;
   }
 
-  /** Changes the configuration of each node, after earlier changes. */
+  /** Adds a configurer that is applied to each node, after those added earlier. */
   public RealClusterBuilder configure(NodeConfigurer configurer) {
     configurers.add(configurer);
     return this;
   }
 
-  /** Nodes that do not run yet. */
+  /** Builds the cluster without starting its nodes. */
   public RealCluster off() {
     var cluster = new RealCluster();
     for (int number = 1; number <= nodes; number++) {
@@ -40,7 +40,7 @@ public final class RealClusterBuilder {
     return cluster;
   }
 
-  /** Nodes that run and know nobody. */
+  /** Builds the cluster and starts its nodes without joining them. */
   public RealCluster started() {
     var cluster = off();
     try {
@@ -52,7 +52,7 @@ public final class RealClusterBuilder {
     return cluster;
   }
 
-  /** Nodes that have joined through the first one and know each other. */
+  /** Builds and starts the cluster, joins all nodes through the first and awaits convergence. */
   public RealCluster joined() {
     var cluster = started();
     try {

@@ -39,9 +39,9 @@ public final class RealNode implements ClusterNode {
   }
 
   /**
-   * Where it is, as a seed for others: {@code 127.0.0.1:port}.
+   * Returns the address that other nodes can join, as {@code 127.0.0.1:port}.
    *
-   * @throws IllegalStateException if it does not run
+   * @throws IllegalStateException if the node is not running
    */
   public String address() {
     return memberlist.localNode().addressText();

@@ -3,16 +3,16 @@ package io.memberlist.test;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Where the seed of a run comes from. */
+/** Chooses the random seed of a test run. */
 public final class Seeds {
 
-  /** Property that repeats a run, of the JVM or of JUnit: {@value}. */
+  /** The JVM or JUnit property that sets the seed to reproduce a run: {@value}. */
   public static final String PROPERTY = "memberlist.test.seed";
 
   private Seeds() {}
 
   /**
-   * The seed to take: the property's, else the given one, else a new one.
+   * Returns the seed from the property if it is set, otherwise the given seed or a new one.
    *
    * @param property value of {@link #PROPERTY}, if it is set
    * @param given 0 for none

@@ -11,9 +11,9 @@ import java.util.Locale;
 import java.util.function.BooleanSupplier;
 
 /**
- * A cluster in memory and in virtual time: the same protocol, codec and delegates as in production,
- * without sockets, threads and waiting. Time passes only when a test says so, and in methods of a
- * node that wait for others; the same seed gives the same events at the same times.
+ * An in-memory cluster in virtual time. It uses the production protocol, codec and delegates, but
+ * no sockets, threads or real waiting. Time passes only when the test advances it or calls a node
+ * method that waits for other nodes. The same seed yields the same events at the same times.
  *
  * <pre>{@code
  * var cluster = VirtualCluster.of(42).nodes(5).joined();
@@ -22,7 +22,7 @@ import java.util.function.BooleanSupplier;
  * assertThat(cluster).hasConverged();
  * }</pre>
  *
- * May be used by any thread, which is then the one that makes time pass.
+ * May be used from any thread; the calling thread advances the time.
  */
 public final class VirtualCluster implements Cluster {
 
@@ -50,17 +50,17 @@ public final class VirtualCluster implements Cluster {
     return configs.get(number).toBuilder().bindAddr(given.bindAddr()).bindPort(given.bindPort());
   }
 
-  /** Describes a cluster. Everything random in it follows from the seed. */
+  /** Returns a builder for a cluster whose random behaviour is determined by the seed. */
   public static VirtualClusterBuilder of(long seed) {
     return new VirtualClusterBuilder(seed);
   }
 
-  /** Adds a node that does not run yet, configured like the others. */
+  /** Adds a node configured like the others, without starting it. */
   public VirtualNode add(String name) {
     return add(settings.config(name));
   }
 
-  /** Adds a node that does not run yet; name and delegates are the configuration's. */
+  /** Adds a node with the name and delegates of the given configuration, without starting it. */
   public VirtualNode add(Config config) {
     return time.call(() -> added(config));
   }
@@ -99,24 +99,24 @@ public final class VirtualCluster implements Cluster {
     return history;
   }
 
-  /** The seed that everything random follows from. */
+  /** Returns the seed that determines all random behaviour. */
   public long seed() {
     return settings.seed();
   }
 
-  /** Virtual time since the cluster was made. */
+  /** Returns the virtual time elapsed since the cluster was created. */
   public Duration now() {
     return Duration.ofNanos(time.now());
   }
 
-  /** Lets virtual time pass; returns when everything up to then has happened. */
+  /** Advances virtual time and returns once everything due by then has run. */
   public void advance(Duration length) {
     time.advance(length);
   }
 
   /**
-   * Is called between any two events while a test makes time pass, but not within methods of a node
-   * that wait: for those who have threads of their own to wait for.
+   * Sets an action to run between events while the test advances time, though not inside a node's
+   * blocking methods. Useful for waiting on the application's own threads.
    */
   public void between(Runnable action) {
     time.between(action);
@@ -135,10 +135,10 @@ public final class VirtualCluster implements Cluster {
   }
 
   /**
-   * Conditions between all nodes from now on.
+   * Sets the packet delay between all nodes, uniformly distributed over the given range.
    *
-   * @param shortest way of a packet; the ways are uniform in between
-   * @param longest way of a packet
+   * @param shortest the minimum one-way delay
+   * @param longest the maximum one-way delay
    */
   public void latency(Duration shortest, Duration longest) {
     time.run(
@@ -149,7 +149,7 @@ public final class VirtualCluster implements Cluster {
   }
 
   /**
-   * Share of packets that are lost between all nodes from now on; streams suffer less.
+   * Sets the fraction of packets lost between all nodes. Streams are less affected.
    *
    * @param share 0 to 1
    */
@@ -199,7 +199,7 @@ public final class VirtualCluster implements Cluster {
             seed()));
   }
 
-  /** The last messages that came to nodes, at most 100, one line each. */
+  /** Returns the most recent messages that nodes received, at most 100, one line each. */
   public List<String> lastMessages() {
     return time.call(log::lines);
   }

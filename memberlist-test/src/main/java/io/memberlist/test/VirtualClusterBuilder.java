@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Describes a cluster in virtual time; the last call says in which condition it begins. */
+/** A builder for a {@link VirtualCluster}. The final call determines the initial state. */
 public final class VirtualClusterBuilder {
 
   private final long seed;
@@ -17,7 +17,7 @@ public final class VirtualClusterBuilder {
     this.seed = seed;
   }
 
-  /** Number of nodes; 3 by default. */
+  /** Sets the number of nodes; 3 by default. */
   public VirtualClusterBuilder nodes(int number) {
     if (number < 0) {
       throw new IllegalArgumentException("a cluster of " + number + " nodes makes no sense");
@@ -26,19 +26,19 @@ public final class VirtualClusterBuilder {
     return this;
   }
 
-  /** Base configuration of all nodes; {@link Config#lan()} by default. */
+  /** Sets the base configuration of all nodes; {@link Config#lan()} by default. */
   public VirtualClusterBuilder preset(Supplier<Config.Builder> base) {
     preset = base;
     return this;
   }
 
-  /** Changes the configuration of each node, after earlier changes. */
+  /** Adds a configurer that is applied to each node, after those added earlier. */
   public VirtualClusterBuilder configure(NodeConfigurer configurer) {
     configurers.add(configurer);
     return this;
   }
 
-  /** Nodes that do not run yet. */
+  /** Builds the cluster without starting its nodes. */
   public VirtualCluster off() {
     var cluster = new VirtualCluster(this);
     for (int number = 1; number <= nodes; number++) {
@@ -47,14 +47,14 @@ public final class VirtualClusterBuilder {
     return cluster;
   }
 
-  /** Nodes that run and know nobody. */
+  /** Builds the cluster and starts its nodes without joining them. */
   public VirtualCluster started() {
     var cluster = off();
     cluster.nodes().forEach(node -> node.memberlist().start());
     return cluster;
   }
 
-  /** Nodes that have joined through the first one and know each other. */
+  /** Builds and starts the cluster, joins all nodes through the first and awaits convergence. */
   public VirtualCluster joined() {
     var cluster = started();
     cluster.nodes().stream()

@@ -5,7 +5,7 @@ import io.memberlist.simulator.node.SimNode;
 import java.time.Duration;
 import java.util.List;
 
-/** A node in virtual time. What is done to it takes effect at once; time has to pass for others. */
+/** A node in virtual time. Actions take effect at once; other nodes notice as time advances. */
 public final class VirtualNode implements ClusterNode {
 
   private final VirtualCluster cluster;
@@ -42,13 +42,13 @@ public final class VirtualNode implements ClusterNode {
     return time.call(node::running);
   }
 
-  /** The process ends; the machine stays, so connections to it are refused. */
+  /** Simulates a process crash. The machine stays up, so connections to it are refused. */
   @Override
   public void kill() {
     end(node::kill);
   }
 
-  /** The machine vanishes: connections to it time out; nothing if no process runs there. */
+  /** Simulates a power loss, so connections time out. Does nothing if the node is not running. */
   public void powerOff() {
     end(node::powerOff);
   }
@@ -74,16 +74,16 @@ public final class VirtualNode implements ClusterNode {
   }
 
   /**
-   * Stops the process for a while, as a debugger or a long garbage collection does: what comes in
-   * waits, timers are late. Returns at once.
+   * Pauses the process, as a debugger or a long garbage collection would. Incoming traffic is
+   * queued and timers fire late. Returns immediately.
    *
-   * @throws IllegalStateException if it does not run
+   * @throws IllegalStateException if the node is not running
    */
   public void pause(Duration length) {
     time.run(() -> node.pause(length));
   }
 
-  /** Whether the process is paused. */
+  /** Returns whether the process is paused. */
   public boolean paused() {
     return time.call(node::stopped);
   }

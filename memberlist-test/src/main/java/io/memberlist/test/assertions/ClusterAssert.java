@@ -6,7 +6,7 @@ import io.memberlist.test.ClusterNode;
 import java.util.function.Consumer;
 import org.assertj.core.api.AbstractAssert;
 
-/** Assertions over whole clusters. Nodes that do not run are not asked. */
+/** Assertions for a whole cluster. The views of nodes that are not running are ignored. */
 public final class ClusterAssert extends AbstractAssert<ClusterAssert, Cluster> {
 
   ClusterAssert(Cluster actual) {
@@ -36,7 +36,7 @@ public final class ClusterAssert extends AbstractAssert<ClusterAssert, Cluster> 
     return each(node -> MemberlistAssertions.assertThat(node).hasMembers(names));
   }
 
-  /** Verifies that all other running nodes know this node in this state. */
+  /** Verifies that all other running nodes see the named node in the given state. */
   public ClusterAssert sees(String name, NodeState state) {
     return each(
         node -> {

@@ -9,26 +9,26 @@ import org.assertj.core.api.AbstractAssert;
 import org.assertj.core.api.Assertions;
 import org.assertj.core.api.ListAssert;
 
-/** Assertions over what applications were told. */
+/** Assertions for recorded membership events. */
 public final class EventHistoryAssert extends AbstractAssert<EventHistoryAssert, EventHistory> {
 
   EventHistoryAssert(EventHistory actual) {
     super(actual, EventHistoryAssert.class);
   }
 
-  /** Narrows the assertion to what one node told its application. */
+  /** Narrows the assertion to the events reported by the given node. */
   public EventHistoryAssert seenBy(String observer) {
     isNotNull();
     return new EventHistoryAssert(actual.seenBy(observer));
   }
 
-  /** Narrows the assertion to what was told about one member. */
+  /** Narrows the assertion to the events about the given member. */
   public EventHistoryAssert about(String subject) {
     isNotNull();
     return new EventHistoryAssert(actual.about(subject));
   }
 
-  /** Verifies that exactly these kinds of events were told, in this order. */
+  /** Verifies that exactly these kinds of events were reported, in this order. */
   public EventHistoryAssert hasKinds(Kind... kinds) {
     isNotNull();
     List<Kind> found = actual.all().stream().map(Notice::kind).toList();
@@ -75,7 +75,7 @@ public final class EventHistoryAssert extends AbstractAssert<EventHistoryAssert,
     return this;
   }
 
-  /** Goes on with the single notices, as AssertJ treats lists. */
+  /** Returns a list assertion for the individual notices. */
   public ListAssert<Notice> notices() {
     isNotNull();
     return Assertions.assertThat(actual.all());

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.assertj.core.api.AbstractAssert;
 
-/** Assertions over what one node sees. */
+/** Assertions for one node's view of the cluster. */
 public final class MemberlistAssert extends AbstractAssert<MemberlistAssert, Memberlist> {
 
   MemberlistAssert(Memberlist actual) {
@@ -46,7 +46,7 @@ public final class MemberlistAssert extends AbstractAssert<MemberlistAssert, Mem
     return this;
   }
 
-  /** Verifies that this node knows another one in this state. */
+  /** Verifies that this node sees the named node in the given state. */
   public MemberlistAssert sees(String node, NodeState state) {
     isNotNull();
     var seen = actual.node(node).map(Node::state);
@@ -76,7 +76,7 @@ public final class MemberlistAssert extends AbstractAssert<MemberlistAssert, Mem
     return this;
   }
 
-  /** Goes on with the record of a member. */
+  /** Returns an assertion for the named member. */
   public NodeAssert member(String node) {
     isNotNull();
     return new NodeAssert(

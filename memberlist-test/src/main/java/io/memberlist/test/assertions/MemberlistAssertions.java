@@ -7,7 +7,7 @@ import io.memberlist.test.ClusterNode;
 import io.memberlist.test.EventHistory;
 
 /**
- * Entry point, to be imported statically beside AssertJ's own {@code assertThat}.
+ * Entry point, to be imported statically alongside AssertJ's own {@code assertThat}.
  *
  * <pre>{@code
  * assertThat(cluster).hasConverged().sees("node-3", NodeState.DEAD);
@@ -33,12 +33,12 @@ public final class MemberlistAssertions {
     return new MemberlistAssert(actual);
   }
 
-  /** Begins an assertion about a member as it was known at one moment. */
+  /** Begins an assertion about a snapshot of a member. */
   public static NodeAssert assertThat(Node actual) {
     return new NodeAssert(actual);
   }
 
-  /** Begins an assertion about the events that applications were told. */
+  /** Begins an assertion about recorded membership events. */
   public static EventHistoryAssert assertThat(EventHistory actual) {
     return new EventHistoryAssert(actual);
   }

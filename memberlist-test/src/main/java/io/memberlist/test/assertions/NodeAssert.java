@@ -5,7 +5,7 @@ import io.memberlist.NodeState;
 import java.util.Arrays;
 import org.assertj.core.api.AbstractAssert;
 
-/** Assertions over a member as it was known at one moment. */
+/** Assertions for a snapshot of a member. */
 public final class NodeAssert extends AbstractAssert<NodeAssert, Node> {
 
   NodeAssert(Node actual) {
@@ -22,27 +22,27 @@ public final class NodeAssert extends AbstractAssert<NodeAssert, Node> {
     return has("state", state, present().state() == state, present().state());
   }
 
-  /** {@link NodeState#ALIVE}. */
+  /** Verifies that the state is {@link NodeState#ALIVE}. */
   public NodeAssert isAlive() {
     return hasState(NodeState.ALIVE);
   }
 
-  /** {@link NodeState#SUSPECT}. */
+  /** Verifies that the state is {@link NodeState#SUSPECT}. */
   public NodeAssert isSuspect() {
     return hasState(NodeState.SUSPECT);
   }
 
-  /** {@link NodeState#DEAD}. */
+  /** Verifies that the state is {@link NodeState#DEAD}. */
   public NodeAssert isDead() {
     return hasState(NodeState.DEAD);
   }
 
-  /** {@link NodeState#LEFT}. */
+  /** Verifies that the state is {@link NodeState#LEFT}. */
   public NodeAssert hasLeft() {
     return hasState(NodeState.LEFT);
   }
 
-  /** Verifies how often the node has announced itself anew. */
+  /** Verifies the incarnation number, which the node raises whenever it re-announces itself. */
   public NodeAssert hasIncarnation(long incarnation) {
     return has(
         "incarnation",

@@ -1,5 +1,5 @@
 /**
- * What is to be expected of clusters, members and what was told of them, in AssertJ's manner.
+ * AssertJ assertions for clusters, members and membership events.
  *
  * <p>Start at {@link io.memberlist.test.assertions.MemberlistAssertions}.
  */

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * What the library expects of a transport, one test each. To be extended:
+ * Contract tests for a transport, one for each requirement of the library. Extend this class:
  *
  * <pre>{@code
  * class MyTransportTest extends TransportContract {
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Timeout;
  * }
  * }</pre>
  *
- * Nothing has to be fast: a test waits for what is to come, for at most {@link #patience()}.
+ * The transport need not be fast; tests wait up to {@link #patience()} for each result.
  */
 @Timeout(300)
 public abstract class TransportContract {
@@ -47,18 +47,18 @@ public abstract class TransportContract {
         throw new IllegalStateException("no factory yet");
       };
 
-  /** For subclasses. */
+  /** Constructor for subclasses. */
   protected TransportContract() {}
 
-  /** Makes transports that reach one another; asked once for each test. */
+  /** Returns a factory whose transports can reach one another. Called once per test. */
   protected abstract TransportFactory factory();
 
-  /** What the transports are told to bind to; 127.0.0.1 if not overridden. */
+  /** Returns the address that transports bind to; 127.0.0.1 by default. */
   protected String bindAddr() {
     return "127.0.0.1";
   }
 
-  /** How long something may take; 10 s if not overridden. */
+  /** Returns how long to wait for an expected result; 10 seconds by default. */
   protected Duration patience() {
     return Duration.ofSeconds(10);
   }
