@@ -10,13 +10,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 
 /**
- * Makes the node of a test's application context a member of a cluster in memory and in virtual
- * time, beside simulated peers {@code peer-1} and up. No socket is opened; the application's own
- * transport and seeds do not count.
+ * Adds the test context's node to an in-memory cluster in virtual time, alongside simulated peers
+ * named {@code peer-1} and up. No socket is opened, and the application's own transport and seeds
+ * are ignored.
  *
- * <p>The beans {@link TestCluster} (also a parameter of test methods) and {@link MemberlistEvents}
- * are there. Before each test method the cluster is made whole again. The property {@code
- * memberlist.test.seed} repeats a run; a test that fails prints it.
+ * <p>Provides the {@link TestCluster} (also available as a test method parameter) and {@link
+ * MemberlistEvents} beans. The cluster is restored before each test method. A failing test prints
+ * the {@code memberlist.test.seed} property that reproduces the run.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -20,17 +20,17 @@ public final class MemberlistEvents
 
   MemberlistEvents() {}
 
-  /** All, in order. */
+  /** Returns all events recorded so far, in order. */
   public List<MemberlistEvent> all() {
     return List.copyOf(events);
   }
 
-  /** Those of a type, in order. */
+  /** Returns the events of the given type, in order. */
   public <T extends MemberlistEvent> List<T> ofType(Class<T> type) {
     return events.stream().filter(type::isInstance).map(type::cast).toList();
   }
 
-  /** Forgets all so far. */
+  /** Discards all events recorded so far. */
   public void clear() {
     events.clear();
   }
@@ -40,7 +40,7 @@ public final class MemberlistEvents
     events.add(event);
   }
 
-  /** First: a listener that fails keeps later ones from hearing of an event. */
+  /** Returns the highest precedence, so that a failing listener cannot prevent recording. */
   @Override
   public int getOrder() {
     return HIGHEST_PRECEDENCE;

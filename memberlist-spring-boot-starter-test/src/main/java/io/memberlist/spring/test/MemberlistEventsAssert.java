@@ -5,7 +5,7 @@ import org.assertj.core.api.AbstractAssert;
 import org.assertj.core.api.Assertions;
 import org.assertj.core.api.ListAssert;
 
-/** Assertions over published events. */
+/** Assertions for published events. */
 public final class MemberlistEventsAssert
     extends AbstractAssert<MemberlistEventsAssert, MemberlistEvents> {
 
@@ -13,19 +13,19 @@ public final class MemberlistEventsAssert
     super(actual, MemberlistEventsAssert.class);
   }
 
-  /** Goes on with the events of a type, subtypes included. */
+  /** Returns a list assertion for the events of the given type, including subtypes. */
   public <T extends MemberlistEvent> ListAssert<T> ofType(Class<T> type) {
     isNotNull();
     return Assertions.assertThat(actual.ofType(type)).as("events of %s", type.getSimpleName());
   }
 
-  /** Goes on with all events. */
+  /** Returns a list assertion for all events. */
   public ListAssert<MemberlistEvent> all() {
     isNotNull();
     return Assertions.assertThat(actual.all());
   }
 
-  /** No event of that type was published. */
+  /** Verifies that no event of the given type was published. */
   public MemberlistEventsAssert hasNo(Class<? extends MemberlistEvent> type) {
     ofType(type).isEmpty();
     return this;

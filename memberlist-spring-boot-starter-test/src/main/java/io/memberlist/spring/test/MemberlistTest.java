@@ -16,9 +16,9 @@ import org.springframework.test.context.BootstrapWith;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
 
 /**
- * A test of what an application does with members: only the starter's auto-configurations, and of
- * the application only the components that {@link #includeFilters()} names. The cluster is that of
- * {@link AutoConfigureMemberlist}.
+ * Annotation for a test slice that focuses on cluster membership. Loads only the starter's
+ * auto-configurations and the application components matched by {@link #includeFilters()}. The
+ * cluster is set up by {@link AutoConfigureMemberlist}.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -38,13 +38,13 @@ public @interface MemberlistTest {
   @AliasFor(annotation = AutoConfigureMemberlist.class)
   int peers() default 2;
 
-  /** Whether the default filters count; there are none that include anything. */
+  /** Whether to apply the default filters, which include no components. */
   boolean useDefaultFilters() default true;
 
-  /** Components of the application that take part. */
+  /** Filters for the application components to include. */
   ComponentScan.Filter[] includeFilters() default {};
 
-  /** Components that do not, though a filter includes them. */
+  /** Filters for components to exclude even if an include filter matches them. */
   ComponentScan.Filter[] excludeFilters() default {};
 
   /** Auto-configurations to leave out. */

@@ -14,7 +14,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
-/** The cluster in memory, and the node of the context in it. */
+/** Auto-configuration for an in-memory cluster that contains the context's node. */
 @AutoConfiguration(before = MemberlistAutoConfiguration.class)
 public final class MemberlistTestAutoConfiguration {
 

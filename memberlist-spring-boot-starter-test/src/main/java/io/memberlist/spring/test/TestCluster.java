@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 
 /**
- * The cluster in memory that the node of an application context is a member of, and its virtual
- * time. Between any two things that happen the application's listeners finish with what happened
- * before, so a test sees their work when a method returns.
+ * The in-memory cluster that the application context's node belongs to, and its virtual clock. The
+ * application's listeners finish with each event before the simulation continues, so their effects
+ * are visible to the test when a method returns.
  */
 public final class TestCluster {
 
@@ -81,7 +81,7 @@ public final class TestCluster {
   }
 
   /**
-   * A simulated peer.
+   * Returns the simulated peer with the given name.
    *
    * @throws IllegalArgumentException if there is none of that name
    */
@@ -93,24 +93,24 @@ public final class TestCluster {
     return peer;
   }
 
-  /** All simulated peers. */
+  /** Returns all simulated peers. */
   public List<TestPeer> peers() {
     return List.copyOf(peers.values());
   }
 
-  /** Cuts the named nodes off from all others, both ways; earlier cuts stay. */
+  /** Isolates the named nodes from all others in both directions. Earlier partitions remain. */
   public void partition(String... names) {
     cluster.partition(names);
   }
 
-  /** Ends all cuts. */
+  /** Removes all partitions. */
   public void heal() {
     cluster.heal();
   }
 
   /**
-   * Lets virtual time pass; returns when everything up to then has happened and all listeners have
-   * heard of it.
+   * Advances virtual time and returns once everything due by then has run and all listeners have
+   * been notified.
    */
   public void advance(Duration length) {
     cluster.advance(length);
@@ -118,7 +118,7 @@ public final class TestCluster {
   }
 
   /**
-   * Lets time pass until every node that runs and has not left sees exactly those, all alive.
+   * Advances time until the running nodes that have not left see exactly one another, all alive.
    *
    * @throws AssertionError if that takes more than five minutes
    */
@@ -128,28 +128,28 @@ public final class TestCluster {
   }
 
   /**
-   * Lets time pass until a condition holds.
+   * Advances time until the condition holds.
    *
-   * @throws AssertionError if that takes longer
+   * @throws AssertionError if the time limit is exceeded
    */
   public void awaitUntil(BooleanSupplier condition, Duration limit) {
     cluster.awaitUntil(condition, limit);
     settle();
   }
 
-  /** Virtual time since the cluster was made. */
+  /** Returns the virtual time elapsed since the cluster was created. */
   public Duration now() {
     return cluster.now();
   }
 
-  /** The seed that everything random follows from. */
+  /** Returns the seed that determines all random behaviour. */
   public long seed() {
     return cluster.seed();
   }
 
   /**
-   * Ends cuts, starts peers that do not run or have left, and waits until all see one another: what
-   * happens before each test.
+   * Removes all partitions, restarts peers that have stopped or left, and waits for convergence.
+   * Called before each test.
    */
   public void restore() {
     cluster.heal();

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A simulated member beside the node of the application. Time has to pass for others to notice. */
+/** A simulated peer of the application's node. Others notice its actions as time advances. */
 public final class TestPeer {
 
   private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -34,33 +34,33 @@ public final class TestPeer {
     this.announcement = announcement;
   }
 
-  /** {@code peer-1} and up. */
+  /** Returns the peer's name, such as {@code peer-1}. */
   public String name() {
     return node.name();
   }
 
-  /** What its application would hold. */
+  /** Returns the peer's {@link Memberlist}. */
   public Memberlist memberlist() {
     return node.memberlist();
   }
 
-  /** Its process ends without a goodbye. */
+  /** Simulates a crash, stopping the peer without leaving the cluster. */
   public void fail() {
     node.kill();
   }
 
-  /** Its process stops for a while, as in a long garbage collection. */
+  /** Pauses the peer for the given time, as a long garbage collection would. */
   public void pause(Duration length) {
     node.pause(length);
   }
 
-  /** It says goodbye; it goes on answering. */
+  /** Leaves the cluster gracefully. The peer keeps responding. */
   public void leave() {
     node.memberlist().leave(LIMIT);
     cluster.settle();
   }
 
-  /** It starts again and joins; nothing if it runs and has not left. */
+  /** Restarts the peer and joins the cluster. Does nothing if it is running and has not left. */
   public void restart() {
     if (node.memberlist().status() == Memberlist.Status.LEFT) {
       node.memberlist().shutdown();
@@ -71,7 +71,7 @@ public final class TestPeer {
     }
   }
 
-  /** It announces these tags instead of earlier ones. */
+  /** Replaces the peer's tags and announces them. */
   public void updateTags(Map<String, String> tags) {
     announcement.tags = new TreeMap<>(tags);
     node.memberlist().updateNode(LIMIT);
@@ -79,16 +79,16 @@ public final class TestPeer {
   }
 
   /**
-   * It sends the application a message, over a stream.
+   * Sends a message to the application over a stream.
    *
-   * @throws io.memberlist.TransportException if it cannot reach it
+   * @throws io.memberlist.TransportException if the application's node is unreachable
    */
   public void send(byte[] message) {
     node.memberlist().sendReliable(cluster.local().memberlist().localNode(), message);
     cluster.settle();
   }
 
-  /** Messages that came to it, in order; copies. */
+  /** Returns copies of the messages that the peer has received, in order. */
   public List<byte[]> messages() {
     return node.messages();
   }

@@ -1,8 +1,8 @@
 /**
- * Tests of Spring Boot applications with a cluster in memory and in virtual time.
+ * Support for testing Spring Boot applications with an in-memory cluster in virtual time.
  *
  * <p>Start at {@link io.memberlist.spring.test.AutoConfigureMemberlist} for whole applications, at
- * {@link io.memberlist.spring.test.MemberlistTest} for what listens to members only.
+ * {@link io.memberlist.spring.test.MemberlistTest} for membership listeners alone.
  */
 @NullMarked
 package io.memberlist.spring.test;
