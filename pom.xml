@@ -80,6 +80,7 @@
     <lit-html.version>3.3.2</lit-html.version>
     <uplot.version>1.6.30</uplot.version>
     <axe-core.version>4.11.1</axe-core.version>
+    <jgroups.version>5.5.7.Final</jgroups.version>
     <jmh.version>1.37</jmh.version>
     <archunit.version>1.4.2</archunit.version>
     <error-prone.version>2.42.0</error-prone.version>

@@ -6,6 +6,7 @@
 //
 //	peer agent   --json [options]   one node; commands come as JSON lines, events go out as JSON lines
 //	peer cluster [options]          N nodes in this process; prints one JSON object of measurements
+//	peer host FIRST-PORT            members for the comparison of libraries
 //	peer version                    the version of the library that is built in
 //
 // Start reading at runAgent in agent.go. Only the public API of the library is used.
@@ -23,7 +24,7 @@ func main() {
 
 func run(args []string) int {
 	if len(args) == 0 {
-		fmt.Fprintln(os.Stderr, "usage: peer agent|cluster|version [options]")
+		fmt.Fprintln(os.Stderr, "usage: peer agent|cluster|host|version [options]")
 		return 2
 	}
 	switch args[0] {
@@ -31,6 +32,8 @@ func run(args []string) int {
 		return runAgent(args[1:])
 	case "cluster":
 		return runCluster(args[1:])
+	case "host":
+		return runHost(args[1:])
 	case "version":
 		fmt.Println(libraryVersion())
 		return 0

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** Draws a plot without a background, in colours that can be read on light and dark pages. */
-final class Svg {
+public final class Svg {
 
   private static final int WIDTH = 640;
   private static final int HEIGHT = 400;
@@ -33,6 +33,19 @@ final class Svg {
 
   static String of(Plot plot) {
     return new Svg(plot).draw();
+  }
+
+  /** Draws several plots as one picture, two in a row. */
+  public static String grid(List<Plot> plots) {
+    var out = new StringBuilder("<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 ");
+    out.append(2 * WIDTH).append(' ').append((plots.size() + 1) / 2 * HEIGHT).append("\">\n");
+    for (int i = 0; i < plots.size(); i++) {
+      var placed =
+          "<svg x=\"%s\" y=\"%s\" width=\"%s\" height=\"%s\""
+              .formatted(i % 2 * WIDTH, i / 2 * HEIGHT, WIDTH, HEIGHT);
+      out.append(of(plots.get(i)).replace("<svg", placed));
+    }
+    return out.append("</svg>\n").toString();
   }
 
   private double[] values(int index) {

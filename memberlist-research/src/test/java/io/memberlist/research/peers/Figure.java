@@ -1,0 +1,31 @@
+package io.memberlist.research.peers;
+
+import java.util.List;
+
+/** What is measured, and for which numbers of members the table shows it. */
+enum Figure {
+  KILLED("a killed process is known to %d others, s", 8, 32),
+  FROZEN("a frozen process is known to %d others, s", 8, 32),
+  CONVERGED("%d members know each other after the first is up, s", 8, 32),
+  CPU("idle CPU of one of %d members in a process, %% of a core", 8, 32),
+  OWN_CPU("idle CPU of a process with one member, %% of a core", 8),
+  EMPTY_CPU("idle CPU of that process without a member, %% of a core", 8),
+  OWN_WAKE_UPS("wake-ups a second of a process with one member", 8),
+  EMPTY_WAKE_UPS("wake-ups a second of that process without a member", 8),
+  HEAP("heap of one of %d members, KiB", 8, 32),
+  TRAFFIC("bytes a second that one of %d idle members sends"),
+  SMALL_CPU("CPU for a message of 100 bytes, both sides, µs", 2),
+  SMALL_ARRIVED("of these messages arrived, %%", 2),
+  LARGE_CPU("CPU for a message of 1,200 bytes, both sides, µs", 2),
+  LARGE_ARRIVED("of these messages arrived, %%", 2),
+  SIMULATED_CONVERGED("%d simulated members know each other, s"),
+  SIMULATED_TRAFFIC("bytes a second that one of %d simulated members sends");
+
+  final String title;
+  final List<Integer> rows;
+
+  Figure(String title, Integer... rows) {
+    this.title = title;
+    this.rows = List.of(rows);
+  }
+}

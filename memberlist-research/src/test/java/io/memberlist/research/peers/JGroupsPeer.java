@@ -1,0 +1,51 @@
+package io.memberlist.research.peers;
+
+import java.util.concurrent.atomic.AtomicLong;
+import org.jgroups.JChannel;
+import org.jgroups.Message;
+import org.jgroups.Receiver;
+
+/** A member of JGroups with the stack for TCP that it ships, kept on loopback. */
+record JGroupsPeer(JChannel channel) implements Host.Peer {
+
+  static Host.Peer start(int port, int seedPort, AtomicLong received) throws Exception {
+    System.setProperty("jgroups.bind_addr", "127.0.0.1");
+    System.setProperty("jgroups.tcpping.initial_hosts", "127.0.0.1[" + seedPort + "]");
+    System.setProperty("jgroups.tcp.port_range", "0");
+    var channel = new JChannel("tcp.xml").name("n" + port);
+    var transport = channel.getProtocolStack().getTransport();
+    transport.setBindPort(port);
+    transport.getMessageStats().enable(true);
+    transport.disableDiagnostics(); // they would listen to multicast
+    channel.setReceiver(
+        new Receiver() {
+          @Override
+          public void receive(Message message) {
+            received.incrementAndGet();
+          }
+        });
+    return new JGroupsPeer(channel.connect("peers"));
+  }
+
+  @Override
+  public int members() {
+    return channel.getView().size();
+  }
+
+  @Override
+  public long bytesSent() {
+    return channel.getProtocolStack().getTransport().getMessageStats().getNumBytesSent();
+  }
+
+  @Override
+  public void flood(Host.Peer to, byte[] message, int count) throws Exception {
+    for (int i = 0; i < count; i++) {
+      channel.send(((JGroupsPeer) to).channel.getAddress(), message);
+    }
+  }
+
+  @Override
+  public void stop() {
+    channel.close();
+  }
+}

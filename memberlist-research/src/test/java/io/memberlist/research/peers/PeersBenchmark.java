@@ -1,0 +1,132 @@
+package io.memberlist.research.peers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.memberlist.Config;
+import io.memberlist.metrics.Metric;
+import io.memberlist.research.measure.Gains;
+import io.memberlist.simulator.SimCluster;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+/**
+ * Measures all libraries side by side. They take turns at every step and are idle at the same time,
+ * so whatever else the machine does affects them alike. With {@code -Ddocs=write} the results
+ * replace the table and the chart of {@code docs/figures.md}.
+ */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "reads /proc")
+class PeersBenchmark {
+
+  private static final int ROUNDS = Integer.getInteger("peers.rounds", 3);
+  private static final int FIRST_PORT = Integer.getInteger("peers.port", 20_000);
+  private static final int PORTS_OF_A_TRIAL = 200;
+
+  private final PeerFigures figures = new PeerFigures();
+
+  private interface Step {
+    void take(Trial trial) throws Exception;
+  }
+
+  @Test
+  void compare() throws Exception {
+    buildGoProgram();
+    for (int round = 0; round < ROUNDS; round++) {
+      // the largest size is only in the chart, and costs more than all others together
+      round(round == 0 ? List.of(2, 8, 32, 128) : List.of(2, 8, 32));
+    }
+    for (int members : List.of(128, 300, 1000)) {
+      simulate(Library.OURS, members);
+      simulate(Library.GO, members);
+    }
+    report();
+  }
+
+  private static void buildGoProgram() throws IOException, InterruptedException {
+    var build =
+        new ProcessBuilder(
+                "go",
+                "build",
+                "-buildvcs=false",
+                "-modfile=go-v0.7.0.mod",
+                "-o",
+                Library.GO_PROGRAM.toString())
+            .directory(new File("../memberlist-interop/src/test/go/peer"))
+            .redirectErrorStream(true)
+            .start();
+    var output = build.inputReader().lines().toList();
+    assertThat(build.waitFor()).as("go build: %s", output).isZero();
+  }
+
+  private void round(List<Integer> sizes) throws Exception {
+    var trials = new ArrayList<Trial>();
+    for (int members : sizes) {
+      for (var library : Library.values()) {
+        if (members <= library.largest) {
+          trials.add(
+              new Trial(library, members, FIRST_PORT + PORTS_OF_A_TRIAL * trials.size(), figures));
+        }
+      }
+    }
+    try {
+      inTurns(trials, Trial::start, Trial::addSingle);
+      TimeUnit.SECONDS.sleep(60);
+      inTurns(trials, Trial::beginIdle);
+      TimeUnit.SECONDS.sleep(90); // the interval of push/pulls among 128 members
+      inTurns(trials, Trial::endIdle, Trial::kill, Trial::addSingle);
+      TimeUnit.SECONDS.sleep(10);
+      inTurns(trials, Trial::freeze, Trial::flood, Trial::stop);
+    } finally {
+      trials.forEach(Trial::killAll);
+    }
+  }
+
+  private static void inTurns(List<Trial> trials, Step... steps) throws Exception {
+    for (var step : steps) {
+      for (var trial : trials) {
+        step.take(trial);
+      }
+    }
+  }
+
+  /** Go's library cannot run in virtual time; this one without its additions stands in for it. */
+  private void simulate(Library library, int members) {
+    boolean additions = library == Library.OURS;
+    var took = new Gains(additions).bootstrap(1, members, Config::lan, Duration.ofSeconds(1));
+    figures.add(Figure.SIMULATED_CONVERGED, library, members, took.toMillis() / 1e3);
+
+    var builder = SimCluster.of(1).nodes(members).withoutHash();
+    var cluster = (additions ? builder.improved() : builder).warm();
+    cluster.run(Duration.ofSeconds(10));
+    long before = bytesSent(cluster);
+    cluster.run(Duration.ofSeconds(60));
+    figures.add(
+        Figure.SIMULATED_TRAFFIC, library, members, (bytesSent(cluster) - before) / 60.0 / members);
+  }
+
+  private static long bytesSent(SimCluster cluster) {
+    return cluster.nodes().stream()
+        .mapToLong(node -> node.count(Metric.UDP_SENT) + node.count(Metric.TCP_SENT))
+        .sum();
+  }
+
+  private void report() throws IOException {
+    System.out.println(figures.table());
+    boolean docs = "write".equals(System.getProperty("docs"));
+    Files.writeString(Path.of(docs ? "../docs/images" : "target", "growth.svg"), figures.chart());
+    if (docs) {
+      var page = Path.of("../docs/figures.md");
+      var marked = "(?s)(?<=<!-- peers -->\n).*(?=<!-- /peers -->)";
+      Files.writeString(
+          page, Files.readString(page).replaceFirst(marked, "\n" + figures.table() + "\n"));
+    }
+  }
+}
