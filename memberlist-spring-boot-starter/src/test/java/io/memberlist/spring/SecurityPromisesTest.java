@@ -55,6 +55,7 @@ class SecurityPromisesTest {
     assertThat(Pattern.compile(words).matcher(Pages.read("security.md")).find())
         .as("the page still says \"%s\"; otherwise correct this table", promise)
         .isTrue();
+    assertThat(Pages.read("security.md")).contains("`" + Path.of(file).getFileName() + "`");
     var source = ROOT.resolve(MODULES.get(module) + file + ".java");
     assertThat(Files.readString(source)).contains("  void " + method + "(");
   }

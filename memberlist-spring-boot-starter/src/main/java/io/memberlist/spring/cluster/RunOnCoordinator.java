@@ -11,6 +11,9 @@ import java.lang.annotation.Target;
  * for {@code @Scheduled} methods. Best effort, not a lock; see {@link MemberlistCoordinator}.
  *
  * <p>The method must return {@code void} and be called from outside its bean.
+ *
+ * <p>A call made while there is no coordinator yet is deferred, and runs once if this instance
+ * becomes the coordinator.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
