@@ -18,6 +18,10 @@ import java.util.zip.GZIPInputStream;
 /** Files and pipes that people name as inputs. */
 public final class InputFile {
 
+  /** For what {@link #unpacked} and its stream throw, which often has no message. */
+  public static final String DAMAGED_GZIP =
+      "the gzip data is cut off or damaged; copy the file again";
+
   private static final int GZIP = 0x1f;
   private static final Set<String> STANDARD = Set.of("-", "/dev/stdin", "/dev/fd/0");
 

@@ -1,7 +1,10 @@
 package io.memberlist.cli.decode;
 
+import io.memberlist.cli.InputFile;
 import io.memberlist.cli.Stdio;
+import java.io.EOFException;
 import java.io.IOException;
+import java.util.zip.ZipException;
 
 /** Decodes the datagrams and TCP streams of a capture while it is read. */
 final class CaptureDecoder {
@@ -29,6 +32,8 @@ final class CaptureDecoder {
       }
     } catch (DamagedCaptureException e) {
       findings.complain(String.valueOf(e.getMessage()));
+    } catch (EOFException | ZipException e) {
+      findings.complain(InputFile.DAMAGED_GZIP);
     }
     end(stdio);
   }

@@ -6,11 +6,13 @@ import io.memberlist.cli.InputFile;
 import io.memberlist.cli.Interruption;
 import io.memberlist.cli.Stdio;
 import java.io.BufferedReader;
+import java.io.EOFException;
 import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -152,6 +154,8 @@ public final class DecodeCommand implements Callable<Integer> {
       }
     } catch (DamagedCaptureException e) {
       findings.complain(String.valueOf(e.getMessage()));
+    } catch (EOFException | ZipException e) {
+      findings.complain(InputFile.DAMAGED_GZIP);
     }
   }
 

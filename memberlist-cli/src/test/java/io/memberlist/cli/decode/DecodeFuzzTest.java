@@ -14,6 +14,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -42,6 +43,27 @@ public class DecodeFuzzTest {
         throw new AssertionError(HexFormat.of().formatHex(capture), e);
       }
     }
+  }
+
+  @Test
+  void aCompressedCaptureThatIsCutOffIsCalledSo() throws IOException {
+    byte[] whole = gzip(examples().get(0));
+    for (int length : new int[] {1, 10, whole.length / 2, whole.length - 4}) {
+      var in = new ByteArrayInputStream(whole, 0, length);
+
+      var result = Cli.run(in, new ByteArrayOutputStream(), "decode", "--pcap", "-");
+
+      assertThat(result.exitCode()).isEqualTo(1);
+      assertThat(result.err()).as("%s bytes", length).contains("gzip data is cut off");
+    }
+  }
+
+  private static byte[] gzip(byte[] bytes) throws IOException {
+    var packed = new ByteArrayOutputStream();
+    try (var out = new GZIPOutputStream(packed)) {
+      out.write(bytes);
+    }
+    return packed.toByteArray();
   }
 
   /** Called by Jazzer with each input. */
@@ -74,6 +96,7 @@ public class DecodeFuzzTest {
     try (var recorded = DecodeFuzzTest.class.getResourceAsStream("/captures/two-nodes.pcapng")) {
       return List.of(
           small.pcap(),
+          gzip(small.pcap()),
           small.pcap(ByteOrder.BIG_ENDIAN, true, 101),
           small.pcapng(ByteOrder.BIG_ENDIAN, new byte[0]),
           Objects.requireNonNull(recorded).readAllBytes());
