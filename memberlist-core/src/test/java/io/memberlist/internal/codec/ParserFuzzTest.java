@@ -46,6 +46,9 @@ public class ParserFuzzTest {
   private static final long FEW = 8 << 20;
   private static final int PER_BYTE = 1000;
 
+  /** Under Jazzer's hooks the same parser was seen to allocate eleven times as much. */
+  private static final int PER_BYTE_IN_JAZZER = 20 * PER_BYTE;
+
   private static final Keyring RING = Keyring.of("0123456789abcdef".getBytes(UTF_8));
   private static final List<CodecSettings> SETTINGS =
       List.of(
@@ -176,8 +179,8 @@ public class ParserFuzzTest {
     abstract void read(byte[] input) throws IOException;
 
     /** Measures twice if need be, since the first time may load classes. */
-    void check(byte[] input) throws IOException {
-      long limit = most + (long) PER_BYTE * input.length;
+    void check(byte[] input, int perByte) throws IOException {
+      long limit = most + (long) perByte * input.length;
       if (allocated(input) > limit) {
         long allocated = allocated(input);
         require(allocated <= limit, allocated + " bytes of memory");
@@ -195,13 +198,13 @@ public class ParserFuzzTest {
   @EnumSource
   void damagedInputIsReadOrRefused(Target target) throws IOException {
     for (byte[] example : target.examples) {
-      target.check(example);
+      target.check(example, PER_BYTE);
     }
     var random = new Random(7);
     for (int round = 0; round < ROUNDS; round++) {
       byte[] input = damaged(target.examples, random);
       try {
-        target.check(input);
+        target.check(input, PER_BYTE);
       } catch (RuntimeException | Error e) {
         throw new AssertionError(target + " " + HexFormat.of().formatHex(input), e);
       }
@@ -231,7 +234,7 @@ public class ParserFuzzTest {
 
   /** Called by Jazzer with each input. */
   public static void fuzzerTestOneInput(byte[] input) throws IOException {
-    chosen.check(input);
+    chosen.check(input, PER_BYTE_IN_JAZZER);
   }
 
   /** Writes the examples of each target into a folder of its name, for Jazzer to begin with. */
