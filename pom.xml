@@ -77,7 +77,8 @@
     <msgpack.version>0.9.12</msgpack.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <picocli.version>4.7.7</picocli.version>
-    <lit-html.version>3.3.2</lit-html.version>
+    <!-- 3.3.1 and 3.3.2 leave a DOM node behind for each row that leaves a list -->
+    <lit-html.version>3.3.0</lit-html.version>
     <uplot.version>1.6.30</uplot.version>
     <axe-core.version>4.11.1</axe-core.version>
     <jgroups.version>5.5.7.Final</jgroups.version>

@@ -231,4 +231,22 @@ class PureModulesTest {
 
     assertThat(ask("view/detail.js", body.formatted(tags))).isEqualTo(link);
   }
+
+  /** The page stays open for days, and its lists change several times a second. */
+  @Test
+  void rowsThatLeaveAListLeaveNothingBehind() {
+    var body =
+        """
+        return import(new URL('lib/lit-html/directives/repeat.js', document.baseURI).href).then(({ repeat }) => {
+          const list = document.createElement('ol');
+          const sizes = [1, 2, 3, 4].map((row) => {
+            m.render(repeat([row], (key) => key, (key) => m.html`<li>${key}</li>`), list);
+            return list.childNodes.length;
+          });
+          return sizes[3] - sizes[1];
+        });\
+        """;
+
+    assertThat(ask("lib/lit-html/lit-html.js", body)).isEqualTo(0L);
+  }
 }
