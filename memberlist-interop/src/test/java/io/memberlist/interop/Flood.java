@@ -122,7 +122,7 @@ enum Flood {
 
   private static final int FORGED_AT_ONCE = 5_000;
 
-  static final int FORGED = 100_000;
+  private static final int FORGED = 100_000;
 
   abstract void pour(ClusterNode node, String peer);
 

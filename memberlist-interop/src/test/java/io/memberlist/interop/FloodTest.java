@@ -28,7 +28,9 @@ class FloodTest {
 
   private static final Path TABLE = Path.of("target", "floods.md");
   private static final long SLACK = 3_000_000;
-  private static final long BYTES_PER_FORGED_MEMBER = 1_000;
+
+  /** Hash tables keep their size, and some forged members are left to probing; all take 50 MB. */
+  private static final long SLACK_AFTER_FORGED_MEMBERS = 10_000_000;
 
   @RegisterExtension final Cluster cluster = new Cluster();
 
@@ -71,8 +73,7 @@ class FloodTest {
       answered = pinger.percentAnswered();
     }
     var peak = peakMegabytes(proc);
-    var most =
-        heap + SLACK + (flood == Flood.FORGED_MEMBERS ? Flood.FORGED * BYTES_PER_FORGED_MEMBER : 0);
+    var most = heap + (flood == Flood.FORGED_MEMBERS ? SLACK_AFTER_FORGED_MEMBERS : SLACK);
     var back = secondsUntilHeapIsBelow(most, node);
     var outcome =
         new Outcome(

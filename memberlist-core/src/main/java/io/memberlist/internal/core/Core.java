@@ -161,6 +161,7 @@ public final class Core {
       throw new IllegalArgumentException("user messages go to the application");
     }
     refutation.heardFrom(source, now);
+    membership.flood.heardFrom(source);
     gossip.arm(now);
   }
 
@@ -252,6 +253,7 @@ public final class Core {
     if (!stopped) {
       pushPulls.joined(peer, now);
       gossip.joined(peer);
+      membership.flood.heardFrom(peer.address());
     }
   }
 

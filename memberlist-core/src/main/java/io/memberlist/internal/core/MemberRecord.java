@@ -45,6 +45,9 @@ final class MemberRecord {
 
   Observed observed = Observed.NOTHING;
 
+  /** The burst of new members with which it may be dropped as forged; 0 for none. */
+  int burst;
+
   /** Another one with the same address, if there is an index of addresses. */
   @Nullable MemberRecord sameAddress;
 

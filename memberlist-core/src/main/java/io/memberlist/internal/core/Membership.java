@@ -30,6 +30,7 @@ final class Membership {
   private final Pruning pruning;
   private final AliveFilter filter;
   final Suspicions suspicions;
+  final MemberFlood flood;
   private final long repeatNanos;
   private boolean announced;
 
@@ -45,6 +46,7 @@ final class Membership {
     filter = new AliveFilter(self.hooks, notifier);
     pruning = new Pruning(self, broadcasts, notifier);
     suspicions = new Suspicions(self, this::verdict);
+    flood = new MemberFlood(self, this, broadcasts);
     long probeNanos = self.config.probeInterval().toNanos();
     repeatNanos = probeNanos == 0 ? WITHOUT_PROBING_NANOS : probeNanos;
   }
@@ -119,7 +121,9 @@ final class Membership {
     var record = table.find(message.node());
     if (record == null) {
       if (filter.addressAllowed(message) && message.incarnation() != 0) {
-        accept(table.add(self.hooks.shared(NodeInfo.of(message)), now), message, null, now);
+        var added = table.add(self.hooks.shared(NodeInfo.of(message)), now);
+        flood.arrived(added, now);
+        accept(added, message, null, now);
       }
       return;
     }
@@ -390,6 +394,14 @@ final class Membership {
   /** See {@link Pruning#prune}. */
   void prune(long now) {
     pruning.prune(now);
+  }
+
+  /** Removes members without telling peers, and without remembering them as missing. */
+  void discard(List<MemberRecord> members, long now) {
+    for (var record : members) {
+      markDeadOrLeft(record, accusation(record), now);
+    }
+    pruning.remove(members);
   }
 
   /** Drops the record of a dead or left node with its rumour. */

@@ -79,7 +79,7 @@ final class NeighbourWatch {
           && member.isMember()
           && !self.is(member)
           && !unwilling.contains(member.name())
-          && prober.streamPossible(member.info)) {
+          && self.mayPingByStream(member.info)) {
         nearest = member;
         least = distance;
       }

@@ -190,7 +190,7 @@ final class Probe implements AckHandlers.AckHandler {
     for (var helper : self.table.random(self.config.indirectChecks(), this::canHelp)) {
       askHelper(helper.info);
     }
-    if (prober.streamPossible(target)) {
+    if (self.mayPingByStream(target)) {
       long latest = Math.max(deadline - now, prober.timeoutNanos) + now;
       streamRunning = true;
       streamId = self.acks.beginStream(this::onStreamEnded);

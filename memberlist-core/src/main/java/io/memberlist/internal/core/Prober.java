@@ -1,6 +1,5 @@
 package io.memberlist.internal.core;
 
-import io.memberlist.internal.core.LogEvent.Level;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -143,24 +142,6 @@ final class Prober {
       running = null;
       tickPending = false;
       probe.drop();
-    }
-  }
-
-  /** Whether the member may be pinged over a stream. */
-  boolean streamPossible(NodeInfo member) {
-    return !self.config.disableTcpPings()
-        && member.answersStreamPings()
-        && !streamDisabled(member.name());
-  }
-
-  private boolean streamDisabled(String name) {
-    var disabled = self.config.disableTcpPingsForNode();
-    try {
-      return disabled != null && disabled.test(name);
-    } catch (Exception e) {
-      var text = "disableTcpPingsForNode failed: " + e;
-      self.output.log(new LogEvent(Level.ERROR, "probe", true, text));
-      return false;
     }
   }
 }

@@ -2,6 +2,7 @@ package io.memberlist.internal.core;
 
 import io.memberlist.Config;
 import io.memberlist.NodeState;
+import io.memberlist.internal.core.LogEvent.Level;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.internal.wire.Ping;
 import java.util.random.RandomGenerator;
@@ -113,5 +114,23 @@ final class Self {
   /** A ping of this node. */
   Ping ping(int seqNo, String target) {
     return new Ping(seqNo, target, address, name);
+  }
+
+  /** Whether the member may be pinged over a stream. */
+  boolean mayPingByStream(NodeInfo member) {
+    return !config.disableTcpPings()
+        && member.answersStreamPings()
+        && !streamDisabled(member.name());
+  }
+
+  private boolean streamDisabled(String name) {
+    var disabled = config.disableTcpPingsForNode();
+    try {
+      return disabled != null && disabled.test(name);
+    } catch (Exception e) {
+      var text = "disableTcpPingsForNode failed: " + e;
+      output.log(new LogEvent(Level.ERROR, "probe", true, text));
+      return false;
+    }
   }
 }

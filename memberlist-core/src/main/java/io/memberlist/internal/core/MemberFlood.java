@@ -1,0 +1,133 @@
+package io.memberlist.internal.core;
+
+import io.memberlist.internal.core.LogEvent.Level;
+import io.memberlist.internal.core.Output.StreamResult;
+import io.memberlist.internal.wire.NodeAddress;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Drops members that were made up in bulk. Probing removes one a second, so 100,000 would hold 50
+ * MB for more than a day. When a burst of new members is implausibly large, a random sample of it
+ * is pinged, and a single answer clears the whole burst. Peers are not told of the verdict, so a
+ * real member that was caught in the burst returns with the next push/pull.
+ */
+final class MemberFlood {
+  /** Twice the largest cluster that this library is tested with. */
+  private static final int IMPLAUSIBLE = 20_000;
+
+  /** The start of a burst is left to probing: it may be a real cluster that has just formed. */
+  private static final int TOLERATED = 1_000;
+
+  private static final long GAP_BETWEEN_BURSTS = Duration.ofSeconds(5).toNanos();
+  private static final int ROUNDS = 3;
+  private static final int PINGS_PER_ROUND = 32;
+
+  /** Dropping in batches bounds the memory for events, and pings are answered in between. */
+  private static final int BATCH = 5_000;
+
+  private static final long BATCH_INTERVAL = Duration.ofMillis(50).toNanos();
+
+  private final Self self;
+  private final Membership membership;
+  private final Broadcasts broadcasts;
+  private final long roundNanos;
+
+  private int burst = 1;
+  private int size;
+  private int checkAtSize = IMPLAUSIBLE;
+  private long lastArrival;
+  private TimerQueue.@Nullable Timer nextStep;
+
+  MemberFlood(Self self, Membership membership, Broadcasts broadcasts) {
+    this.self = self;
+    this.membership = membership;
+    this.broadcasts = broadcasts;
+    roundNanos = self.config.probeInterval().toNanos();
+  }
+
+  /** Counts a member that was unknown until now. */
+  void arrived(MemberRecord record, long now) {
+    if (nextStep == null && now - lastArrival > GAP_BETWEEN_BURSTS) {
+      endBurst();
+    }
+    lastArrival = now;
+    if (++size > TOLERATED) {
+      record.burst = burst;
+    }
+    if (size >= checkAtSize && nextStep == null && roundNanos > 0) {
+      nextStep = self.timers.schedule(now, at -> pingSample(1, at));
+    }
+  }
+
+  /** Exempts the member at an address from which something came during the check. */
+  void heardFrom(NodeAddress source) {
+    var sender = nextStep == null ? null : self.table.senderAt(source);
+    if (sender != null) {
+      sender.burst = 0;
+    }
+  }
+
+  private void endBurst() {
+    burst++;
+    size = 0;
+    checkAtSize = IMPLAUSIBLE;
+    if (nextStep != null) {
+      self.timers.cancel(nextStep);
+      nextStep = null;
+    }
+  }
+
+  private boolean unverified(MemberRecord record) {
+    return record.burst == burst && record.isMember() && record.observed.rttNanos() == 0;
+  }
+
+  private void pingSample(int round, long now) {
+    long deadline = now + roundNanos;
+    nextStep =
+        self.timers.schedule(
+            deadline, round < ROUNDS ? at -> pingSample(round + 1, at) : this::drop);
+    var sample = self.table.random(PINGS_PER_ROUND, this::unverified);
+    for (var member : sample) {
+      var ping = self.ping(self.acks.next(), member.name());
+      self.acks.await(ping.seqNo(), deadline, (payload, received, at) -> endBurst());
+      broadcasts.bare(member.info.address(), member.name(), false, ping);
+    }
+    if (!sample.isEmpty() && self.mayPingByStream(sample.get(0).info)) {
+      pingByStream(sample.get(0).info, deadline); // a real cluster may have UDP blocked
+    }
+  }
+
+  private void pingByStream(NodeInfo member, long deadline) {
+    long id =
+        self.acks.beginStream(
+            (result, at) -> {
+              if (result == StreamResult.SUCCESS) {
+                endBurst();
+              }
+            });
+    var ping = self.ping(self.acks.next(), member.name());
+    self.output.startStreamPing(id, member.address(), member.name(), ping, deadline);
+  }
+
+  private void drop(long now) {
+    // first, so that the step is repeated if it runs out of memory
+    var next = self.timers.schedule(now + BATCH_INTERVAL, this::drop);
+    nextStep = next;
+    List<MemberRecord> batch =
+        self.table.records().stream().filter(this::unverified).limit(BATCH).toList();
+    membership.discard(batch, now);
+    if (batch.size() < BATCH) {
+      self.timers.cancel(next);
+      nextStep = null;
+      checkAtSize = size + TOLERATED; // the flood may go on
+      var text =
+          "Dropped most of "
+              + size
+              + " members that appeared at once, because none in a sample answered. They may be"
+              + " forged; set a secret key (memberlist.secret-key) to keep outsiders out";
+      self.output.log(new LogEvent(Level.WARN, "security", true, text, "member flood"));
+    }
+  }
+}
