@@ -1,5 +1,6 @@
 package io.memberlist.transport;
 
+import io.memberlist.internal.guard.Guard;
 import io.memberlist.internal.guard.PatientLog;
 import io.memberlist.internal.net.IpAddress;
 import io.memberlist.metrics.Metric;
@@ -59,8 +60,7 @@ public final class MockTransport implements Transport {
   }
 
   private Thread thread(Runnable work) {
-    var thread = new Thread(work, "memberlist-" + name + "-udp-0");
-    thread.setDaemon(true);
+    var thread = Guard.daemon(name, "udp-0", work);
     threads.add(thread);
     return thread;
   }

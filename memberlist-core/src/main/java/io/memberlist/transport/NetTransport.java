@@ -143,12 +143,8 @@ public final class NetTransport implements Transport {
 
   private Thread thread(String role, PacketListener listener, String what, ReceiveLoop.Step step) {
     var loop = new ReceiveLoop(what, step, this::isStopped, untilStopped(stopped));
-    var thread =
-        new Thread(
-            () -> Guard.vital(loop, this::isStopped, listener::onFailure),
-            "memberlist-" + nodeName + "-" + role);
-    thread.setDaemon(true);
-    return thread;
+    return Guard.daemon(
+        nodeName, role, () -> Guard.vital(loop, this::isStopped, listener::onFailure));
   }
 
   /** A pause that ends early when the latch is released. */
@@ -268,22 +264,9 @@ public final class NetTransport implements Transport {
    * down relies on nothing being received any more.
    */
   static void await(List<Thread> threads) {
-    boolean interrupted = false;
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(THREAD_END_SECONDS);
     for (var thread : threads) {
-      long left;
-      while (thread.isAlive()
-          && thread != Thread.currentThread()
-          && (left = deadline - System.nanoTime()) > 0) {
-        try {
-          thread.join(TimeUnit.NANOSECONDS.toMillis(left) + 1);
-        } catch (InterruptedException e) {
-          interrupted = true;
-        }
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
+      Guard.join(thread, Duration.ofNanos(deadline - System.nanoTime()));
     }
   }
 }

@@ -99,8 +99,7 @@ final class ChangeNotifier {
     boolean repeated = text.equals(lastConflict);
     lastConflict = text;
     output.log(
-        new LogEvent(
-                repeated ? Level.DEBUG : level, "state", true, text, "conflict " + other.node())
+        new LogEvent(repeated ? Level.DEBUG : level, "state", text, "conflict " + other.node())
             .with(Map.of("node", other.node(), "address", other.address().toString())));
     Node claimant =
         new NodeInfo(other.node(), other.address(), other.meta(), new byte[0])
@@ -128,12 +127,12 @@ final class ChangeNotifier {
   private void log(String text, MemberRecord record, String state) {
     var address = record.info.address().toString();
     output.log(
-        new LogEvent(Level.INFO, "state", true, text)
+        new LogEvent(Level.INFO, "state", text)
             .with(Map.of("node", record.name(), "address", address, "state", state)));
   }
 
   /** A line about something that a peer caused. */
   void log(Level level, String text) {
-    output.log(new LogEvent(level, "state", true, text));
+    output.log(new LogEvent(level, "state", text));
   }
 }

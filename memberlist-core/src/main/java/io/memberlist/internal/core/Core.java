@@ -181,7 +181,7 @@ public final class Core {
   /** Nobody could answer in time while the process was stopped. */
   private void forgiveSilence(long now) {
     var text = "This process stood still for a while, so answers that were missed do not count";
-    self.output.log(new LogEvent(Level.WARN, "probe", true, text));
+    self.output.log(new LogEvent(Level.WARN, "probe", text));
     prober.drop();
     membership.suspicions.restart(now);
   }

@@ -127,7 +127,7 @@ final class MemberFlood {
               + size
               + " members that appeared at once, because none in a sample answered. They may be"
               + " forged; set a secret key (memberlist.secret-key) to keep outsiders out";
-      self.output.log(new LogEvent(Level.WARN, "security", true, text, "member flood"));
+      self.output.log(new LogEvent(Level.WARN, "security", text, "member flood"));
     }
   }
 }

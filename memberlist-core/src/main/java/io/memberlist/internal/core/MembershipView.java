@@ -103,11 +103,6 @@ public final class MembershipView {
     return members;
   }
 
-  /** Number of records. */
-  public int estimatedNodes() {
-    return records.size();
-  }
-
   /** Number of alive and suspect members other than the own node. */
   public int othersAlive() {
     var others = (Predicate<MemberRecord>) record -> !record.name().equals(self);

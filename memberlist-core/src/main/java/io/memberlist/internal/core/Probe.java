@@ -279,7 +279,7 @@ final class Probe implements AckHandlers.AckHandler {
     if (member != null) {
       observe(member, member.observed.failed(false));
       self.output.log(
-          new LogEvent(Level.INFO, "probe", true, "Suspecting " + target.name() + ": no ack")
+          new LogEvent(Level.INFO, "probe", "Suspecting " + target.name() + ": no ack")
               .with(
                   Map.of(
                       "node",
@@ -364,6 +364,6 @@ final class Probe implements AckHandlers.AckHandler {
   }
 
   private void log(Level level, String text) {
-    self.output.log(new LogEvent(level, "probe", true, text));
+    self.output.log(new LogEvent(level, "probe", text));
   }
 }

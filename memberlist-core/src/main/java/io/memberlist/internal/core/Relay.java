@@ -98,7 +98,7 @@ final class Relay {
   }
 
   private void log(Level level, String text) {
-    self.output.log(new LogEvent(level, "probe", true, text));
+    self.output.log(new LogEvent(level, "probe", text));
   }
 
   /** One indirect ping being served. */

@@ -129,7 +129,7 @@ final class Self {
       return disabled != null && disabled.test(name);
     } catch (Exception e) {
       var text = "disableTcpPingsForNode failed: " + e;
-      output.log(new LogEvent(Level.ERROR, "probe", true, text));
+      output.log(new LogEvent(Level.ERROR, "probe", text));
       return false;
     }
   }

@@ -22,7 +22,7 @@ final class Deadlines {
   Deadlines(String node) {
     executor =
         new ScheduledThreadPoolExecutor(
-            1, body -> remember(Threads.daemon(node, "deadlines", () -> PatientLog.hurry(body))));
+            1, body -> remember(Guard.daemon(node, "deadlines", () -> PatientLog.hurry(body))));
     executor.setRemoveOnCancelPolicy(true);
     executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
   }
@@ -50,6 +50,6 @@ final class Deadlines {
   /** Cancels everything and waits for the thread, for at most a second. */
   void close() {
     executor.shutdownNow();
-    threads.forEach(thread -> Threads.join(thread, Duration.ofSeconds(1)));
+    threads.forEach(thread -> Guard.join(thread, Duration.ofSeconds(1)));
   }
 }

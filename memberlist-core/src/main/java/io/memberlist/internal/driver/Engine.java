@@ -108,7 +108,7 @@ final class Engine implements Life {
   }
 
   private Thread vital(String role, Runnable body) {
-    return Threads.daemon(
+    return Guard.daemon(
         member.config().name(), role, () -> Guard.vital(body, () -> closing, this::fail));
   }
 
@@ -127,7 +127,7 @@ final class Engine implements Life {
     Guard.run(() -> logs.state().log(Level.ERROR, text, why), e -> {});
     Guard.repeat(
         () -> {
-          Threads.daemon(name, "end", () -> onFailure.accept(this, why)).start();
+          Guard.daemon(name, "end", () -> onFailure.accept(this, why)).start();
           return false;
         },
         e -> {}); // there may be no thread for a while
@@ -323,7 +323,7 @@ final class Engine implements Life {
    * @param discard takes away first what it would turn to after the interrupt
    */
   private static void end(Thread thread, Duration limit, Runnable discard) {
-    if (thread != Thread.currentThread() && !Threads.join(thread, limit)) {
+    if (thread != Thread.currentThread() && !Guard.join(thread, limit)) {
       discard.run();
       thread.interrupt();
     }

@@ -29,7 +29,7 @@ final class Streams implements Executor {
     ThreadFactory factory =
         custom != null
             ? custom
-            : body -> Threads.daemon(node, "stream-" + numbers.getAndIncrement(), body);
+            : body -> Guard.daemon(node, "stream-" + numbers.getAndIncrement(), body);
     pool =
         new ThreadPoolExecutor(
             0,
@@ -117,7 +117,7 @@ final class Streams implements Executor {
     long end = System.nanoTime() + limit.toNanos();
     boolean ended = Guard.await(limit, left -> pool.awaitTermination(left, TimeUnit.NANOSECONDS));
     for (var thread : threads) {
-      ended &= Threads.join(thread, Duration.ofNanos(Math.max(0, end - System.nanoTime())));
+      ended &= Guard.join(thread, Duration.ofNanos(Math.max(0, end - System.nanoTime())));
     }
     return ended;
   }

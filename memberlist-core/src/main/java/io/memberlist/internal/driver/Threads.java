@@ -1,25 +1,16 @@
 package io.memberlist.internal.driver;
 
 import io.memberlist.OperationInterruptedException;
-import io.memberlist.internal.guard.Guard;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Naming threads and waiting for what they do. */
+/** Blocking waits for futures, with the exceptions that the API documents. */
 final class Threads {
 
   private Threads() {}
-
-  /** A daemon thread {@code memberlist-<node>-<role>}, not started. */
-  static Thread daemon(String node, String role, Runnable body) {
-    var thread = new Thread(body, "memberlist-" + node + "-" + role);
-    thread.setDaemon(true);
-    return thread;
-  }
 
   /**
    * Waits for the answer; what it failed with is thrown. An interrupted thread does not get it,
@@ -62,21 +53,5 @@ final class Threads {
     return cause instanceof RuntimeException unchecked
         ? unchecked
         : new IllegalStateException(cause);
-  }
-
-  /**
-   * Waits for the thread's end, ignoring interrupts but restoring the flag; false if it goes on
-   * after the limit.
-   */
-  static boolean join(Thread thread, Duration limit) {
-    return thread != Thread.currentThread()
-        && Guard.await(
-            limit,
-            left -> {
-              if (left > 0) { // otherwise it would wait for ever
-                TimeUnit.NANOSECONDS.timedJoin(thread, left);
-              }
-              return !thread.isAlive();
-            });
   }
 }

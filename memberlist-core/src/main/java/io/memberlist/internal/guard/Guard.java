@@ -152,4 +152,27 @@ public final class Guard {
       // no pause, then
     }
   }
+
+  /** A daemon thread {@code memberlist-<node>-<role>}, not started. */
+  public static Thread daemon(String node, String role, Runnable body) {
+    var thread = new Thread(body, "memberlist-" + node + "-" + role);
+    thread.setDaemon(true);
+    return thread;
+  }
+
+  /**
+   * Waits for the thread's end, ignoring interrupts but restoring the flag; false if it goes on
+   * after the limit.
+   */
+  public static boolean join(Thread thread, Duration limit) {
+    return thread != Thread.currentThread()
+        && await(
+            limit,
+            left -> {
+              if (left > 0) { // otherwise it would wait for ever
+                TimeUnit.NANOSECONDS.timedJoin(thread, left);
+              }
+              return !thread.isAlive();
+            });
+  }
 }

@@ -103,11 +103,7 @@ public final class RateLimitedLog {
 
   /** Logs what the core wants to say, its facts as key/value pairs. */
   void write(LogEvent event) {
-    if (event.limited()) {
-      log(event.subject(), event.level(), event.text(), null, event.facts());
-    } else {
-      unlimited(event.level(), event.text(), event.facts());
-    }
+    log(event.subject(), event.level(), event.text(), null, event.facts());
   }
 
   private void log(

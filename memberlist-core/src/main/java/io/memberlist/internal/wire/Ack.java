@@ -20,9 +20,4 @@ public record Ack(int seqNo, byte @Nullable [] payload) implements Message {
   public void fill(RecordValues values) {
     values.setU32(0, seqNo).set(1, payload);
   }
-
-  @Override
-  public void accept(MessageHandler handler) {
-    handler.onAck(this);
-  }
 }

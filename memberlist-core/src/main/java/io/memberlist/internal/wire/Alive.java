@@ -31,9 +31,4 @@ public record Alive(
   public void fill(RecordValues values) {
     values.setU32(0, incarnation).set(1, node).set(2, address).set(4, meta).setOrNil(5, versions);
   }
-
-  @Override
-  public void accept(MessageHandler handler) {
-    handler.onAlive(this);
-  }
 }

@@ -18,9 +18,4 @@ public record Dead(int incarnation, String node, String from) implements Message
   public void fill(RecordValues values) {
     values.setU32(0, incarnation).set(1, node).set(2, from);
   }
-
-  @Override
-  public void accept(MessageHandler handler) {
-    handler.onDead(this);
-  }
 }

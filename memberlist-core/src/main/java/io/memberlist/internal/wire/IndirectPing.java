@@ -45,9 +45,4 @@ public record IndirectPing(
         .set(5, source)
         .set(7, sourceNode);
   }
-
-  @Override
-  public void accept(MessageHandler handler) {
-    handler.onIndirectPing(this);
-  }
 }

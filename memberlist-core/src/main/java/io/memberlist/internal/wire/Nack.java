@@ -16,9 +16,4 @@ public record Nack(int seqNo) implements Message {
   public void fill(RecordValues values) {
     values.setU32(0, seqNo);
   }
-
-  @Override
-  public void accept(MessageHandler handler) {
-    handler.onNack(this);
-  }
 }

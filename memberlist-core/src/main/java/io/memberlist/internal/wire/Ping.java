@@ -30,9 +30,4 @@ public record Ping(int seqNo, String node, @Nullable NodeAddress source, String 
   public void fill(RecordValues values) {
     values.setU32(0, seqNo).set(1, node).set(2, source).set(4, sourceNode);
   }
-
-  @Override
-  public void accept(MessageHandler handler) {
-    handler.onPing(this);
-  }
 }

@@ -18,9 +18,4 @@ public record Suspect(int incarnation, String node, String from) implements Mess
   public void fill(RecordValues values) {
     values.setU32(0, incarnation).set(1, node).set(2, from);
   }
-
-  @Override
-  public void accept(MessageHandler handler) {
-    handler.onSuspect(this);
-  }
 }

@@ -5,9 +5,4 @@ package io.memberlist.internal.wire;
  *
  * @param payload without the type byte
  */
-public record User(byte[] payload) implements Message {
-  @Override
-  public void accept(MessageHandler handler) {
-    handler.onUser(this);
-  }
-}
+public record User(byte[] payload) implements Message {}

@@ -73,7 +73,7 @@ class ConflictTest {
     node.learns(alive("test", 2, NEW, null));
     node.learns(alive("test", 3, NEW, null));
 
-    assertThat(node.output.logs).hasSize(2).allMatch(LogEvent::limited);
+    assertThat(node.output.logs).hasSize(2);
     assertThat(node.output.logs.get(0).text())
         .contains("test", "127.0.0.1:8000", "127.0.0.2:9000", "memberlist.name");
     assertThat(node.output.takeLogLevels()).containsExactly(Level.WARN, Level.DEBUG);

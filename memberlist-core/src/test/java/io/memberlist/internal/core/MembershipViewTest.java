@@ -43,7 +43,7 @@ class MembershipViewTest {
             inOrder.stream().filter(name -> !name.equals("dead") && !name.equals("left")).toList());
     assertThat(view.numMembers()).isEqualTo(3);
     assertThat(view.othersAlive()).isEqualTo(2);
-    assertThat(view.estimatedNodes()).isEqualTo(5);
+    assertThat(view.allNodes()).hasSize(5);
   }
 
   @Test
@@ -164,7 +164,7 @@ class MembershipViewTest {
     assertThat(view.records()).isEmpty();
     assertThat(view.node("a")).isEmpty();
     assertThat(view.details("a")).isEmpty();
-    assertThat(view.numMembers() + view.estimatedNodes() + view.othersAlive() + view.healthScore())
+    assertThat(view.numMembers() + view.allNodes().size() + view.othersAlive() + view.healthScore())
         .isZero();
     assertThat(view.hasMemberAt(addressOf("a"))).isFalse();
     assertThatThrownBy(view::local).isInstanceOf(IllegalStateException.class);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.memberlist.Config;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
+import io.memberlist.internal.guard.Guard;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,7 +104,7 @@ final class Nodes implements AfterEachCallback {
   }
 
   private static void startThread(Runnable body) {
-    Threads.daemon("test", "background", body).start();
+    Guard.daemon("test", "background", body).start();
   }
 
   static void eventually(Callable<Boolean> condition) {

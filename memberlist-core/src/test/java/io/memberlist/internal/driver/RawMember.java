@@ -4,6 +4,7 @@ import io.memberlist.Memberlist;
 import io.memberlist.internal.codec.CodecSettings;
 import io.memberlist.internal.codec.PacketDecoder;
 import io.memberlist.internal.codec.StreamCodec;
+import io.memberlist.internal.guard.Guard;
 import io.memberlist.internal.node.Addresses;
 import io.memberlist.internal.wire.Ack;
 import io.memberlist.internal.wire.Alive;
@@ -47,8 +48,8 @@ final class RawMember implements Closeable {
 
   RawMember(String name) throws IOException {
     this.name = name;
-    Threads.daemon(name, "packets", this::takePackets).start();
-    Threads.daemon(name, "streams", this::takeStreams).start();
+    Guard.daemon(name, "packets", this::takePackets).start();
+    Guard.daemon(name, "streams", this::takeStreams).start();
   }
 
   NodeAddress address() {

@@ -40,7 +40,7 @@ class MemberLogTest {
   private void tell(String name, String state, String text) {
     log.write(
         new LogEvent(
-            LogEvent.Level.INFO, "state", true, text, text, Map.of("node", name, "state", state)));
+            LogEvent.Level.INFO, "state", text, text, Map.of("node", name, "state", state)));
   }
 
   private List<String> texts() {

@@ -26,6 +26,6 @@ record SimLog(SimNode node, World world, String area) implements RateLimitedLog.
     if (cause != null) {
       node.countDelegateFailure();
     }
-    world.log(node, new LogEvent(level, area, false, line, line, facts));
+    world.log(node, new LogEvent(level, area, line, line, facts));
   }
 }

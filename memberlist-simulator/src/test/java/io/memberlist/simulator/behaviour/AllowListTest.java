@@ -42,7 +42,7 @@ class AllowListTest {
 
   private static void sees(SimCluster cluster, int node, int members) {
     assertThat(cluster.node(node).state().members()).isEqualTo(members);
-    assertThat(cluster.node(node).view().estimatedNodes()).isEqualTo(members);
+    assertThat(cluster.node(node).view().allNodes()).hasSize(members);
   }
 
   @Test

@@ -32,7 +32,7 @@ class JoinTest {
     assertThat(join.result().reached()).isEqualTo(1);
     for (var node : List.of(a, b)) {
       assertThat(node.state().members()).isEqualTo(2);
-      assertThat(node.view().estimatedNodes()).isEqualTo(2);
+      assertThat(node.view().allNodes()).hasSize(2);
     }
   }
 

@@ -35,8 +35,8 @@ class LabelTest {
     assertThat(cluster.nodes())
         .extracting(node -> node.state().members())
         .containsExactly(2, 2, 1, 1);
-    assertThat(cluster.node(0).view().estimatedNodes()).isEqualTo(2);
-    assertThat(cluster.node(1).view().estimatedNodes()).isEqualTo(2);
+    assertThat(cluster.node(0).view().allNodes()).hasSize(2);
+    assertThat(cluster.node(1).view().allNodes()).hasSize(2);
   }
 
   @Test

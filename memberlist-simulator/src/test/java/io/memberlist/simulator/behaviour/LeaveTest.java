@@ -101,7 +101,7 @@ class LeaveTest {
     cluster.awaitConverged(ofMillis(7500));
     for (var each : cluster.nodes()) {
       assertThat(each.state().members()).isEqualTo(2);
-      assertThat(each.view().estimatedNodes()).isEqualTo(2);
+      assertThat(each.view().allNodes()).hasSize(2);
     }
   }
 }
