@@ -2,13 +2,17 @@ package io.memberlist.cli.decode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import io.memberlist.cli.Cli;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -24,6 +28,9 @@ import org.junit.jupiter.api.Test;
 public class DecodeFuzzTest {
 
   private static final int ROUNDS = 400;
+
+  /** A message may decompress to 40 MiB, which grow by doubling and are copied once. */
+  private static final long MOST_ALLOCATED = 240 << 20;
 
   @Test
   void aDamagedCaptureIsExplainedAsFarAsPossible() throws IOException {
@@ -42,6 +49,20 @@ public class DecodeFuzzTest {
       } catch (RuntimeException | Error e) {
         throw new AssertionError(HexFormat.of().formatHex(capture), e);
       }
+    }
+  }
+
+  @Test
+  void theCorpusIsExplainedAsFarAsPossible() throws IOException {
+    assertThat(corpus()).isNotEmpty().allSatisfy(DecodeFuzzTest::fuzzerTestOneInput);
+  }
+
+  private static List<byte[]> corpus() throws IOException {
+    try (var hex = DecodeFuzzTest.class.getResourceAsStream("/corpus/CAPTURES")) {
+      return new String(hex.readAllBytes(), StandardCharsets.US_ASCII)
+          .lines()
+          .map(HexFormat.of()::parseHex)
+          .toList();
     }
   }
 
@@ -70,8 +91,14 @@ public class DecodeFuzzTest {
   public static void fuzzerTestOneInput(byte[] input) {
     var out = new ByteArrayOutputStream();
 
+    var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    long before = threads.getCurrentThreadAllocatedBytes();
+
     var result = Cli.run(new ByteArrayInputStream(input), out, "decode", "--pcap", "-");
 
+    assertThat(threads.getCurrentThreadAllocatedBytes() - before)
+        .as("bytes allocated")
+        .isLessThan(MOST_ALLOCATED);
     assertThat(result.exitCode()).isBetween(0, 1);
     assertThat(result.err()).doesNotContain("Exception", "out of bounds", "because \"");
   }
@@ -79,7 +106,8 @@ public class DecodeFuzzTest {
   /** Writes the examples into a folder, for Jazzer to begin with. */
   public static void main(String[] arguments) throws IOException {
     var folder = Files.createDirectories(Path.of(arguments[0], "CAPTURES"));
-    var examples = examples();
+    var examples = new ArrayList<>(examples());
+    examples.addAll(corpus());
     for (int i = 0; i < examples.size(); i++) {
       Files.write(folder.resolve("example-" + i), examples.get(i));
     }

@@ -4,11 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
+import com.sun.management.ThreadMXBean;
 import io.memberlist.InvalidKeyException;
+import io.memberlist.JoinResult;
 import io.memberlist.Keyring;
+import io.memberlist.Memberlist;
 import io.memberlist.spring.cluster.RecordClusterEventCodec;
 import io.memberlist.spring.test.TestApplication;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Month;
@@ -18,9 +23,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.core.io.ByteArrayResource;
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.setup.MockMvcBuilders;
 import org.springframework.web.context.WebApplicationContext;
@@ -32,6 +41,10 @@ import org.springframework.web.context.WebApplicationContext;
 public class StarterFuzzTest {
 
   private static final int ROUNDS = 40;
+
+  /** For an input of at most 4 KiB, with room for what Spring and Jazzer allocate. */
+  private static final long MOST_ALLOCATED = 32 << 20;
+
   private static final RecordClusterEventCodec RECORDS = new RecordClusterEventCodec();
 
   record Order(String id, byte[] note, Map<String, List<Item>> items) {
@@ -68,15 +81,15 @@ public class StarterFuzzTest {
         }
       }
     },
-    /** Joins are left out, because they would contact whatever address the input names. */
     ENDPOINT_BODY(
         "{\"key\": \"MDEyMzQ1Njc4OWFiY2RlZg==\", \"primary\": true}",
         "{\"value\": \"blue\"}",
         "{\"timeout\": \"PT1S\", \"seeds\": null}",
+        "{\"timeout\": \"2s\", \"seeds\": \"a/10.0.0.1:7946, [fd00::1]\"}",
         "[]") {
       @Override
       void read(byte[] input) throws Exception {
-        for (var path : List.of("keys", "tags/colour")) {
+        for (var path : List.of("keys", "tags/colour", "join")) {
           var request = post("/actuator/memberlist/" + path).contentType("application/json");
           var answer = Running.WEB.perform(request.content(input)).andReturn().getResponse();
           assertThat(answer.getStatus()).as(answer.getContentAsString()).isIn(200, 400, 409);
@@ -104,17 +117,59 @@ public class StarterFuzzTest {
     }
 
     Target(List<byte[]> examples) {
-      this.examples = examples;
+      this.examples = Stream.concat(examples.stream(), corpus(name())).toList();
     }
 
     /** Throws only what must not happen. */
     abstract void read(byte[] input) throws Exception;
+
+    /** Measures twice if need be, since the first time may load classes. */
+    void check(byte[] input) throws Exception {
+      if (allocated(input) > MOST_ALLOCATED) {
+        assertThat(allocated(input)).as("bytes allocated").isLessThan(MOST_ALLOCATED);
+      }
+    }
+
+    private long allocated(byte[] input) throws Exception {
+      var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+      long before = threads.getCurrentThreadAllocatedBytes();
+      read(input);
+      return threads.getCurrentThreadAllocatedBytes() - before;
+    }
+  }
+
+  private static Stream<byte[]> corpus(String target) {
+    try {
+      var lines = new ClassPathResource("corpus/" + target).getContentAsString(UTF_8).lines();
+      return lines.map(HexFormat.of()::parseHex);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** A real join would look up and contact whatever host the input names. */
+  static class JoinsNobody implements BeanPostProcessor {
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+      if (!(bean instanceof Memberlist)) {
+        return bean;
+      }
+      var proxy = new ProxyFactory(bean);
+      proxy.addAdvice(
+          (MethodInterceptor)
+              call ->
+                  call.getMethod().getName().equals("join")
+                      ? new JoinResult(0, 0, List.of())
+                      : call.proceed());
+      return proxy.getProxy();
+    }
   }
 
   /** Started when a request is to be sent; it ends with the process. */
   private static final class Running {
     static final TestApplication APPLICATION =
         TestApplication.start(
+            List.of(JoinsNobody.class),
             "management.endpoint.memberlist.access=unrestricted",
             "spring.docker.compose.enabled=false",
             "logging.level.org.springframework.web=error");
@@ -125,11 +180,14 @@ public class StarterFuzzTest {
   @ParameterizedTest
   @EnumSource
   void damagedInputIsReadOrRefused(Target target) throws Exception {
+    for (byte[] example : target.examples) {
+      target.check(example);
+    }
     var random = new Random(7);
     for (int round = 0; round < ROUNDS; round++) {
       byte[] input = damaged(target.examples.get(random.nextInt(target.examples.size())), random);
       try {
-        target.read(input);
+        target.check(input);
       } catch (RuntimeException | Error e) {
         throw new AssertionError(target + " " + HexFormat.of().formatHex(input), e);
       }
@@ -154,7 +212,7 @@ public class StarterFuzzTest {
 
   /** Called by Jazzer with each input. */
   public static void fuzzerTestOneInput(byte[] input) throws Exception {
-    chosen.read(input);
+    chosen.check(input);
   }
 
   /** Writes the examples of each target into a folder of its name, for Jazzer to begin with. */
