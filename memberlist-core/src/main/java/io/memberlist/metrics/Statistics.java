@@ -25,6 +25,6 @@ public final class Statistics {
 
   /** Sets a gauge. */
   public void gauge(Metric metric, long value) {
-    values.set(metric.ordinal(), value);
+    values.setRelease(metric.ordinal(), value);
   }
 }

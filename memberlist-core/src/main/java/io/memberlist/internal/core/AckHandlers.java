@@ -50,7 +50,6 @@ final class AckHandlers {
 
   /** Waits for the ack with that number until {@code deadline}. */
   void await(int seqNo, long deadline, AckHandler handler) {
-    cancel(seqNo);
     var timer =
         timers.schedule(
             deadline,
@@ -58,7 +57,10 @@ final class AckHandlers {
               waiting.remove(seqNo);
               handler.expired(now);
             });
-    waiting.put(seqNo, new Waiting(handler, timer));
+    var replaced = waiting.put(seqNo, new Waiting(handler, timer));
+    if (replaced != null) {
+      timers.cancel(replaced.timer);
+    }
   }
 
   /** Nobody waits for it any more; nothing is called. */

@@ -108,7 +108,9 @@ final class ChangeNotifier {
   }
 
   private void change(Kind kind, Metric counter, MemberRecord record, String... accusers) {
-    gauge();
+    if (kind != Kind.UPDATE) {
+      gauge();
+    }
     if (!self.is(record)) {
       output.count(counter, 1);
     }

@@ -35,6 +35,7 @@ final class NeighbourWatch {
 
   private final Prober prober;
   private final Self self;
+  private final boolean enabled;
   private final Set<String> watched = new HashSet<>();
   private final Set<String> unwilling = new HashSet<>();
   private long askAgainAt;
@@ -43,11 +44,12 @@ final class NeighbourWatch {
   NeighbourWatch(Prober prober) {
     this.prober = prober;
     self = prober.self;
+    enabled = self.config.detection().crashEvidence();
   }
 
   /** Watches the neighbour, unless it is watched already. */
   void look(long now) {
-    if (!self.config.detection().crashEvidence() || self.left || watched.size() == MAX_STREAMS) {
+    if (!enabled || self.left || watched.size() == MAX_STREAMS) {
       return;
     }
     if (!unwilling.isEmpty() && now - askAgainAt > 0) {

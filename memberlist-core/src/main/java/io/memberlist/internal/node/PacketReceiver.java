@@ -14,8 +14,8 @@ import io.memberlist.internal.wire.Suspect;
 import io.memberlist.internal.wire.User;
 import io.memberlist.metrics.Metric;
 import java.net.InetSocketAddress;
-import java.util.Queue;
-import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /** Decodes packets where they arrive, and gives the core each message by its urgency. */
 final class PacketReceiver {
@@ -29,7 +29,7 @@ final class PacketReceiver {
   private final Logs logs;
 
   /** For whichever thread receives next; more are made when all are taken. */
-  private final Queue<PacketDecoder> decoders = new ArrayBlockingQueue<>(2);
+  private final AtomicReference<@Nullable PacketDecoder> idle = new AtomicReference<>();
 
   PacketReceiver(Member member) {
     this.member = member;
@@ -44,12 +44,12 @@ final class PacketReceiver {
   }
 
   private void decode(byte[] buffer, int offset, int length, PacketDecoder.Sink sink) {
-    var free = decoders.poll();
+    var free = idle.getAndSet(null);
     var decoder = free == null ? new PacketDecoder(member::settings, place.reader()) : free;
     try {
       decoder.decode(buffer, offset, length, sink);
     } finally {
-      decoders.offer(decoder);
+      idle.setRelease(decoder);
     }
   }
 
