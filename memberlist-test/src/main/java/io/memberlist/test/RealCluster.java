@@ -101,7 +101,8 @@ public final class RealCluster implements Cluster {
   @Override
   public void awaitConverged(Duration limit) {
     if (!await(this::converged, limit)) {
-      throw new AssertionError("not converged within " + limit + ": " + Views.of(nodes));
+      throw new AssertionError(
+          "the cluster has not converged within " + limit + ": " + Views.of(nodes));
     }
   }
 
@@ -109,7 +110,7 @@ public final class RealCluster implements Cluster {
   public void awaitUntil(BooleanSupplier condition, Duration limit) {
     if (!await(condition, limit)) {
       throw new AssertionError(
-          "the condition did not come true within " + limit + ": " + Views.of(nodes));
+          "the condition was not met within " + limit + ": " + Views.of(nodes));
     }
   }
 

@@ -14,7 +14,7 @@ public final class RealClusterBuilder {
 
   RealClusterBuilder(int nodes) {
     if (nodes < 0) {
-      throw new IllegalArgumentException("a cluster of " + nodes + " nodes makes no sense");
+      throw new IllegalArgumentException("the number of nodes must not be negative: " + nodes);
     }
     this.nodes = nodes;
   }

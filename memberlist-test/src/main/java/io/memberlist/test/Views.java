@@ -12,7 +12,7 @@ final class Views {
   /** One line for each node that runs. */
   static String of(List<? extends ClusterNode> nodes) {
     return nodes.stream()
-        .map(node -> "\n  " + (node.running() ? line(node) : node.name() + " does not run"))
+        .map(node -> "\n  " + (node.running() ? line(node) : node.name() + " is not running"))
         .collect(Collectors.joining());
   }
 

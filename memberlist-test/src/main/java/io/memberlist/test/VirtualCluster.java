@@ -67,7 +67,7 @@ public final class VirtualCluster implements Cluster {
 
   private VirtualNode added(Config config) {
     if (nodes.stream().anyMatch(node -> node.name().equals(config.name()))) {
-      throw new IllegalArgumentException("there is a node \"" + config.name() + "\" already");
+      throw new IllegalArgumentException("node \"" + config.name() + "\" already exists");
     }
     var witness = new Witness(config, history, this::now, world.clock()::fail);
     configs.add(witness.watching(config));
@@ -176,7 +176,7 @@ public final class VirtualCluster implements Cluster {
     var end = now().plus(limit);
     while (!converged()) {
       if (now().compareTo(end) >= 0) {
-        throw failure("not converged within " + limit + ": " + Views.of(nodes));
+        throw failure("the cluster has not converged within " + limit + ": " + Views.of(nodes));
       }
       advance(LOOK_EVERY);
     }
@@ -185,7 +185,7 @@ public final class VirtualCluster implements Cluster {
   @Override
   public void awaitUntil(BooleanSupplier condition, Duration limit) {
     if (!time.await(condition, limit)) {
-      throw failure("the condition did not come true within " + limit);
+      throw failure("the condition was not met within " + limit);
     }
   }
 

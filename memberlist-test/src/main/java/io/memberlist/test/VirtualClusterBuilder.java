@@ -20,7 +20,7 @@ public final class VirtualClusterBuilder {
   /** Sets the number of nodes; 3 by default. */
   public VirtualClusterBuilder nodes(int number) {
     if (number < 0) {
-      throw new IllegalArgumentException("a cluster of " + number + " nodes makes no sense");
+      throw new IllegalArgumentException("the number of nodes must not be negative: " + number);
     }
     nodes = number;
     return this;

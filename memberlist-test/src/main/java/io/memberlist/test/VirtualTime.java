@@ -63,7 +63,7 @@ final class VirtualTime {
   void advance(Duration time) {
     refuseInProtocol("advance");
     if (time.isNegative()) {
-      throw new IllegalArgumentException("time does not go back: " + time);
+      throw new IllegalArgumentException("cannot advance by a negative duration: " + time);
     }
     long end = now() + time.toNanos();
     letOthers();

@@ -87,7 +87,7 @@ class RealClusterTest {
     cluster.awaitUntil(() -> !cluster.converged(), LIMIT);
     assertThatThrownBy(() -> cluster.awaitConverged(ofMillis(20)))
         .isInstanceOf(AssertionError.class)
-        .hasMessageContaining("not converged within PT0.02S");
+        .hasMessageContaining("the cluster has not converged within PT0.02S");
   }
 
   @Test

@@ -232,7 +232,7 @@ class VirtualClusterTest {
         .hasMessageContaining("2.000000 s of virtual time, seed 14");
     assertThatThrownBy(() -> cluster.awaitConverged(ofSeconds(3)))
         .isInstanceOf(AssertionError.class)
-        .hasMessageContaining("not converged within PT3S")
+        .hasMessageContaining("the cluster has not converged within PT3S")
         .hasMessageContaining("node-1 sees node-1 ALIVE")
         .hasMessageContaining("seed 14");
   }

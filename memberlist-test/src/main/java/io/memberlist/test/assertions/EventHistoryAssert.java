@@ -33,7 +33,7 @@ public final class EventHistoryAssert extends AbstractAssert<EventHistoryAssert,
     isNotNull();
     List<Kind> found = actual.all().stream().map(Notice::kind).toList();
     if (!found.equals(Arrays.asList(kinds))) {
-      throw failure("Expecting %s, but there was:%n%s", Arrays.asList(kinds), actual);
+      throw failure("Expecting the events %s, but found:%n%s", Arrays.asList(kinds), actual);
     }
     return this;
   }
@@ -42,7 +42,7 @@ public final class EventHistoryAssert extends AbstractAssert<EventHistoryAssert,
   public EventHistoryAssert has(Kind kind) {
     isNotNull();
     if (actual.of(kind).all().isEmpty()) {
-      throw failure("Expecting something %s, but there was only:%n%s", kind, actual);
+      throw failure("Expecting an event of kind %s, but found only:%n%s", kind, actual);
     }
     return this;
   }
@@ -51,7 +51,8 @@ public final class EventHistoryAssert extends AbstractAssert<EventHistoryAssert,
   public EventHistoryAssert has(Kind kind, String subject) {
     isNotNull();
     if (actual.of(kind).about(subject).all().isEmpty()) {
-      throw failure("Expecting %s to have %s, but there was only:%n%s", subject, kind, actual);
+      throw failure(
+          "Expecting an event about %s of kind %s, but found only:%n%s", subject, kind, actual);
     }
     return this;
   }
@@ -61,7 +62,7 @@ public final class EventHistoryAssert extends AbstractAssert<EventHistoryAssert,
     isNotNull();
     var found = actual.of(kind);
     if (!found.all().isEmpty()) {
-      throw failure("Expecting nobody %s, but there was:%n%s", kind, found);
+      throw failure("Expecting no event of kind %s, but found:%n%s", kind, found);
     }
     return this;
   }
@@ -70,7 +71,7 @@ public final class EventHistoryAssert extends AbstractAssert<EventHistoryAssert,
   public EventHistoryAssert isEmpty() {
     isNotNull();
     if (!actual.all().isEmpty()) {
-      throw failure("Expecting nothing, but there was:%n%s", actual);
+      throw failure("Expecting no events, but found:%n%s", actual);
     }
     return this;
   }

@@ -99,7 +99,7 @@ final class Peer {
   private <T> T next(BlockingQueue<T> queue, String what) throws InterruptedException {
     var next = queue.poll(patience.toNanos(), TimeUnit.NANOSECONDS);
     if (next == null) {
-      throw new AssertionError("no " + what + " came to " + name + " within " + patience);
+      throw new AssertionError("no " + what + " reached " + name + " within " + patience);
     }
     return next;
   }

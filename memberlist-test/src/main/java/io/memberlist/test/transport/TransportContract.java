@@ -44,7 +44,7 @@ public abstract class TransportContract {
   private final ArrayList<Peer> peers = new ArrayList<>();
   private TransportFactory factory =
       context -> {
-        throw new IllegalStateException("no factory yet");
+        throw new IllegalStateException("the transport factory has not been created yet");
       };
 
   /** Constructor for subclasses. */

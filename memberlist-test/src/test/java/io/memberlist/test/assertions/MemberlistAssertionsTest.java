@@ -99,11 +99,14 @@ class MemberlistAssertionsTest {
         fails(() -> assertThat(node("node-2")).hasIncarnation(7), "to be 7, but it is 1"),
         fails(() -> assertThat(node("node-2")).hasTag("role", "web"), "{role=db}"),
         fails(() -> assertThat(node("node-2")).hasMeta(new byte[] {1}), "to be [1]"),
-        fails(() -> assertThat(cluster.history()).isEmpty(), "Expecting nothing"),
-        fails(() -> assertThat(cluster.history()).has(LEFT), "something LEFT"),
-        fails(() -> assertThat(cluster.history()).has(FAILED, "node-1"), "node-1 to have FAILED"),
+        fails(() -> assertThat(cluster.history()).isEmpty(), "Expecting no events"),
+        fails(() -> assertThat(cluster.history()).has(LEFT), "an event of kind LEFT"),
+        fails(
+            () -> assertThat(cluster.history()).has(FAILED, "node-1"),
+            "about node-1 of kind FAILED"),
         fails(() -> assertThat(cluster.history()).hasNo(FAILED), "node-1 saw node-3 FAILED"),
-        fails(() -> assertThat(cluster.history()).hasKinds(JOINED), "Expecting [JOINED]"));
+        fails(
+            () -> assertThat(cluster.history()).hasKinds(JOINED), "Expecting the events [JOINED]"));
   }
 
   private static Arguments fails(ThrowingCallable assertion, String message) {
