@@ -17,7 +17,7 @@ if not exist "%java%" goto :nojava
 if not %ERRORLEVEL% == 9009 exit /b %ERRORLEVEL%
 
 :nojava
-echo "%java%" is missing: install Java 17 or newer, or let JAVA_HOME name it>&2
+echo "%java%" is missing: install Java 17 or newer, or set JAVA_HOME>&2
 exit /b 1
 
 :unbuilt

@@ -21,9 +21,9 @@ public final class AccessOptions {
       names = "--key",
       paramLabel = "KEY",
       description =
-          "Encryption key, as keygen prints it and memberlist.secret-key holds it, hex:… or raw"
-              + " text. Others can see the arguments of a process, so better give file:PATH (also"
-              + " of a keyring file) or env:VARIABLE. Repeatable; the first key encrypts.")
+          "Encryption key as base64, hex:… or raw text. Other users can see arguments, so prefer"
+              + " env:VARIABLE or file:PATH (a key or keyring file). Repeatable; the first key"
+              + " encrypts.")
   private List<String> keys = new ArrayList<>();
 
   private @Nullable List<Keys.Text> texts;

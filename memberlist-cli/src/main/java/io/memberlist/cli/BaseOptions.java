@@ -10,7 +10,7 @@ public final class BaseOptions {
       names = "--preset",
       paramLabel = "lan|wan|local",
       defaultValue = "lan",
-      description = "Base configuration: ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}.")
+      description = "Base configuration; default ${DEFAULT-VALUE}.")
   private Preset preset = Preset.LAN;
 
   @Option(
@@ -28,7 +28,7 @@ public final class BaseOptions {
       arity = "0..1",
       fallbackValue = "true",
       defaultValue = "false",
-      description = "Switches on what this library adds to the protocol.")
+      description = "Enables this library's protocol additions.")
   private boolean improved;
 
   /** Picocli fills them. */

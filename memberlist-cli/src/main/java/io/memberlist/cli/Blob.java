@@ -129,8 +129,7 @@ public final class Blob {
 
   private static byte[] pattern(long size) {
     if (size < 0 || size > LARGEST_PATTERN) {
-      throw new IllegalArgumentException(
-          "size is " + size + ": possible are 0 to " + LARGEST_PATTERN);
+      throw new IllegalArgumentException("size is " + size + ": expected 0 to " + LARGEST_PATTERN);
     }
     var bytes = new byte[(int) size];
     for (int i = 0; i < bytes.length; i++) {

@@ -65,7 +65,7 @@ public final class DurationConverter implements ITypeConverter<Duration> {
 
   private static IllegalArgumentException none(String text) {
     return new IllegalArgumentException(
-        "\"" + text + "\" is no duration: expected such as 200ms, 1s, 2m");
+        "\"" + text + "\" is not a duration: expected a value such as 200ms, 1s, 2m");
   }
 
   private static long nanos(String unit) {

@@ -137,7 +137,7 @@ public final class Keys {
     try {
       return HexFormat.of().parseHex(text.substring(HEX.length()).strip());
     } catch (IllegalArgumentException showsTheKey) {
-      throw new IllegalArgumentException("a key is not hex after hex:");
+      throw new IllegalArgumentException("a key is not hex, although it starts with hex:");
     }
   }
 

@@ -11,7 +11,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** The executable jar. Exit codes: 0 done, 1 the operation failed, 2 wrong usage. */
+/** The executable jar. Exit codes: 0 success, 1 failure, 2 usage error. */
 @Command(
     name = "memberlist",
     synopsisSubcommandLabel = "COMMAND",
@@ -22,12 +22,12 @@ import picocli.CommandLine.UnmatchedArgumentException;
     footer = {
       "%nExamples:",
       "  memberlist agent --name a --port 7946                 runs a node",
-      "  memberlist agent --name b --join 127.0.0.1:7946       runs another beside it",
-      "  memberlist members --join 127.0.0.1:7946              shows who is there",
-      "  memberlist watch --url http://localhost:8080          those of an application",
+      "  memberlist agent --name b --join 127.0.0.1:7946       runs a second node",
+      "  memberlist members --join 127.0.0.1:7946              lists the members",
+      "  memberlist watch --url http://localhost:8080          watches an application",
       "  memberlist decode --pcap capture.pcapng               explains a capture",
-      "%nEvery command has --help, and --json for programs.",
-      "Exit codes: 0 done, 1 the operation failed, 2 wrong usage."
+      "%nEvery command has --help, and --json for scripts.",
+      "Exit codes: 0 success, 1 failure, 2 usage error."
     })
 public final class Main implements Runnable {
 
@@ -54,7 +54,7 @@ public final class Main implements Runnable {
     var typed = Arrays.stream(args).map(Main::withoutCarriageReturn).toArray(String[]::new);
     if (Arrays.stream(typed).anyMatch(each -> each.indexOf(UNREADABLE) >= 0)) {
       stdio.complain(
-          "The arguments have letters that the locale does not know: set LC_ALL=C.UTF-8");
+          "The arguments contain characters that the locale cannot encode: set LC_ALL=C.UTF-8");
     }
     var asked = typed.length > 0 && typed[0].equals("help") ? asOption(typed) : typed;
     return commandLine(stdio, Commands.neededFor(asked)).execute(asked);

@@ -7,8 +7,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -24,6 +27,8 @@ class DocumentationTest {
   private static final Path PAGE = ROOT.resolve("docs/cli.md");
   private static final String BEGIN = "<!-- help: begin -->\n";
   private static final String END = "<!-- help: end -->";
+  private static final Pattern OPTION =
+      Pattern.compile("(?m)^(?:  -\\w, | {6})(--[\\w-]+).*\n(?: {7}.*\n)*");
   private static final Pattern CALL =
       Pattern.compile(
           "(?:^java -jar memberlist-cli/target/memberlist-cli\\.jar |(?:^|`|\\| )memberlist )"
@@ -44,15 +49,29 @@ class DocumentationTest {
     }
   }
 
+  /** An option that several commands share is described under the first, and named after that. */
   private static String help() {
     var text = new StringBuilder();
+    var described = new HashMap<String, String>();
     for (var name : Commands.NAMES) {
-      text.append("\n### ").append(name).append("\n\n```text\n");
-      Cli.run(name, "--help")
-          .out()
-          .lines()
-          .forEach(line -> text.append(line.stripTrailing()).append('\n'));
-      text.append("```\n");
+      var help = Cli.run(name, "--help").out().replaceAll(" *\\R", "\n");
+      var shared = new TreeMap<String, List<String>>();
+      for (var option : OPTION.matcher(help).results().toList()) {
+        // Where the lines wrap depends on the command.
+        var first = described.putIfAbsent(option.group().replaceAll("\\s", ""), name);
+        if (first != null) {
+          shared
+              .computeIfAbsent(first, unused -> new ArrayList<>())
+              .add("`" + option.group(1) + "`");
+          help = help.replace(option.group(), "");
+        }
+      }
+      help = help.replaceAll("Options:\n(?! )", "").strip();
+      text.append("\n### ").append(name).append("\n\n```text\n").append(help).append("\n```\n");
+      shared.forEach(
+          (first, options) ->
+              text.append(
+                  "\nIt shares " + String.join(", ", options) + " with `" + first + "`.\n"));
     }
     return text.append('\n').toString();
   }

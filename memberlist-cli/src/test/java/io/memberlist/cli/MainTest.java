@@ -86,7 +86,7 @@ class MainTest {
     "members --join a --timeout 0, --timeout",
     "watch, --join",
     "watch --join a --interval 0, --interval",
-    "watch --join a --interval soon, '\"soon\" is no duration'",
+    "watch --join a --interval soon, '\"soon\" is not a duration'",
     "cluster, --nodes",
     "cluster --nodes 0, --nodes",
     "cluster --nodes 3 --repeat 0, --repeat",

@@ -27,9 +27,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "agent",
     description = {
-      "Runs one node until it is interrupted; then it leaves the cluster.",
-      "With --json it takes commands from standard input, one JSON object a line, and stops "
-          + "without leaving when that ends."
+      "Runs one node until interrupted, then leaves the cluster.",
+      "With --json it reads one command per line from standard input, and stops without leaving at"
+          + " the end of the input."
     },
     footer = {
       "%nExamples:",
@@ -71,16 +71,13 @@ public final class AgentCommand implements Callable<Integer> {
   @Option(names = "--trace", description = "Shows all traffic as events; implies --faults.")
   private boolean trace;
 
-  @Option(
-      names = "--json",
-      description = "Commands and events as JSON lines on standard input and output.")
+  @Option(names = "--json", description = "Reads commands and prints events as JSON lines.")
   private boolean json;
 
   @Option(
       names = "--log",
       paramLabel = "json|stderr|none",
-      description =
-          "Where the log goes: ${COMPLETION-CANDIDATES}; default json with --json, else stderr.")
+      description = "Log destination; default json with --json, else stderr.")
   private @Nullable Log log;
 
   private final Stdio stdio;

@@ -63,7 +63,7 @@ record Arguments(Map<String, @Nullable Object> fields) {
     if (count instanceof Long number && number > 0) {
       return number;
     }
-    throw new IllegalArgumentException("count is " + count + ": expected a number from 1 on");
+    throw new IllegalArgumentException("count is " + count + ": expected at least 1");
   }
 
   /** {@code timeout}. */

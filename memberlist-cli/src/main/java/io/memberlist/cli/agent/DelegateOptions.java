@@ -28,19 +28,19 @@ final class DelegateOptions {
       description = "Payload of acks, text or hex:…; needs --ping.")
   private String ackPayload = "";
 
-  @Option(names = "--no-delegate", description = "No main delegate: no metadata, messages, state.")
+  @Option(names = "--no-delegate", description = "Disables metadata, messages and user state.")
   private boolean noDelegate;
 
-  @Option(names = "--no-events", description = "No event delegate.")
+  @Option(names = "--no-events", description = "Omits the event delegate.")
   private boolean noEvents;
 
-  @Option(names = "--alive", description = "Install the alive delegate.")
+  @Option(names = "--alive", description = "Installs the alive delegate.")
   private boolean alive;
 
-  @Option(names = "--merge", description = "Install the merge delegate.")
+  @Option(names = "--merge", description = "Installs the merge delegate.")
   private boolean merge;
 
-  @Option(names = "--ping", description = "Install the ping delegate.")
+  @Option(names = "--ping", description = "Installs the ping delegate.")
   private boolean ping;
 
   @Option(
@@ -49,7 +49,7 @@ final class DelegateOptions {
       arity = "0..1",
       fallbackValue = "true",
       defaultValue = "true",
-      description = "Install the conflict delegate; default ${DEFAULT-VALUE}.")
+      description = "Installs the conflict delegate; default ${DEFAULT-VALUE}.")
   private boolean conflict;
 
   /** Whether there is a main delegate. */

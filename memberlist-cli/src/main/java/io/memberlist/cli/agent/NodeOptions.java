@@ -35,7 +35,7 @@ final class NodeOptions {
   @Option(
       names = "--bind",
       paramLabel = "HOST",
-      description = "Address to bind; default 127.0.0.1, with --advertise-network all addresses.")
+      description = "Address to bind; default 127.0.0.1, or all with --advertise-network.")
   private @Nullable String bind;
 
   @Option(
@@ -48,22 +48,22 @@ final class NodeOptions {
   @Option(
       names = "--advertise",
       paramLabel = "HOST",
-      description = "Address to announce to others; default: the bound one.")
+      description = "Address to advertise; default: the bound one.")
   private @Nullable String advertise;
 
   @Option(
       names = "--advertise-network",
       paramLabel = "NETWORK",
       description =
-          "Announces this machine's address in a network such as 10.0.1.0/24, or on an interface "
-              + "such as eth1. The first one that fits counts.")
+          "Advertises this machine's address in a network (10.0.1.0/24) or on an interface (eth1)."
+              + " The first match wins.")
   private List<String> advertiseNetworks = new ArrayList<>();
 
   @Option(
       names = "--advertise-port",
       paramLabel = "PORT",
       defaultValue = "0",
-      description = "Port to announce to others; default: the bound one.")
+      description = "Port to advertise; default: the bound one.")
   private int advertisePort;
 
   @Mixin private BaseOptions base = new BaseOptions();
@@ -87,7 +87,7 @@ final class NodeOptions {
   @Option(
       names = "--set",
       paramLabel = "FIELD=VALUE",
-      description = "Any other property of the configuration; repeatable.")
+      description = "Any other setting; repeatable.")
   private List<String> sets = new ArrayList<>();
 
   /** A sentence of the library, with the options in place of its settings. */
@@ -125,9 +125,9 @@ final class NodeOptions {
     }
     if (access.ambiguous()) {
       log.warn(
-          "A --key of 32 characters can be text or base64. It was taken for base64 if it has"
-              + " capital and small letters, else for text; b64: or hex: before it leaves no"
-              + " doubt");
+          "A --key of 32 characters can be text or base64. It is read as base64 if it has both"
+              + " upper and lower case letters, otherwise as text; prefix it with b64: or hex: to"
+              + " be explicit");
     }
     sets.forEach(set -> apply(builder, set));
     return builder;

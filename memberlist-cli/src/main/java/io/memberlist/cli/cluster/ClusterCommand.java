@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
     name = "cluster",
     description = {
       "Runs real nodes in this process and measures them.",
-      "Convergence, idle cost and failure detection, one JSON object a run."
+      "Each run prints convergence, idle cost and failure detection as JSON."
     },
     footer = {
       "%nExamples:",
@@ -95,8 +95,7 @@ public final class ClusterCommand implements Callable<Integer> {
       names = "--join",
       paramLabel = "serial|parallel",
       defaultValue = "serial",
-      description =
-          "How nodes join: ${COMPLETION-CANDIDATES} (16 at a time); default ${DEFAULT-VALUE}.")
+      description = "Joins 1 or 16 nodes at a time; default ${DEFAULT-VALUE}.")
   private JoinMode join = JoinMode.SERIAL;
 
   @Option(
@@ -112,7 +111,7 @@ public final class ClusterCommand implements Callable<Integer> {
       paramLabel = "DURATION",
       defaultValue = "6s",
       converter = DurationConverter.class,
-      description = "Pause before it; default ${DEFAULT-VALUE}.")
+      description = "Pause before that measurement; default ${DEFAULT-VALUE}.")
   private Duration rest = Duration.ofSeconds(6);
 
   @Option(
@@ -120,7 +119,7 @@ public final class ClusterCommand implements Callable<Integer> {
       paramLabel = "DURATION",
       defaultValue = "90s",
       converter = DurationConverter.class,
-      description = "Time limit for convergence, and for detection; default ${DEFAULT-VALUE}.")
+      description = "Time limit for convergence and for detection; default ${DEFAULT-VALUE}.")
   private Duration limit = Duration.ofSeconds(90);
 
   @Option(
@@ -129,7 +128,7 @@ public final class ClusterCommand implements Callable<Integer> {
       arity = "0..1",
       fallbackValue = "true",
       defaultValue = "true",
-      description = "Stop the middle node without a goodbye; default ${DEFAULT-VALUE}.")
+      description = "Kills the middle node; default ${DEFAULT-VALUE}.")
   private boolean kill;
 
   @Option(
@@ -143,14 +142,14 @@ public final class ClusterCommand implements Callable<Integer> {
       names = "--repeat",
       paramLabel = "N",
       defaultValue = "1",
-      description = "Runs for each number of nodes; default ${DEFAULT-VALUE}.")
+      description = "Runs per cluster size; default ${DEFAULT-VALUE}.")
   private int repeat;
 
   @Option(
       names = "--network",
       paramLabel = "loopback|memory",
       defaultValue = "loopback",
-      description = "What carries the traffic: ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}.")
+      description = "Transport; default ${DEFAULT-VALUE}.")
   private Network network = Network.LOOPBACK;
 
   @SuppressWarnings("UnusedVariable") // accepted, because every command has it
@@ -177,7 +176,7 @@ public final class ClusterCommand implements Callable<Integer> {
       }
     }
     if (failures > 0) {
-      stdio.complain(failures + " clusters did not converge in time: give them more with --limit");
+      stdio.complain(failures + " clusters did not converge in time: increase --limit");
       return 1;
     }
     return 0;
@@ -196,7 +195,7 @@ public final class ClusterCommand implements Callable<Integer> {
       throw wrong("--repeat is " + repeat + ": at least 1 is needed");
     }
     if (idle.isZero()) {
-      throw wrong("--idle is zero: a measurement takes time, such as 20s");
+      throw wrong("--idle is zero: expected a duration such as 20s");
     }
   }
 

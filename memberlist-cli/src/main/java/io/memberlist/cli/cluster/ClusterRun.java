@@ -156,7 +156,7 @@ final class ClusterRun {
     List<Long> noticed = List.of();
     long start = System.nanoTime();
     if (settings.kill() && settings.nodes() > 1) {
-      progress.accept("waiting for everybody to notice a death");
+      progress.accept("waiting for all members to detect the failure");
       int victim = settings.nodes() / 2;
       observer.killed(victim);
       start = System.nanoTime();

@@ -59,7 +59,7 @@ final class BodyTree {
       rest = rest.skip((int) checked.position());
       return fields(body.names());
     } catch (IOException e) {
-      throw new IllegalStateException("an array cannot fail", e);
+      throw new IllegalStateException("unexpected I/O error on a byte array", e);
     }
   }
 

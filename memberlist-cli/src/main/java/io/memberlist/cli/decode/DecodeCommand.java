@@ -27,8 +27,8 @@ import picocli.CommandLine.Spec;
     name = "decode",
     description = {
       "Explains packets and captures.",
-      "Layer by layer, message by message, with the offset of each. What a member would refuse is "
-          + "shown as well, as far as possible; the exit code is 1 then."
+      "It shows every layer and message with its offset. Invalid input is decoded as far as"
+          + " possible and gives exit code 1."
     },
     footer = {
       "%nExamples:",
@@ -49,26 +49,24 @@ public final class DecodeCommand implements Callable<Integer> {
       paramLabel = "HEX|FILE",
       arity = "0..*",
       description =
-          "Packets in hex (0082a4, 00:82:a4, 0x00 0x82 0xa4), or files: captures, or one packet in "
-              + "hex a line. Default: standard input.")
+          "Packets in hex (0082a4, 00:82:a4, 0x00 0x82 0xa4), capture files, or files with one"
+              + " packet per line. Default: standard input.")
   private List<String> inputs = new ArrayList<>();
 
-  @Option(
-      names = "--stream",
-      description = "Each input is what one side wrote on a stream: the one that dialled.")
+  @Option(names = "--stream", description = "Treats each input as a TCP request.")
   private boolean stream;
 
   @Option(
       names = "--answer",
-      description = "Each input is what the other side wrote, which has no label header.")
+      description = "Treats each input as a TCP response, without a label header.")
   private boolean answer;
 
   @Option(
       names = "--pcap",
       paramLabel = "FILE",
       description =
-          "Reads a capture, pcap or pcapng, also with gzip; - reads standard input as it comes."
-              + " Shows UDP packets, and reassembled TCP streams.")
+          "Reads pcap or pcapng, optionally gzipped; - streams standard input. Shows UDP packets"
+              + " and reassembled TCP streams.")
   private @Nullable String pcap;
 
   @Option(
@@ -80,7 +78,7 @@ public final class DecodeCommand implements Callable<Integer> {
 
   @Mixin private AccessOptions access = new AccessOptions();
 
-  @Option(names = "--json", description = "One JSON object for each input.")
+  @Option(names = "--json", description = "Prints one JSON object per input.")
   private boolean json;
 
   private final Stdio stdio;
@@ -144,7 +142,7 @@ public final class DecodeCommand implements Callable<Integer> {
   private void read(String name, boolean mustBeCapture, Findings findings) throws IOException {
     boolean live = InputFile.isStandard(name);
     if (live && stdio.terminal()) {
-      stdio.complain("Reads packets in hex from the keyboard, one a line; see decode --help");
+      stdio.complain("Reading hex packets from the terminal, one per line; see decode --help");
     }
     try (var in = InputFile.unpacked(InputFile.open(name, stdio))) {
       if (mustBeCapture || CaptureReader.isCapture(in)) {

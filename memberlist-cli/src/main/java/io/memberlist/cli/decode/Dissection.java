@@ -460,7 +460,7 @@ final class Dissection {
       var refusal = stream ? e.refusal() : Refusal.BODY_MALFORMED;
       problem(refusal, body.offset() + Math.max(0, e.offset()), e.getMessage());
     } catch (IOException e) {
-      throw new IllegalStateException("an array cannot fail", e);
+      throw new IllegalStateException("unexpected I/O error on a byte array", e);
     }
   }
 }

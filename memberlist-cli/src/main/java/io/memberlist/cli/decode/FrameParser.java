@@ -56,14 +56,13 @@ final class FrameParser {
     var sentences = new ArrayList<String>();
     unknownLinks.forEach(
         (type, count) ->
-            sentences.add(
-                count + " frames were left out: link type " + type + " is not supported"));
+            sentences.add(count + " frames were skipped: link type " + type + " is not supported"));
     if (fragments > 0) {
-      sentences.add(fragments + " frames were left out: fragments of IP packets");
+      sentences.add(fragments + " frames were skipped: fragments of IP packets");
     }
     if (lastCut != null) {
       sentences.add(
-          cut + " frames were left out: not even their headers are there, " + lastCut.cutText());
+          cut + " frames were skipped: their headers are truncated, " + lastCut.cutText());
     }
     return sentences;
   }

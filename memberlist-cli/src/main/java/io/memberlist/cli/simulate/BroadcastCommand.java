@@ -10,10 +10,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Measures how many members a cluster broadcast reaches while packets get lost. */
+/** Measures broadcast delivery under packet loss. */
 @Command(
     name = "broadcast",
-    description = "Measures how many members a cluster broadcast reaches while packets get lost.",
+    description = "Measures broadcast delivery under packet loss.",
     mixinStandardHelpOptions = true,
     sortOptions = false)
 public final class BroadcastCommand implements Callable<Integer> {
@@ -24,7 +24,7 @@ public final class BroadcastCommand implements Callable<Integer> {
       names = "--runs",
       paramLabel = "N",
       defaultValue = "1000",
-      description = "One message in a cluster of its own each (${DEFAULT-VALUE}).")
+      description = "Number of messages, each sent in a new cluster (${DEFAULT-VALUE}).")
   private int runs;
 
   @Option(

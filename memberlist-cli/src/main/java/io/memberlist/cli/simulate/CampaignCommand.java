@@ -37,13 +37,13 @@ public final class CampaignCommand implements Callable<Integer> {
       names = "--nodes",
       paramLabel = "MAX",
       defaultValue = "64",
-      description = "Greatest cluster (${DEFAULT-VALUE}).")
+      description = "Maximum cluster size (${DEFAULT-VALUE}).")
   private int nodes;
 
   @Option(
       names = "--variant",
       paramLabel = "compat|improved",
-      description = "Which behaviour; each seed chooses one if it is not given.")
+      description = "Protocol behaviour; by default the seed decides.")
   private @Nullable Variant variant;
 
   private final Coverage coverage = new Coverage();
@@ -102,7 +102,7 @@ public final class CampaignCommand implements Callable<Integer> {
         return false;
       }
     }
-    out.println("nothing was exercised, so nothing was shown");
+    out.println("nothing was exercised, so the result proves nothing");
     return true;
   }
 }

@@ -40,63 +40,63 @@ final class ExperimentCommand implements Callable<Integer> {
       names = "--profile",
       paramLabel = "quick|full",
       defaultValue = "quick",
-      description = "How much of the grid is run (${DEFAULT-VALUE}).")
+      description = "How much of the parameter grid to run (${DEFAULT-VALUE}).")
   private Profile profile = Profile.QUICK;
 
   @Option(
       names = "--variant",
       paramLabel = "compat|improved|both",
       defaultValue = "compat",
-      description = "Which behaviour is examined (${DEFAULT-VALUE}).")
+      description = "Protocol behaviour to test (${DEFAULT-VALUE}).")
   private Variants variants = Variants.COMPAT;
 
   @Option(
       names = "--seed",
       paramLabel = "N",
       defaultValue = "1",
-      description = "Seed of the first repetition; the others have the next (${DEFAULT-VALUE}).")
+      description = "Seed of the first repetition; later ones count up from it (${DEFAULT-VALUE}).")
   private long seed;
 
   @Option(
       names = "--out",
       paramLabel = "DIR",
       defaultValue = "target/experiments",
-      description = "Takes CSV, Markdown and figures (${DEFAULT-VALUE}).")
+      description = "Output directory for CSV, Markdown and charts (${DEFAULT-VALUE}).")
   private Path directory = Path.of("");
 
   @Option(
       names = "--min-nodes",
       paramLabel = "N",
-      description = "Leaves points of the grid with fewer members out.")
+      description = "Skips grid points with fewer members.")
   private int minNodes;
 
   @Option(
       names = "--max-nodes",
       paramLabel = "N",
-      description = "Leaves points of the grid with more members out.")
+      description = "Skips grid points with more members.")
   private int maxNodes = Integer.MAX_VALUE;
 
-  @Option(names = "--repetitions", paramLabel = "N", description = "Runs no point more often.")
+  @Option(names = "--repetitions", paramLabel = "N", description = "Maximum runs per grid point.")
   private int repetitions = Integer.MAX_VALUE;
 
   @Option(
       names = "--only",
       paramLabel = "TEXT",
       defaultValue = "",
-      description = "Runs only points with that in one of their parameters, or with 'loss 0.3'.")
+      description = "Runs only points whose parameters contain this text, such as 'loss 0.3'.")
   private String only = "";
 
   @Option(
       names = "--thin",
       paramLabel = "K",
       defaultValue = "1",
-      description = "Runs each K-th situation of the grid, with all mechanisms and multipliers.")
+      description = "Runs every K-th scenario of the grid, with all mechanisms and multipliers.")
   private int thin = 1;
 
   @Option(
       names = "--threads",
       paramLabel = "N",
-      description = "Runs at the same time (one per core).")
+      description = "Number of parallel runs (one per core).")
   private int threads = Runtime.getRuntime().availableProcessors();
 
   ExperimentCommand(Stdio stdio, Experiment experiment) {

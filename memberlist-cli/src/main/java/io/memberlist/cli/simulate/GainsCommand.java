@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
 /** Measures what the additions to the protocol gain. */
 @Command(
     name = "gains",
-    description = "Measures what the additions to the protocol gain: all off and all on.",
+    description = "Compares the protocol with and without the additions.",
     mixinStandardHelpOptions = true,
     sortOptions = false)
 public final class GainsCommand implements Callable<Integer> {
@@ -31,14 +31,14 @@ public final class GainsCommand implements Callable<Integer> {
       names = "--runs",
       paramLabel = "N",
       defaultValue = "100",
-      description = "Runs of each figure; fewer of those that take long (${DEFAULT-VALUE}).")
+      description = "Runs per measurement; slow ones use fewer (${DEFAULT-VALUE}).")
   private int runs;
 
   @Option(
       names = "--only",
       paramLabel = "REGEX",
       defaultValue = "",
-      description = "Only figures whose name has this in it.")
+      description = "Runs only measurements whose name contains this text.")
   private String only = "";
 
   private Pattern wanted = Pattern.compile("");

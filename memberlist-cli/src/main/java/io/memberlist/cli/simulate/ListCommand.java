@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 /** Names the experiments. */
 @Command(
     name = "list",
-    description = "Names the experiments and the questions they answer.",
+    description = "Lists the experiments and their questions.",
     mixinStandardHelpOptions = true)
 public final class ListCommand implements Runnable {
 

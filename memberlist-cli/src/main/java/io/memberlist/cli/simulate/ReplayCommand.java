@@ -32,19 +32,19 @@ public final class ReplayCommand implements Callable<Integer> {
       names = "--nodes",
       paramLabel = "MAX",
       defaultValue = "64",
-      description = "Greatest cluster, as for the campaign (${DEFAULT-VALUE}).")
+      description = "Maximum cluster size, as for the campaign (${DEFAULT-VALUE}).")
   private int nodes;
 
   @Option(
       names = "--variant",
       paramLabel = "compat|improved",
-      description = "Which behaviour; each seed chooses one if it is not given.")
+      description = "Protocol behaviour; by default the seed decides.")
   private @Nullable Variant variant;
 
   @Option(
       names = "--events",
       paramLabel = "FILE",
-      description = "Takes the event log, one JSON object a line.")
+      description = "Writes the event log to this file as JSON lines.")
   private @Nullable Path events;
 
   /** Picocli makes it. */

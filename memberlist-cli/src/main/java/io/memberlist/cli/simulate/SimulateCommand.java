@@ -13,7 +13,7 @@ import picocli.CommandLine.Spec;
     name = "simulate",
     description = {
       "Runs clusters in virtual time.",
-      "Experiments, random fault campaigns, their repetition, figures."
+      "It offers experiments, random fault campaigns and measurements."
     },
     subcommands = {
       ListCommand.class,

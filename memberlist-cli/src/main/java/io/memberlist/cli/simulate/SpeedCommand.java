@@ -31,13 +31,13 @@ public final class SpeedCommand implements Callable<Integer> {
       names = "--seconds",
       paramLabel = "S",
       defaultValue = "1000",
-      description = "Virtual time to measure, after a warm-up as long (${DEFAULT-VALUE}).")
+      description = "Virtual time to measure, after an equally long warm-up (${DEFAULT-VALUE}).")
   private int seconds;
 
-  @Option(names = "--compress", description = "Try to compress every packet.")
+  @Option(names = "--compress", description = "Tries to compress every packet.")
   private boolean compress;
 
-  @Option(names = "--gossip", description = "Packets full of rumours instead of an idle cluster.")
+  @Option(names = "--gossip", description = "Fills packets with rumours instead of idling.")
   private boolean gossip;
 
   /** Picocli makes it. */

@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
     name = "tuning",
     description = {
       "Shows how fast failures are noticed with given settings.",
-      "And for how long members may pause without being taken for dead."
+      "It also shows how long members can pause without being declared dead."
     },
     footer = {
       "%nExamples:",
@@ -47,7 +47,7 @@ public final class TuningCommand implements Callable<Integer> {
       names = "--preset",
       paramLabel = "lan|wan|local",
       defaultValue = "lan",
-      description = "Base configuration: ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}.")
+      description = "Base configuration; default ${DEFAULT-VALUE}.")
   private Preset preset = Preset.LAN;
 
   @Option(
@@ -61,7 +61,7 @@ public final class TuningCommand implements Callable<Integer> {
       names = "--runs",
       paramLabel = "N",
       defaultValue = "40",
-      description = "Clusters for each figure (${DEFAULT-VALUE}).")
+      description = "Runs per measurement (${DEFAULT-VALUE}).")
   private int runs;
 
   /** Picocli makes it. */

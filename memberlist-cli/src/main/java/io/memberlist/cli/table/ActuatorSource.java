@@ -58,7 +58,7 @@ final class ActuatorSource implements Source {
       // said below, without what may be a password
     }
     throw new IllegalArgumentException(
-        "--url is \"" + withoutUser(text) + "\": expected such as http://localhost:8080");
+        "--url is \"" + withoutUser(text) + "\": expected a URL such as http://localhost:8080");
   }
 
   /** For messages. */
@@ -92,11 +92,11 @@ final class ActuatorSource implements Source {
     } catch (UnknownHostException e) {
       throw unreadable(uri, "unknown host", e);
     } catch (SocketTimeoutException e) {
-      throw unreadable(uri, "no answer in time; --timeout gives it more", e);
+      throw unreadable(uri, "no answer in time; try a longer --timeout", e);
     } catch (SSLException e) {
       var remedy =
           e.getCause() instanceof CertificateException
-              ? "; --cacert FILE names whom to trust"
+              ? "; use --cacert FILE to trust its certificate"
               : "; does it speak http instead of https?";
       throw unreadable(uri, e.getMessage() + remedy, e);
     } catch (IOException e) {
@@ -112,9 +112,8 @@ final class ActuatorSource implements Source {
     try {
       return nodes(Json.parse(answer.body()));
     } catch (IllegalArgumentException e) {
-      var hint = signedIn ? "" : "; does one have to sign in (--user, --token)?";
-      throw unreadable(
-          answer.from(), "the answer is not that of the endpoint memberlist" + hint, e);
+      var hint = signedIn ? "" : "; do you need to sign in (--user, --token)?";
+      throw unreadable(answer.from(), "the response is not from the memberlist endpoint" + hint, e);
     }
   }
 
@@ -130,7 +129,7 @@ final class ActuatorSource implements Source {
               + " and is this the management port?";
       case HttpURLConnection.HTTP_UNAUTHORIZED ->
           signedIn
-              ? "; it does not know this user or token"
+              ? "; it rejected this user or token"
               : "; sign in with --user NAME:PASSWORD or --token TOKEN";
       case HttpURLConnection.HTTP_FORBIDDEN ->
           signedIn

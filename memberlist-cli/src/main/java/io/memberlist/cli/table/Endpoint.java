@@ -52,7 +52,7 @@ final class Endpoint {
       }
       at = at.resolve(location);
     }
-    throw new IOException("it sends its callers from one address to the next");
+    throw new IOException("it redirects too many times");
   }
 
   /** Whoever answers may send us anywhere; secrets are for the host they were given for. */
@@ -63,7 +63,7 @@ final class Endpoint {
 
   private HttpURLConnection connect(URI at, boolean secrets) throws IOException {
     if (!(at.toURL().openConnection() instanceof HttpURLConnection connection)) {
-      throw new IOException("it sends its callers to " + at);
+      throw new IOException("it redirects to " + at);
     }
     connection.setInstanceFollowRedirects(false);
     connection.setConnectTimeout(timeoutMillis);
@@ -98,7 +98,7 @@ final class Endpoint {
       context.init(null, managers.getTrustManagers(), null);
       return context.getSocketFactory();
     } catch (GeneralSecurityException e) {
-      throw new IOException(file + " holds no certificates in PEM form", e);
+      throw new IOException(file + " contains no PEM certificates", e);
     }
   }
 }

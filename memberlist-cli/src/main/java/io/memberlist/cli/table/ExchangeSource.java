@@ -209,7 +209,7 @@ final class ExchangeSource implements Source {
       return "unknown host";
     }
     if (e instanceof SocketTimeoutException) {
-      return "no answer within " + timeout.toMillis() + " ms; --timeout gives it more";
+      return "no answer within " + timeout.toMillis() + " ms; try a longer --timeout";
     }
     if (e instanceof ConnectException) {
       return e.getMessage() + "; is a node running there, and is the port open for TCP?";
@@ -218,7 +218,8 @@ final class ExchangeSource implements Source {
         e instanceof MalformedMessageException refused
             && refused.refusal() == Refusal.END_OF_STREAM;
     if (closed || e instanceof EOFException || e instanceof SocketException) {
-      return "it closed the connection without an answer; does it have another --label or --key?";
+      return "it closed the connection without an answer; does it use a different --label or"
+          + " --key?";
     }
     boolean encrypted =
         e instanceof MalformedMessageException refused && refused.reason() == Reason.DECRYPT;

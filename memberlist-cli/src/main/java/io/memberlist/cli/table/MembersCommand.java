@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
     name = "members",
     description = {
       "Prints the members that a node or an application knows.",
-      "It includes those that are dead or have left. Nothing joins the cluster for it."
+      "It includes dead and departed members, and does not join the cluster."
     },
     footer = {
       "%nExamples:",
@@ -33,7 +33,7 @@ public final class MembersCommand implements Callable<Integer> {
 
   @Mixin private SourceOptions options = new SourceOptions();
 
-  @Option(names = "--json", description = "Prints one JSON object a line for each node.")
+  @Option(names = "--json", description = "Prints one JSON line per node.")
   private boolean json;
 
   private final Stdio stdio;

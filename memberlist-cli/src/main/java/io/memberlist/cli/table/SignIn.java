@@ -19,8 +19,8 @@ final class SignIn {
       names = "--user",
       paramLabel = "NAME:PASSWORD",
       description =
-          "With --url: signs in. Others can see the arguments of a process, so better give the "
-              + "password, or all of it, as file:PATH or env:VARIABLE.")
+          "With --url: signs in. Other users can see arguments, so pass the password or the whole"
+              + " value as file:PATH or env:VARIABLE.")
   private @Nullable String user;
 
   @Option(

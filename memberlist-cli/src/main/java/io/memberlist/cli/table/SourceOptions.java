@@ -20,15 +20,14 @@ final class SourceOptions {
       names = "--join",
       paramLabel = "HOST:PORT",
       description =
-          "Asks a member of the cluster, without joining it. If the name has several addresses, the"
-              + " first that answers counts. Without a port: 7946. srv+NAME: the hosts of a DNS"
-              + " service.")
+          "Queries a member without joining; default port 7946. Uses the first address of the host"
+              + " that answers. srv+NAME looks up an SRV record.")
   private @Nullable String join;
 
   @Option(
       names = "--url",
       paramLabel = "URL",
-      description = "Asks a running Spring Boot application at its /actuator/memberlist.")
+      description = "Queries a Spring Boot application at /actuator/memberlist.")
   private @Nullable String url;
 
   @Mixin private SignIn signIn = new SignIn();
@@ -54,7 +53,7 @@ final class SourceOptions {
 
   private Source source() throws IOException {
     if (timeout.toMillis() < 1) {
-      throw new IllegalArgumentException("--timeout is too short: expected such as 10s");
+      throw new IllegalArgumentException("--timeout is too short: expected a value such as 10s");
     }
     if (url != null && join == null) {
       return new ActuatorSource(url, signIn, timeout);

@@ -30,8 +30,7 @@ import picocli.CommandLine.Spec;
     name = "watch",
     description = {
       "Shows the members live, with an event for every change.",
-      "It goes on until it is interrupted, or nobody reads its output any more. Nothing joins the "
-          + "cluster for it."
+      "It runs until it is interrupted or its output is closed, and does not join the cluster."
     },
     footer = {
       "%nExamples:",
@@ -53,14 +52,14 @@ public final class WatchCommand implements Callable<Integer> {
       paramLabel = "DURATION",
       defaultValue = "1s",
       converter = DurationConverter.class,
-      description = "Time between readings; default ${DEFAULT-VALUE}.")
+      description = "Time between polls; default ${DEFAULT-VALUE}.")
   private Duration interval = Duration.ofSeconds(1);
 
   @Option(
       names = "--count",
       paramLabel = "N",
       defaultValue = "0",
-      description = "Ends after so many readings; 0, the default, goes on until it is interrupted.")
+      description = "Stops after N polls; default 0 (unlimited).")
   private long count;
 
   @Option(names = "--json", description = "Prints events as JSON lines instead of a table.")
@@ -77,7 +76,7 @@ public final class WatchCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     if (interval.isZero() || count < 0) {
       throw new ParameterException(
-          spec.commandLine(), "--interval must be above 0 and --count not below 0");
+          spec.commandLine(), "--interval must be positive and --count must not be negative");
     }
     var source = options.source(spec);
     var interruption = Interruption.on(() -> {});

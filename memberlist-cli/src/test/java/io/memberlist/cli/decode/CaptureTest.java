@@ -159,7 +159,7 @@ class CaptureTest {
             "--json");
 
     assertThat(result.objects()).singleElement().matches(each -> each.get("n").equals(2L));
-    assertThat(result.err()).contains("1 frames were left out: link type -1 is not supported");
+    assertThat(result.err()).contains("1 frames were skipped: link type -1 is not supported");
   }
 
   @ParameterizedTest
@@ -238,10 +238,10 @@ class CaptureTest {
 
     assertThat(fragments.out()).isEmpty();
     assertThat(fragments.err().lines())
-        .containsExactly("3 frames were left out: fragments of IP packets");
+        .containsExactly("3 frames were skipped: fragments of IP packets");
     assertThat(unknown.out()).isEmpty();
     assertThat(unknown.err().lines())
-        .containsExactly("3 frames were left out: link type 127 is not supported");
+        .containsExactly("3 frames were skipped: link type 127 is not supported");
   }
 
   @Test
@@ -418,7 +418,7 @@ class CaptureTest {
     assertThat(decode(capture.pcap()).out()).contains("TCP", "captured 56 of 61 bytes");
     assertThat(decode(new CaptureBuilder().keep(30).udp(1, 2, USER).pcap()).err().lines())
         .containsExactly(
-            "1 frames were left out: not even their headers are there, captured 30 of 45 bytes"
+            "1 frames were skipped: their headers are truncated, captured 30 of 45 bytes"
                 + " (snap length)");
   }
 

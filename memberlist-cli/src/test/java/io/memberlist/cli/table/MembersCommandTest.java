@@ -231,7 +231,7 @@ class MembersCommandTest {
 
       assertThat(Cli.run("members", "--url", application.url()).err()).contains("--user");
       assertThat(Cli.run("members", "--url", url).err())
-          .contains("does not know this user")
+          .contains("rejected this user")
           .doesNotContain("secret");
       assertThat(Cli.run("members", "--url", "ftp://admin:secret@x").err())
           .doesNotContain("secret");
