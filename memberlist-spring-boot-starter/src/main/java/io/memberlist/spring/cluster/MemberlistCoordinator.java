@@ -8,6 +8,7 @@ import io.memberlist.spring.discovery.ServiceTags;
 import io.memberlist.spring.event.MemberlistEvent;
 import io.memberlist.spring.event.MemberlistStartedEvent;
 import io.memberlist.spring.event.MemberlistStoppedEvent;
+import io.memberlist.spring.internal.Listeners;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -32,10 +33,6 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ApplicationListener;
-import org.springframework.context.event.ApplicationListenerMethodAdapter;
-import org.springframework.context.event.GenericApplicationListenerAdapter;
-import org.springframework.context.support.AbstractApplicationContext;
-import org.springframework.core.ResolvableType;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
@@ -107,30 +104,11 @@ public final class MemberlistCoordinator
   /** Checks for coordinator event listeners once they are registered, before the node starts. */
   @Override
   public void afterSingletonsInstantiated() {
-    if (publisher instanceof ApplicationContext context && hasListener(context)) {
+    if (Listeners.exist(publisher, CoordinatorGrantedEvent.class)
+        || Listeners.exist(publisher, CoordinatorRevokedEvent.class)) {
       wanted = true;
       publish(look());
     }
-  }
-
-  /** Parents hear the same events. */
-  private static boolean hasListener(@Nullable ApplicationContext context) {
-    return context != null
-        && (!(context instanceof AbstractApplicationContext known)
-            || known.getApplicationListeners().stream().anyMatch(MemberlistCoordinator::hears)
-            || context // no listener is made yet
-                .getEnvironment()
-                .getProperty("spring.main.lazy-initialization", Boolean.class, false)
-            || hasListener(context.getParent()));
-  }
-
-  /** Some of Spring's own take every event, and do nothing with these. */
-  private static boolean hears(ApplicationListener<?> listener) {
-    var adapter = new GenericApplicationListenerAdapter(listener);
-    return (listener instanceof ApplicationListenerMethodAdapter
-            || !HeardTypes.isOfSpring(listener.getClass()))
-        && (adapter.supportsEventType(ResolvableType.forClass(CoordinatorGrantedEvent.class))
-            || adapter.supportsEventType(ResolvableType.forClass(CoordinatorRevokedEvent.class)));
   }
 
   /** Returns whether this application is the coordinator. */

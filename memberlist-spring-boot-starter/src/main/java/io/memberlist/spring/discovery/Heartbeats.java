@@ -3,6 +3,7 @@ package io.memberlist.spring.discovery;
 import io.memberlist.spring.event.MemberlistEvent;
 import io.memberlist.spring.event.MemberlistStartedEvent;
 import io.memberlist.spring.event.NodeEvent;
+import io.memberlist.spring.internal.Listeners;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
@@ -10,6 +11,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
 import org.springframework.context.ApplicationEventPublisher;
@@ -18,7 +20,7 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
  * Notifies Spring Cloud when the discovered instances change. Publishes at most one event per 100
- * ms and never drops the last change.
+ * ms and never drops the last change. Stays idle until {@link HeartbeatEvent} has a listener.
  */
 public final class Heartbeats implements ApplicationListener<MemberlistEvent>, AutoCloseable {
 
@@ -29,8 +31,9 @@ public final class Heartbeats implements ApplicationListener<MemberlistEvent>, A
   private final ScheduledExecutorService timer;
   private final AtomicBoolean looksSoon = new AtomicBoolean();
   private volatile long sequence;
+  private volatile boolean wanted;
 
-  /** What the last event was about; of the timer's thread. */
+  /** The instances at the last heartbeat. Confined to the timer's thread. */
   private Map<String, List<MemberlistServiceInstance>> known = Map.of();
 
   /**
@@ -52,9 +55,11 @@ public final class Heartbeats implements ApplicationListener<MemberlistEvent>, A
   @Override
   public void onApplicationEvent(MemberlistEvent event) {
     if (event instanceof MemberlistStartedEvent) {
-      publisher.publishEvent(new InstanceRegisteredEvent<>(this, event.getMemberlist().config()));
+      publisher.publishEvent(new Registered<>(this, event.getMemberlist()::config));
     }
-    if (event instanceof NodeEvent) {
+    if (event instanceof NodeEvent
+        && (wanted || Listeners.exist(publisher, HeartbeatEvent.class))) {
+      wanted = true;
       sequence = event.getSequence();
       if (looksSoon.compareAndSet(false, true)) {
         timer.schedule(this::look, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
@@ -74,5 +79,23 @@ public final class Heartbeats implements ApplicationListener<MemberlistEvent>, A
   @Override
   public void close() {
     timer.shutdownNow();
+  }
+
+  /** Reads the configuration on demand, for the same reason as {@link NodeEvent#isLocal}. */
+  private static final class Registered<T> extends InstanceRegisteredEvent<T> {
+    private static final long serialVersionUID = 1L;
+
+    private final transient Supplier<T> config;
+
+    @SuppressWarnings("NullAway") // only the overridden getter reads the inherited field
+    Registered(Object source, Supplier<T> config) {
+      super(source, null);
+      this.config = config;
+    }
+
+    @Override
+    public T getConfig() {
+      return config.get();
+    }
   }
 }

@@ -1,13 +1,16 @@
 package io.memberlist.spring.event;
 
 import io.memberlist.Node;
+import java.io.IOException;
+import java.io.ObjectOutputStream;
 
 /** Base class for events about a single node, which may be the local node. */
 public abstract class NodeEvent extends MemberlistEvent {
   private static final long serialVersionUID = 1L;
 
   private final transient Node node;
-  private final boolean local;
+  private boolean local;
+  private transient boolean unresolved = true;
 
   /**
    * Creates a new event.
@@ -18,7 +21,6 @@ public abstract class NodeEvent extends MemberlistEvent {
   protected NodeEvent(EventOrigin origin, Node node) {
     super(origin);
     this.node = node;
-    this.local = node.name().equals(origin.memberlist().config().name());
   }
 
   /** Returns the node as it was right after the change. */
@@ -27,8 +29,19 @@ public abstract class NodeEvent extends MemberlistEvent {
   }
 
   /** Returns whether this event is about the local node. */
-  public boolean isLocal() {
+  public synchronized boolean isLocal() {
+    // Not in the constructor: events are created on a background thread even if nobody listens, and
+    // a call from there would corrupt the stubbing of a node that a test has wrapped in a spy.
+    if (unresolved) {
+      local = node.name().equals(getMemberlist().config().name());
+      unresolved = false;
+    }
     return local;
+  }
+
+  private void writeObject(ObjectOutputStream out) throws IOException {
+    local = isLocal(); // neither the node nor the source is serialized
+    out.defaultWriteObject();
   }
 
   @Override

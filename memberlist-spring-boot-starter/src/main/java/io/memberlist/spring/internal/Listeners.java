@@ -1,0 +1,53 @@
+package io.memberlist.spring.internal;
+
+import java.util.Arrays;
+import java.util.ConcurrentModificationException;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.GenericApplicationListenerAdapter;
+import org.springframework.context.support.AbstractApplicationContext;
+import org.springframework.core.ResolvableType;
+
+/** Finds out whether an event has a listener, so that a feature without one can stay idle. */
+public final class Listeners {
+
+  private Listeners() {}
+
+  /** Returns whether the context or one of its parents listens for the event; true if in doubt. */
+  public static boolean exist(
+      ApplicationEventPublisher publisher, Class<? extends ApplicationEvent> event) {
+    if (!(publisher instanceof AbstractApplicationContext context)) {
+      return true;
+    }
+    var parent = context.getParent();
+    return isRegistered(context, event)
+        || isDeclared(context, event)
+        || parent != null && exist(parent, event);
+  }
+
+  private static boolean isRegistered(
+      AbstractApplicationContext context, Class<? extends ApplicationEvent> event) {
+    try {
+      return context.getApplicationListeners().stream()
+          // Some of Boot's own listeners accept every event and ignore ours.
+          .filter(
+              listener -> !listener.getClass().getName().startsWith("org.springframework.boot."))
+          .anyMatch(
+              listener -> new GenericApplicationListenerAdapter(listener).supportsEventType(event));
+    } catch (ConcurrentModificationException e) {
+      return true; // another thread is adding a listener, and Spring offers no lock for that set
+    }
+  }
+
+  /** A lazy or prototype listener bean is not created until its first event. */
+  private static boolean isDeclared(AbstractApplicationContext context, Class<?> event) {
+    var beans = context.getBeanFactory();
+    return Arrays.stream(beans.getBeanNamesForType(ApplicationListener.class))
+        .filter(name -> !beans.containsSingleton(name))
+        .map(name -> ResolvableType.forClass(beans.getType(name, false)))
+        .anyMatch(
+            type ->
+                type.as(ApplicationListener.class).getGeneric().toClass().isAssignableFrom(event));
+  }
+}

@@ -1,0 +1,5 @@
+/** Shared by the starter's packages. Not API: anything here may change in any release. */
+@NullMarked
+package io.memberlist.spring.internal;
+
+import org.jspecify.annotations.NullMarked;
