@@ -7,6 +7,7 @@ import static io.memberlist.spring.autoconfigure.Nodes.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Memberlist;
+import io.memberlist.NoSeedReachableException;
 import io.memberlist.NodeState;
 import io.memberlist.spring.event.JoinAbandonedEvent;
 import io.memberlist.spring.event.JoinFailedEvent;
@@ -136,7 +137,7 @@ class LifecycleTest {
             "memberlist.bind-port=" + port,
             "memberlist.join.seeds=" + address(b),
             "memberlist.join.min-seeds=2",
-            "memberlist.join.timeout=400ms",
+            "memberlist.join.retry.max-retries=0",
             "memberlist.join.fail-fast=true")
         .withBean(
             io.memberlist.AliveDelegate.class,
@@ -154,6 +155,20 @@ class LifecycleTest {
 
     assertThat(Ports.isFree(port)).isTrue();
     awaitNoThreadOf("a");
+  }
+
+  @Test
+  void failFastStopsRetryingAtTheTimeout() {
+    runner()
+        .withPropertyValues(
+            "memberlist.join.seeds=127.0.0.1:" + Ports.free(),
+            "memberlist.join.timeout=400ms",
+            "memberlist.join.fail-fast=true")
+        .run(
+            context ->
+                assertThat(context)
+                    .getFailure()
+                    .hasCauseInstanceOf(NoSeedReachableException.class));
   }
 
   @Test
@@ -183,8 +198,11 @@ class LifecycleTest {
               assertThat(joining(context).joined()).isFalse();
               assertThat(joining(context).failures())
                   .containsEntry(own, "only this node itself answered");
-              assertThat(output)
-                  .contains("This node is alone: no other member answered, at " + own);
+              await()
+                  .untilAsserted(
+                      () ->
+                          assertThat(output)
+                              .contains("This node is alone: no other member answered, at " + own));
 
               other("b").join(List.of(own));
 
@@ -201,7 +219,7 @@ class LifecycleTest {
         .withPropertyValues("memberlist.name=orders-1", "memberlist.join.seeds=" + address(first))
         .run(
             context -> {
-              await().until(() -> joining(context).attempts() > 0);
+              await().until(() -> output.toString().contains("attempt 1: the name orders-1"));
               assertThat(joining(context).joined()).isFalse();
               assertThat(context.getBean(Memberlist.class).numMembers()).isEqualTo(1);
             });

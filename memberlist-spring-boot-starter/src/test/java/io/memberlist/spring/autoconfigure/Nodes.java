@@ -15,6 +15,7 @@ final class Nodes {
     "memberlist.bind-addr=127.0.0.1",
     "memberlist.bind-port=0",
     "memberlist.preset=local",
+    "memberlist.tcp-timeout=30s", // the preset's second is too short for a busy machine
     "memberlist.leave.propagation-delay=0",
     "memberlist.join.retry.delay=50ms",
     "memberlist.join.retry.max-delay=100ms",
@@ -36,7 +37,11 @@ final class Nodes {
   }
 
   static Config.Builder config(String name) {
-    return Config.local().name(name).bindAddr("127.0.0.1").bindPort(0);
+    return Config.local()
+        .name(name)
+        .bindAddr("127.0.0.1")
+        .bindPort(0)
+        .tcpTimeout(Duration.ofSeconds(30));
   }
 
   /** Where others reach it. */

@@ -1,7 +1,7 @@
 package io.memberlist.spring.autoconfigure;
 
+import static io.memberlist.spring.autoconfigure.Nodes.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.util.List;
 import java.util.Map;

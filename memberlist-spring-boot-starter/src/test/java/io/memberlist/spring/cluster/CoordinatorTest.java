@@ -80,7 +80,7 @@ class CoordinatorTest {
     var b = start("a-second", "memberlist.join.seeds=" + a.seed());
     await().until(() -> coordinator(b).current().equals(Optional.of("z-first")));
     assertThat(coordinator(b).isCoordinator()).isFalse();
-    assertThat(events(a)).containsExactly("granted");
+    await().untilAsserted(() -> assertThat(events(a)).containsExactly("granted"));
 
     var first = a.context().getBean(Job.class);
     var second = b.context().getBean(Job.class);
@@ -100,7 +100,7 @@ class CoordinatorTest {
     a.close();
 
     await().until(() -> coordinator(b).isCoordinator());
-    assertThat(events(b)).contains("granted");
+    await().until(() -> events(b).contains("granted"));
   }
 
   @Tag("long")

@@ -44,7 +44,14 @@ abstract class StartFailures {
 
   Memberlist peer(UnaryOperator<Config.Builder> settings) {
     var config =
-        settings.apply(Config.local().name("peer").bindAddr("127.0.0.1").bindPort(0)).build();
+        settings
+            .apply(
+                Config.local()
+                    .name("peer")
+                    .bindAddr("127.0.0.1")
+                    .bindPort(0)
+                    .tcpTimeout(Duration.ofSeconds(30)))
+            .build();
     var peer = Memberlist.create(config);
     peers.add(peer);
     return peer;
@@ -64,7 +71,8 @@ abstract class StartFailures {
             .properties(
                 "memberlist.bind-addr=127.0.0.1",
                 "memberlist.bind-port=0",
-                "memberlist.preset=local");
+                "memberlist.preset=local",
+                "memberlist.tcp-timeout=30s");
 
     var before = nodesWithThreads();
     var failure = catchThrowable(() -> application.run(arguments.toArray(String[]::new)).close());

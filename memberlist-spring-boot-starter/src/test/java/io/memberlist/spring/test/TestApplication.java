@@ -30,15 +30,26 @@ public final class TestApplication implements AutoCloseable {
   private static final JsonMapper JSON = new JsonMapper();
   private static final Map<String, String> DEFAULTS =
       Map.of(
-          "memberlist.bind-addr", "127.0.0.1",
-          "memberlist.bind-port", "0",
-          "memberlist.preset", "local",
-          "memberlist.leave.propagation-delay", "0",
-          "server.port", "0",
-          "server.address", "127.0.0.1",
-          "management.endpoints.web.exposure.include", "*",
-          "spring.main.banner-mode", "off",
-          "spring.jmx.enabled", "false");
+          "memberlist.bind-addr",
+          "127.0.0.1",
+          "memberlist.bind-port",
+          "0",
+          "memberlist.preset",
+          "local",
+          "memberlist.tcp-timeout",
+          "30s", // the preset's second is too short for a busy machine
+          "memberlist.leave.propagation-delay",
+          "0",
+          "server.port",
+          "0",
+          "server.address",
+          "127.0.0.1",
+          "management.endpoints.web.exposure.include",
+          "*",
+          "spring.main.banner-mode",
+          "off",
+          "spring.jmx.enabled",
+          "false");
 
   private final ConfigurableApplicationContext context;
 

@@ -34,7 +34,10 @@ class LastEventsTest {
   @Test
   void theLastEventsNewestFirst() {
     application =
-        TestApplication.start("memberlist.name=own", "memberlist.discovery.enabled=false");
+        TestApplication.start(
+            "memberlist.name=own",
+            "memberlist.discovery.enabled=false",
+            "memberlist.probe-interval=0"); // a late ack would add events
     var peer = peers.join("peer", application.seed());
     await()
         .untilAsserted(
@@ -81,7 +84,7 @@ class LastEventsTest {
   @Test
   void onlyTheLastHundredAndNoMessages() {
     application = TestApplication.start("memberlist.discovery.enabled=false");
-    await().until(() -> types().endsWith("NodeJoinedEvent"));
+    await().until(() -> types().equals("MemberlistStartedEvent NodeJoinedEvent"));
 
     for (int i = 1; i <= 150; i++) {
       var origin = new EventOrigin(application.memberlist(), i, Instant.now());

@@ -58,7 +58,11 @@ class TagOperationsTest {
             "memberlist.gossip-interval=0",
             "memberlist.probe-interval=0",
             "memberlist.leave.timeout=100ms")) {
-      peers.join("peer", application.seed());
+      // acks to its probes would carry the update
+      peers.join(
+          "peer",
+          application.seed(),
+          config -> config.probeInterval(Duration.ZERO).gossipInterval(Duration.ZERO));
       var node = application.memberlist();
       await().until(() -> node.numMembers() == 2);
       var tags =
