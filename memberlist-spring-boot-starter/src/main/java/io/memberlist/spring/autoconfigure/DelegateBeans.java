@@ -74,7 +74,14 @@ final class DelegateBeans {
     return joined(type, all);
   }
 
-  /** Looks all of them up, once. */
+  /** Generates the proxy classes that nearly every start needs. The JDK caches them. */
+  static void preloadProxies() {
+    for (var type : List.of(EventDelegate.class, ConflictDelegate.class, MetricsListener.class)) {
+      var unused = joined(type);
+    }
+  }
+
+  /** Looks up the beans of every type, once. */
   void resolve() {
     lookups.forEach(SingletonSupplier::obtain);
   }

@@ -82,6 +82,9 @@ final class KnownProperties {
    * @param variable whether it is one of the environment, where dots and hyphens have no sign
    */
   @Nullable String find(String name, boolean variable) {
+    if (types.containsKey(name)) {
+      return name; // the usual case, which need not normalize every known name
+    }
     var wanted = folded(name, variable);
     for (var known : types.entrySet()) {
       var folded = folded(known.getKey(), variable);

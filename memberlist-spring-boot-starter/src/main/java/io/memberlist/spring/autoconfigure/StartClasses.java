@@ -36,7 +36,8 @@ final class StartClasses implements BackgroundPreinitializer {
         load(name);
       }
     }
-    var unused = Memberlist.of(Config.lan().name("a").build()); // what runs first takes longest
+    var unused = Memberlist.of(Config.lan().name("a").build()); // the first one is slowest
+    DelegateBeans.preloadProxies();
   }
 
   /** Verified as well, by asking for its members; nothing of it runs before it is used. */

@@ -19,6 +19,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Sends and receives this node's cluster events. Received events are delivered on the user message
@@ -31,8 +32,8 @@ public final class ClusterEvents implements ClusterEventPublisher, NodeMessages,
   private static final int MOST_SAID = 1000;
 
   private final Supplier<Memberlist> memberlist;
-  private final ClusterEventTypes types;
-  private final List<ClusterEventCodec> codecs;
+  private final Supplier<ClusterEventTypes> types;
+  private final Supplier<List<ClusterEventCodec>> codecs;
   private final ClusterBroadcastOptions options;
   private final boolean locally;
   private final ApplicationEventPublisher publisher;
@@ -67,9 +68,28 @@ public final class ClusterEvents implements ClusterEventPublisher, NodeMessages,
       boolean locally,
       ApplicationEventPublisher publisher,
       ThreadPoolExecutor background) {
+    this(
+        memberlist,
+        SingletonSupplier.of(types),
+        SingletonSupplier.of(List.copyOf(codecs)),
+        options,
+        locally,
+        publisher,
+        background);
+  }
+
+  /** Like the other constructor, but looks up the types and codecs once, at the first event. */
+  public ClusterEvents(
+      Supplier<Memberlist> memberlist,
+      Supplier<ClusterEventTypes> types,
+      Supplier<List<ClusterEventCodec>> codecs,
+      ClusterBroadcastOptions options,
+      boolean locally,
+      ApplicationEventPublisher publisher,
+      ThreadPoolExecutor background) {
     this.memberlist = memberlist;
-    this.types = types;
-    this.codecs = List.copyOf(codecs);
+    this.types = SingletonSupplier.of(types);
+    this.codecs = SingletonSupplier.of(codecs);
     this.options = options;
     this.locally = locally;
     this.publisher = publisher;
@@ -95,7 +115,7 @@ public final class ClusterEvents implements ClusterEventPublisher, NodeMessages,
               + " has another Delegate. That one must pass messages to ClusterEvents.handle, and"
               + " return ClusterEvents.broadcastQueue()");
     }
-    types.published(event.getClass());
+    types.get().published(event.getClass());
     var codec = codec(event.getClass());
     var body = codec.write(event);
     var envelope =
@@ -130,7 +150,7 @@ public final class ClusterEvents implements ClusterEventPublisher, NodeMessages,
   }
 
   private ClusterEventCodec codec(Class<?> type) {
-    return codecs.stream()
+    return codecs.get().stream()
         .filter(codec -> codec.supports(type))
         .findFirst()
         .orElseThrow(
@@ -171,7 +191,7 @@ public final class ClusterEvents implements ClusterEventPublisher, NodeMessages,
   }
 
   private void receive(Envelope envelope) {
-    var type = types.named(envelope.name());
+    var type = types.get().named(envelope.name());
     if (type.isEmpty()) {
       counts.count(Outcome.UNKNOWN, 1);
       if (isFirst(envelope)) {
@@ -209,7 +229,7 @@ public final class ClusterEvents implements ClusterEventPublisher, NodeMessages,
 
   private Object read(Envelope envelope, Class<?> type) {
     var codec =
-        codecs.stream()
+        codecs.get().stream()
             .filter(each -> each.name().equals(envelope.codec()) && each.supports(type))
             .findFirst()
             .orElseThrow(

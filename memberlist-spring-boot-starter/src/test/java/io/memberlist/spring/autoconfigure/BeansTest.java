@@ -66,6 +66,22 @@ class BeansTest {
   }
 
   @Test
+  void beansOfUnusedFeaturesAreNotCreated() {
+    try (var application =
+        TestApplication.start(
+            "management.endpoints.web.exposure.include=health",
+            "spring.cloud.discovery.enabled=false")) {
+      assertThat(application.context().getBeanFactory().getSingletonNames())
+          .filteredOn(name -> name.startsWith("memberlist"))
+          .doesNotContain(
+              "memberlistClusterEventTypes",
+              "memberlistJacksonClusterEventCodec",
+              "memberlistSanitizingFunction")
+          .hasSizeLessThanOrEqualTo(21);
+    }
+  }
+
+  @Test
   void switchedOffThereIsNoBeanAtAll() {
     runner()
         .withPropertyValues("memberlist.enabled=false")

@@ -6,6 +6,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
 
 /**
  * Masks keys in {@code /env} and {@code /configprops}. Applies even if the memberlist endpoint is
@@ -16,6 +17,7 @@ import org.springframework.context.annotation.Bean;
 public final class MemberlistSanitizingAutoConfiguration {
 
   @Bean
+  @Lazy
   @ConditionalOnMissingBean(name = "memberlistSanitizingFunction")
   SanitizingFunction memberlistSanitizingFunction() {
     return data -> SecretNames.matches(data.getKey()) ? data.withSanitizedValue() : data;

@@ -15,12 +15,12 @@ import io.memberlist.spring.cluster.RecordClusterEventCodec;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -39,6 +39,7 @@ import org.springframework.cache.CacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.InfrastructureProxy;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
@@ -65,10 +66,11 @@ public final class MemberlistClusterEventsAutoConfiguration {
     private static final int MOST_WAITING = 1024;
 
     /**
-     * Looks for them when the first event arrives; a build ahead of time has done so before, and
-     * binds no bean of properties.
+     * Binds its property directly, because AOT processing creates this bean without binding any
+     * properties bean.
      */
     @Bean(TYPES)
+    @Lazy
     @ConditionalOnMissingBean
     ClusterEventTypes memberlistClusterEventTypes(
         ApplicationContext context, Environment environment) {
@@ -85,6 +87,7 @@ public final class MemberlistClusterEventsAutoConfiguration {
 
     /** No type of Jackson in the signature: it may be missing. */
     @Bean
+    @Lazy
     @ConditionalOnClass(name = "tools.jackson.databind.json.JsonMapper")
     @ConditionalOnMissingBean
     @Order(Ordered.LOWEST_PRECEDENCE - 100)
@@ -96,7 +99,7 @@ public final class MemberlistClusterEventsAutoConfiguration {
     @ConditionalOnMissingBean(ClusterEventPublisher.class)
     ClusterEvents memberlistClusterEvents(
         ObjectProvider<Memberlist> memberlist,
-        ClusterEventTypes types,
+        ObjectProvider<ClusterEventTypes> types,
         ObjectProvider<ClusterEventCodec> codecs,
         MemberlistClusterEventsProperties properties,
         ApplicationContext context) {
@@ -107,19 +110,20 @@ public final class MemberlistClusterEventsAutoConfiguration {
               Math.toIntExact(properties.getMaxSize().toBytes()),
               properties.getDuplicateWindow(),
               ClusterBroadcastOptions.DEFAULT.maxRemembered());
-      var all = new ArrayList<>(codecs.orderedStream().toList());
-      all.add(new RecordClusterEventCodec());
+
       return new ClusterEvents(
           memberlist::getObject,
-          types,
-          all,
+          types::getObject,
+          () ->
+              Stream.concat(codecs.orderedStream(), Stream.of(new RecordClusterEventCodec()))
+                  .toList(),
           options,
           properties.isPublishLocally(),
           context,
           background());
     }
 
-    /** One thread, which ends when it has nothing to do; more than it can take is dropped. */
+    /** A single thread that exits when idle. Tasks that overflow its queue are rejected. */
     private static ThreadPoolExecutor background() {
       var threads = new CustomizableThreadFactory("memberlist-cluster-events-");
       threads.setDaemon(true);
@@ -137,7 +141,7 @@ public final class MemberlistClusterEventsAutoConfiguration {
   @EnableConfigurationProperties(MemberlistCacheEvictionProperties.class)
   static class Caches {
 
-    /** Needs no other bean, since it is made before all of them. */
+    /** A post-processor is created before other beans, so it must not depend on any. */
     @Bean
     @ConditionalOnMissingBean
     static CacheEvictions memberlistCacheEvictions(
