@@ -163,7 +163,7 @@ public final class TestCluster {
   void settle() {
     var present = publisher.getIfAvailable();
     if (present != null && present.isRunning() && !present.awaitDelivered(PATIENCE)) {
-      throw new AssertionError("listeners of membership events did not finish within " + PATIENCE);
+      throw new AssertionError("membership event listeners did not finish within " + PATIENCE);
     }
   }
 

@@ -30,13 +30,13 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * The delegate beans of an application, those of one type as one. They are looked up when the node
- * starts, by the thread that starts it: so a delegate may itself need the node, and no thread of
- * the node ever waits for a bean.
+ * Combines the application's delegate beans into one delegate per type. The thread that starts the
+ * node looks them up, so a delegate may depend on the node, and the node's own threads never wait
+ * for one to be created.
  */
 final class DelegateBeans {
 
-  /** Of which one stands for all beans. */
+  /** The delegate types that are combined by a proxy. */
   static final List<Class<?>> TYPES =
       List.of(
           Delegate.class,
@@ -54,7 +54,7 @@ final class DelegateBeans {
     this.beans = beans;
   }
 
-  /** Gives the node one delegate of each type of which there are beans; makes none of them. */
+  /** Sets one combined delegate for each type that has beans, without creating those beans. */
   void addTo(Config.Builder builder) {
     builder
         .events(ofBeans(EventDelegate.class))
@@ -86,7 +86,7 @@ final class DelegateBeans {
     lookups.forEach(SingletonSupplier::obtain);
   }
 
-  /** The application's own before the publisher of events, and last who starts the node anew. */
+  /** Orders the application's beans first, then the event publisher, then the restart hook. */
   private <T> List<Named> all(Class<T> type) {
     var sorted = new ArrayList<Object>(beans.getBeanProvider(type).orderedStream().toList());
     sorted.sort(Comparator.comparing(MemberlistEventPublisher.class::isInstance));
@@ -97,15 +97,15 @@ final class DelegateBeans {
     return sorted.stream().map(bean -> new Named(bean, names)).toList();
   }
 
-  /** The one that owns messages and metadata; fails with Spring's own exception for several. */
+  /** Returns the bean that owns messages and metadata. Spring throws if there are several. */
   @Nullable Named owner() {
     var bean = beans.getBeanProvider(Delegate.class).getIfAvailable();
     return bean == null ? null : new Named(bean, beans.getBeansOfType(Delegate.class));
   }
 
   /**
-   * A configuration that does not tell the starter's own beans is a bean of the application, or a
-   * customizer has replaced its delegates. It is used as it is, with them added.
+   * Adds the starter's delegates to a configuration that lacks them, either because it is the
+   * application's own bean or because a customizer replaced them.
    */
   static Config withOurs(
       Config config,
@@ -142,8 +142,7 @@ final class DelegateBeans {
   }
 
   /**
-   * Several delegates of one type as one. Each is called in its order; of those that are asked for
-   * something the first with an answer counts.
+   * Calls several delegates in order. If the method returns a value, the first non-empty one wins.
    */
   private record Joined(Class<?> type, Supplier<List<Named>> all) implements InvocationHandler {
 
@@ -169,9 +168,9 @@ final class DelegateBeans {
   }
 
   /**
-   * A delegate that may throw. That is logged with its name, and the next one is called all the
-   * same, except where it means something: a veto, or a failed exchange. Peers decide how often it
-   * is called, so the log has a limit.
+   * Guards a delegate. An exception is logged with the bean's name and the next delegate still
+   * runs, unless the exception has a meaning: a veto or a failed exchange. Logging is rate-limited
+   * because peers control how often delegates are called.
    */
   static final class Named {
 
@@ -183,7 +182,7 @@ final class DelegateBeans {
     private int unlogged;
     private long nextLogNanos = System.nanoTime();
 
-    /** Called by its name among the beans, or by its class if it is none of them. */
+    /** Uses the bean name, or the class name if the target is not a bean. */
     private Named(Object target, Map<String, ?> beans) {
       this.target = target;
       this.name =
@@ -197,7 +196,7 @@ final class DelegateBeans {
       return name;
     }
 
-    /** The only one of its type. */
+    /** Returns a guarded proxy for this delegate alone. */
     <T> T as(Class<T> type) {
       return joined(type, () -> List.of(this));
     }
@@ -236,7 +235,7 @@ final class DelegateBeans {
         unlogged++;
         return;
       }
-      var others = unlogged == 0 ? "" : " (and " + unlogged + " times since the last line)";
+      var others = unlogged == 0 ? "" : " (and " + unlogged + " more times since the last report)";
       log.error("{} failed in {}{}", bean, method.getName(), others, failure);
       unlogged = 0;
       nextLogNanos = now + LOG_INTERVAL_NANOS;

@@ -24,16 +24,16 @@ public final class EventQueue {
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.events");
   private static final int LIMIT = 8192;
 
-  /** How long one change waits for room: a listener may itself wait for the node to go on. */
+  /** How long a change waits for room. Bounded, because a listener may be waiting for the node. */
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  /** What makes an event of where and when it happened; must not fail. */
+  /** Creates an event from its origin. Must not throw. */
   @FunctionalInterface
   interface Event extends Function<EventOrigin, MemberlistEvent> {}
 
   /**
-   * An event before it is made: whoever adds it must not wait for beans, and the node may still be
-   * in creation.
+   * An event that is created on delivery: the node bean may not exist yet when it is queued, and
+   * the caller must not wait for it.
    */
   record Waiting(long sequence, Instant at, Event event) {
     MemberlistEvent made(Memberlist source) {
@@ -68,7 +68,7 @@ public final class EventQueue {
     this.limit = limit;
   }
 
-  /** Adds what a member did; while too much waits, the thread that tells of members does, too. */
+  /** Adds a membership change, blocking the node's callback thread while the queue is full. */
   void addChange(Event event) {
     try {
       awaitAtMost(limit - 1, PATIENCE);
@@ -86,12 +86,12 @@ public final class EventQueue {
     undelivered++;
     boolean backlog = waiting.size() >= warnSize;
     if (backlog && !warned) {
-      log.warn("{} events are waiting: a listener is slow", waiting.size());
+      log.warn("{} events are queued behind a slow listener", waiting.size());
     }
     warned = backlog;
   }
 
-  /** Behind what waits now, delivery ends. */
+  /** Ends delivery after the events that are already queued. */
   void end() {
     waiting.add(Optional.empty());
   }
@@ -106,7 +106,7 @@ public final class EventQueue {
     return waiting.size();
   }
 
-  /** Drops what waits; gives the number. */
+  /** Drops all queued events and returns their number. */
   int clear() {
     var dropped = new ArrayList<Optional<Waiting>>();
     waiting.drainTo(dropped);
@@ -115,13 +115,13 @@ public final class EventQueue {
     return number;
   }
 
-  /** So many events are done with. */
+  /** Records that this many events were delivered or dropped. */
   synchronized void finished(int number) {
     undelivered -= number;
     notifyAll();
   }
 
-  /** Waits until all events are done with; false if the time is over before. */
+  /** Waits until every event is delivered or dropped. Returns false on timeout. */
   boolean awaitFinished(Duration limit) throws InterruptedException {
     return awaitAtMost(0, limit);
   }

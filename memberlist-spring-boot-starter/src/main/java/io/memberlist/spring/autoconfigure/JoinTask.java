@@ -27,7 +27,7 @@ final class JoinTask implements Runnable {
   private static final int WARN_EVERY = 10;
   private static final long END_MILLIS = 1000;
 
-  /** Between looks at whether somebody has joined this node. */
+  /** How often to check whether another member has joined this node. */
   private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   private final Memberlist memberlist;
@@ -94,7 +94,7 @@ final class JoinTask implements Runnable {
     try {
       joinUntilDone();
     } catch (RuntimeException | Error e) {
-      log.error("Joining the cluster ended unexpectedly", e);
+      log.error("Unexpected error while joining the cluster", e);
       outcome.completeExceptionally(e);
     } finally {
       outcome.completeExceptionally(new OperationInterruptedException("the join was cancelled"));
@@ -152,12 +152,12 @@ final class JoinTask implements Runnable {
     }
   }
 
-  /** Whatever has answered, a node that knows nobody has joined nobody. */
+  /** An answer is not enough: the node has joined only if it knows other members. */
   private boolean hasOthers() {
     return memberlist.numMembers() > Math.max(1, settings.getMinSeeds());
   }
 
-  /** Whether the application's start waits. */
+  /** Whether startup is blocked on this task. */
   private boolean awaited() {
     return settings.isFailFast() && !outcome.isDone();
   }
@@ -191,8 +191,8 @@ final class JoinTask implements Runnable {
       if (!same) {
         events.add(origin -> new JoinFailedEvent(origin, attempt, reasons, pause));
         log.warn(
-            "This node is alone: no other member answered, at {}. It waits for others; if there are"
-                + " any, add one of them to 'memberlist.join.seeds'.",
+            "This node is alone: no other member answered, at {}. Waiting for others to join; if a"
+                + " cluster already exists, add one of its members to 'memberlist.join.seeds'.",
             memberlist.localNode().addressText());
       }
       return;
@@ -210,7 +210,7 @@ final class JoinTask implements Runnable {
     outcome.completeExceptionally(problem.cause());
   }
 
-  /** Before the next attempt; null if there is none. */
+  /** Returns the pause before the next attempt, or null to give up. */
   private @Nullable Duration pause(int attempt) {
     if (!RetryPauses.more(attempt, settings.getRetry())) {
       return null;
@@ -219,7 +219,9 @@ final class JoinTask implements Runnable {
     return awaited() ? withinTimeout(pause) : pause;
   }
 
-  /** A startup that waits uses its whole time: the last attempt begins shortly before the end. */
+  /**
+   * Shortens the pause so that a fail-fast start makes its last attempt just before the timeout.
+   */
   private @Nullable Duration withinTimeout(Duration pause) {
     long lastNanos =
         Math.min(TimeUnit.SECONDS.toNanos(1), settings.getTimeout().dividedBy(4).toNanos());

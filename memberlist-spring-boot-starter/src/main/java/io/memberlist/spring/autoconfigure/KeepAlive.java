@@ -15,7 +15,7 @@ final class KeepAlive implements AutoCloseable {
   private final CountDownLatch closed = new CountDownLatch(1);
   private boolean begun;
 
-  /** From now on; nothing in a test, whose contexts are closed by the end of the JVM only. */
+  /** Starts the thread, except in Spring tests, whose contexts are only closed at JVM exit. */
   synchronized void begin() {
     if (begun || isTest()) {
       return;
@@ -25,8 +25,8 @@ final class KeepAlive implements AutoCloseable {
     thread.setDaemon(false);
     thread.start();
     log.info(
-        "The application runs until it is stopped, as a member of the cluster;"
-            + " with memberlist.keep-alive=false it ends when its own work is done");
+        "Keeping the application running as a cluster member; set memberlist.keep-alive=false to"
+            + " let it exit when its work is done");
   }
 
   private static boolean isTest() {

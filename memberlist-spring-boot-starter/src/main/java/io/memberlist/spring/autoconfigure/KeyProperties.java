@@ -29,7 +29,7 @@ record KeyProperties(@Nullable Named primary, List<Named> others, @Nullable Stri
     }
   }
 
-  /** Those of the properties, unless other details have some. */
+  /** Reads the keys from custom connection details if they have any, else from the properties. */
   static KeyProperties of(
       MemberlistConnectionDetails details,
       MemberlistProperties properties,
@@ -71,7 +71,7 @@ record KeyProperties(@Nullable Named primary, List<Named> others, @Nullable Stri
     var first = primary != null ? primary : others.isEmpty() ? null : others.get(0);
     if (first == null && bean == null && set != null) {
       throw new InvalidMemberlistKeyException(
-          set, "it is set, but empty. Remove it to go without encryption.");
+          set, "it is set but empty. Remove it to disable encryption.");
     }
     if (first == null) {
       return bean;

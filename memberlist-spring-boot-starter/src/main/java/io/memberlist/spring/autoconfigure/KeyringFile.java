@@ -43,7 +43,7 @@ public final class KeyringFile {
     var text = MemberlistConfigProperties.plain(environment.getProperty(PROPERTY));
     if (text != null && text.isEmpty()) {
       throw new InvalidMemberlistKeyException(
-          PROPERTY, "it is set, but empty. Remove it to go without encryption.");
+          PROPERTY, "it is set but empty. Remove it to disable encryption.");
     }
     var bound = properties.getEncryption().getKeyringFile();
     if (bound == null) {
@@ -120,8 +120,8 @@ public final class KeyringFile {
     try {
       if (!write(keyring)) {
         log.warn(
-            "The keys of this node have changed, but {} cannot be written. Change it as well, or"
-                + " the next start uses the old keys",
+            "The keyring has changed, but {} cannot be written. Update it manually, or the next"
+                + " start will use the old keys",
             resource.getDescription());
       }
     } catch (UncheckedIOException e) {

@@ -26,7 +26,7 @@ final class KnownProperties {
   private static final Pattern PROPERTY =
       Pattern.compile("\"name\": \"(memberlist\\.[^\"]+)\",\\s*\"type\": \"([^\"]+)\"");
 
-  /** As many names as a sentence takes. */
+  /** More would clutter the warning. */
   private static final int MOST_SUGGESTIONS = 3;
 
   private final Map<String, String> types;
@@ -111,7 +111,7 @@ final class KnownProperties {
     return folded.replaceAll(variable ? "[-_.]" : "[-_]", "");
   }
 
-  /** What other libraries and people call it. */
+  /** Maps a name that is common elsewhere to our property; empty if there is none. */
   private static String meant(String word) {
     return switch (word) {
       case "port" -> "memberlist.bind-port";
@@ -140,7 +140,7 @@ final class KnownProperties {
         : nearest.getValue().stream().limit(MOST_SUGGESTIONS).toList();
   }
 
-  /** Most slips are in the last part of a name, or it is below another group. */
+  /** Most mistakes misspell the last segment or put the property in the wrong group. */
   private static int distance(String wanted, String known) {
     if (folded(wanted, true).equals(folded(known, true))) {
       return 0; // but for a dot

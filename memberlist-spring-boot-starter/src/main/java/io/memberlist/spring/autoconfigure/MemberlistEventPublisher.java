@@ -184,7 +184,7 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
         listener(running.getStackTrace())
             + " has not returned for "
             + Duration.between(since, now).toSeconds()
-            + " s; application events that wait behind it: "
+            + " s; application events queued behind it: "
             + pending();
     return List.of(new Problem(Problem.Code.CALLBACK_BLOCKED, text, since));
   }
@@ -219,7 +219,7 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
     started.start();
   }
 
-  /** Another life starts without the records of the one before, but with the same own name. */
+  /** A restarted node keeps its own name but forgets the other members. */
   private void forgetAllBut(Memberlist source) {
     known
         .keySet()
@@ -269,9 +269,9 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
           }
           deliver(next.get());
         } catch (InterruptedException e) {
-          // a listener has left it behind; who wants the thread to end has abandoned it before
+          // a listener left the interrupt flag set; a real stop sets abandoned first
         } catch (Throwable e) {
-          // memory is too short even for a line in the log
+          // not enough memory even to log the failure
         }
       }
     }
@@ -300,7 +300,7 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
         abandoned = true;
         int dropped = queue.clear();
         interrupt();
-        log.warn("{} events were still waiting when the application stopped: dropped", dropped);
+        log.warn("Dropped {} undelivered events at shutdown", dropped);
       }
     }
   }

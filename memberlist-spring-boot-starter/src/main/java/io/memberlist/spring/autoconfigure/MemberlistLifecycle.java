@@ -134,9 +134,8 @@ public class MemberlistLifecycle implements SmartLifecycle {
   }
 
   /**
-   * Hears of the node that it has ended by itself. No bean, for an application may need all
-   * delegates to make its configuration, which the lifecycle needs. To be told last, since it
-   * waits.
+   * Returns the delegate that restarts a failed node. It blocks, so it must be called last. It is
+   * not a bean, because a Config bean that injects all delegates would then form a cycle.
    */
   static EventDelegate ofEnds(ObjectProvider<MemberlistLifecycle> lifecycle) {
     return new EventDelegate() {
@@ -157,7 +156,7 @@ public class MemberlistLifecycle implements SmartLifecycle {
     };
   }
 
-  /** A node that was to leave does not come back by itself. */
+  /** Restarts the node unless it had left the cluster. */
   private void ended() {
     cancelJoin();
     if (running && !left && properties.isRestart()) {

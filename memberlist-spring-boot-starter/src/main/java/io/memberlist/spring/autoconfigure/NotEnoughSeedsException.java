@@ -22,8 +22,8 @@ public final class NotEnoughSeedsException extends MemberlistException {
   NotEnoughSeedsException(int answered, int wanted, List<SeedFailure> failures) {
     super(
         answered < wanted
-            ? answered + " other seeds answered, " + wanted + " are wanted"
-            : answered + " other seeds " + REFUSED);
+            ? answered + " of the seeds answered, but " + wanted + " are required"
+            : answered + " of the seeds " + REFUSED);
     this.answered = answered;
     this.wanted = wanted;
     this.failures = List.copyOf(failures);

@@ -25,7 +25,7 @@ final class OnSwitch extends SpringBootCondition {
         return ConditionOutcome.noMatch(message.because(name + " is off"));
       }
     }
-    return ConditionOutcome.match(message.because("nothing is off"));
+    return ConditionOutcome.match(message.because("all required properties are enabled"));
   }
 
   /**

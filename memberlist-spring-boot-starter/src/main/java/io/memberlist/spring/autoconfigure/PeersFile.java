@@ -113,7 +113,9 @@ public final class PeersFile implements EventDelegate, AutoCloseable {
       WholeFile.write(file, String.join("\n", peers.values()) + "\n");
     } catch (IOException e) {
       log.warn(
-          "{} could not be written, so it still has the earlier members: {}", file, e.toString());
+          "{} could not be written, so it still lists the previous members: {}",
+          file,
+          e.toString());
     }
   }
 

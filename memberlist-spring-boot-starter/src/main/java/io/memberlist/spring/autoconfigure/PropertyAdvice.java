@@ -17,15 +17,14 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
- * Says at a start what Boot allows, but nobody means: properties under {@code memberlist} that do
- * not exist, seconds that are milliseconds because they have no unit, and placeholders without a
- * value, which stay in the text.
+ * Warns at startup about settings that Boot accepts but that are probably mistakes: unknown {@code
+ * memberlist} properties, durations without a unit, and unresolved placeholders.
  */
 final class PropertyAdvice {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.lifecycle");
 
-  /** What Kubernetes puts into all containers beside a service called memberlist. */
+  /** Variables that Kubernetes injects if the namespace has a service named memberlist. */
   private static final Pattern OF_KUBERNETES =
       Pattern.compile("memberlist_(.*_)?(service_(host|port.*)|port|port_\\d+_.*)");
 
@@ -34,14 +33,14 @@ final class PropertyAdvice {
 
   private static final Pattern SMALL_NUMBER = Pattern.compile("0*[1-9]\\d{0,2}");
 
-  /** Of Spring, or of Kubernetes. */
+  /** Matches Spring's and Kubernetes' syntax. */
   private static final Pattern PLACEHOLDER =
       Pattern.compile("\\$(?:\\{([^:{}]+)}|\\(([\\w.-]+)\\))");
 
   private static final Pattern OTHER_PREFIX =
       Pattern.compile("spring\\.(cloud\\.)?(?=memberlist\\.)");
 
-  /** Where a few milliseconds are usual. */
+  /** Properties for which a small number of milliseconds is plausible. */
   private static final Set<String> SHORT =
       Set.of(
           "memberlist.gossip-interval",
@@ -59,7 +58,7 @@ final class PropertyAdvice {
     this.known = known;
   }
 
-  /** Logs a line for each; nothing if all is well. */
+  /** Logs one line per finding. */
   static void log(Environment environment) {
     try {
       var known = KnownProperties.ofStarter();
@@ -67,7 +66,7 @@ final class PropertyAdvice {
         new PropertyAdvice(environment, known).check(all);
       }
     } catch (IOException e) {
-      log.debug("There is no list of all properties", e);
+      log.debug("Could not read the configuration metadata; skipping the property checks", e);
     }
   }
 
@@ -128,19 +127,19 @@ final class PropertyAdvice {
   private void unknown(PropertySource<?> source, String name, List<String> near) {
     if (said.add(name)) {
       log.warn(
-          "There is no property {}, set in {}{}",
+          "Unknown property {}, set in {}{}",
           name,
           place(source, name),
           near.isEmpty() ? "" : "; did you mean " + String.join(" or ", near) + "?");
     }
   }
 
-  /** Instances that should have different names or labels would have the same. */
+  /** An unresolved placeholder gives every instance the same name or label. */
   private void placeholder(PropertySource<?> source, String name) {
     var open = PLACEHOLDER.matcher(text(source, name));
     if (open.find() && said.add(name)) {
       log.warn(
-          "{} has the placeholder {}, but nothing gives {} a value: is it exported? (set in {})",
+          "{} contains the unresolved placeholder {}; is {} defined and exported? (set in {})",
           name,
           open.group(),
           open.group(1) != null ? open.group(1) : open.group(2),
@@ -161,23 +160,24 @@ final class PropertyAdvice {
     }
   }
 
-  /** Others may take blanks and line ends for a part of it, and then be another cluster. */
+  /** Other implementations may keep the whitespace and end up in a different cluster. */
   private void label(PropertySource<?> source, String name) {
     var text = text(source, name);
     var plain = SettingText.plain(text);
     if (!plain.equals(text) && said.add(name)) {
       log.info(
-          "memberlist.label is \"{}\", without the blanks, line ends or quotes around it in {}",
+          "memberlist.label is \"{}\" after removing the surrounding whitespace or quotes from the"
+              + " value in {}",
           plain,
           place(source, name));
     }
   }
 
-  /** From a variable that is not set, perhaps. */
+  /** An empty value probably comes from an unset variable. */
   private void networks(PropertySource<?> source, String name) {
     if (text(source, name).isBlank() && said.add(name)) {
       log.warn(
-          "memberlist.cidrs-allowed is set, but empty: members of all networks are accepted (set"
+          "memberlist.cidrs-allowed is set but empty, so members from any network are accepted (set"
               + " in {})",
           place(source, name));
     }

@@ -74,7 +74,7 @@ final class PropertyChecks {
     } else if (hasControls(name)) {
       wrong.refuse("name", "(hidden)", "must not contain control characters");
     } else if (bytes > LONGEST_NAME) {
-      var possible = " bytes, at most " + LONGEST_NAME + " are possible";
+      var possible = " bytes, at most " + LONGEST_NAME + " are allowed";
       wrong.refuse("name", name, "is too long: " + bytes + possible);
     }
     if (properties.getLabel() != null && hasControls(properties.getLabel())) {
@@ -87,7 +87,7 @@ final class PropertyChecks {
       wrong.refuse(
           "encryption.keyring-file",
           String.valueOf(file.getFilename()),
-          "excludes memberlist.secret-key and memberlist.encryption.keys");
+          "cannot be combined with memberlist.secret-key or memberlist.encryption.keys");
     }
   }
 

@@ -8,9 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts a node again that has ended by itself, after pauses that grow as long as it cannot start
- * or soon ends again: those between attempts to join. Works without a thread of its own, for there
- * may be no memory for one.
+ * Restarts a failed node with the same backoff as join attempts. The pause grows while the node
+ * cannot start or soon fails again. Runs on the caller's thread, because there may not be enough
+ * memory for a new one.
  */
 final class Restart {
 
@@ -32,7 +32,7 @@ final class Restart {
     this.start = start;
   }
 
-  /** Returns when the node has started, or is not to. */
+  /** Blocks until the node has started or the restart is cancelled. */
   void untilStarted() {
     var end = new CountDownLatch(1);
     synchronized (this) {
@@ -46,7 +46,7 @@ final class Restart {
       try {
         lastNanos = System.nanoTime();
         var pause = RetryPauses.after(++attempt, pauses);
-        log.info("Starting the node again in {}", Durations.text(pause));
+        log.info("Restarting the node in {}", Durations.text(pause));
         if (!end.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {
           start.run();
         }
@@ -62,13 +62,13 @@ final class Restart {
 
   private static void tell(Throwable failure) {
     try {
-      log.warn("Could not start the node again: {}", failure.toString());
+      log.warn("Could not restart the node: {}", failure.toString());
     } catch (Error e) {
       LockSupport.parkNanos(SECOND); // there is no memory yet, not even to say so
     }
   }
 
-  /** No start follows, and one in progress has ended, as far as it does in time. */
+  /** Cancels a pending restart and waits a limited time for one in progress. */
   void cancel() {
     Thread thread;
     synchronized (this) {

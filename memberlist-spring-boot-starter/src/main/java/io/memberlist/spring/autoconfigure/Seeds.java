@@ -58,7 +58,8 @@ public final class Seeds implements Supplier<List<String>> {
               try {
                 all.addAll(provider.seeds());
               } catch (RuntimeException e) {
-                log.warn("{} supplied no seeds", provider.getClass().getName(), e);
+                log.warn(
+                    "Seed provider {} failed and was skipped", provider.getClass().getName(), e);
               }
             });
     before.ifAvailable(file -> all.addAll(file.before()));

@@ -40,7 +40,7 @@ final class StartClasses implements BackgroundPreinitializer {
     DelegateBeans.preloadProxies();
   }
 
-  /** Verified as well, by asking for its members; nothing of it runs before it is used. */
+  /** Asking for the constructors verifies the class without initializing it. */
   private void load(String name) {
     try {
       var unused = Class.forName(name, false, loader).getDeclaredConstructors();

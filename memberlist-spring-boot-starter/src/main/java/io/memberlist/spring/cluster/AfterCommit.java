@@ -5,8 +5,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.util.ClassUtils;
 
 /**
- * What others are told about the database they must be able to find there. Without the library of
- * transactions there are none.
+ * Defers a message until the commit, so that its receivers can see the related database changes.
+ * Works without spring-tx on the classpath.
  */
 final class AfterCommit {
 
@@ -25,8 +25,8 @@ final class AfterCommit {
   }
 
   /**
-   * Called at the very end, where what is registered while others act after the commit is called
-   * too. Loaded only if the library is there.
+   * Uses {@code afterCompletion}, which also runs for synchronizations registered during {@code
+   * afterCommit}. Loaded only if spring-tx is present.
    */
   private record End(Runnable task) implements TransactionSynchronization {
 

@@ -34,7 +34,9 @@ public final class CacheEvictions
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
-  /** Of a cache. What {@code evictIfPresent} does not find, another member may have. */
+  /**
+   * Cache methods to repeat elsewhere. A key that is absent here may be cached on another member.
+   */
   private static final Set<String> REMOVALS =
       Set.of("evict", "evictIfPresent", "clear", "invalidate");
 
@@ -64,7 +66,7 @@ public final class CacheEvictions
     this.beans = beans;
   }
 
-  /** All beans are there, and no annotated method has used a cache yet. */
+  /** Runs once all beans exist, before any annotated method has used a cache. */
   @Override
   public void afterSingletonsInstantiated() {
     if (beans == null) {
@@ -74,20 +76,20 @@ public final class CacheEvictions
     managers.get().forEach(known::add);
     if (known.isEmpty()) {
       log.warn(
-          "memberlist.cache-eviction.enabled is true, but there is no CacheManager, and so no cache"
-              + " to clear: add @EnableCaching and spring-boot-starter-cache");
+          "memberlist.cache-eviction.enabled is true, but there is no CacheManager: add"
+              + " @EnableCaching and spring-boot-starter-cache");
       return;
     }
     if (beans.getBeanProvider(ClusterEventPublisher.class).getIfAvailable() == null) {
       log.warn(
-          "memberlist.cache-eviction.enabled is true, but evictions cannot reach the others without"
-              + " cluster events: set memberlist.cluster-events.enabled=true");
+          "memberlist.cache-eviction.enabled is true, but evictions cannot reach other members"
+              + " without cluster events: set memberlist.cluster-events.enabled=true");
       return;
     }
     for (var name : names) {
       if (known.stream().allMatch(manager -> manager.getCache(name) == null)) {
         log.warn(
-            "There is no cache '{}', which memberlist.cache-eviction.caches names; there are {}",
+            "Unknown cache '{}' in memberlist.cache-eviction.caches; available caches: {}",
             name,
             known.stream().flatMap(manager -> manager.getCacheNames().stream()).toList());
       }
@@ -98,8 +100,8 @@ public final class CacheEvictions
   private void tellReplacements(List<CacheAspectSupport> aspects) {
     if (aspects.isEmpty()) {
       log.info(
-          "Without @EnableCaching methods with @CacheEvict do nothing; only what the application"
-              + " itself removes from its caches is removed on other members");
+          "@CacheEvict has no effect without @EnableCaching; only evictions made through the Cache"
+              + " API are sent to other members");
     }
     for (var aspect : aspects) {
       aspect.afterSingletonsInstantiated(); // finds its caches, unless it has done so before
@@ -126,7 +128,7 @@ public final class CacheEvictions
         : bean;
   }
 
-  /** The same cache, which tells the others of calls of these methods, if they have it too. */
+  /** Wraps a shared cache so that calls to these methods evict on the other members. */
   private Cache telling(Cache cache, Set<String> methods) {
     var name = cache.getName();
     if (!names.contains(name)) {
@@ -155,11 +157,14 @@ public final class CacheEvictions
     try {
       publisher.get().publish(eviction);
     } catch (IllegalStateException | BeansException e) {
-      log.debug("Others keep what was removed from cache '{}': {}", eviction.cache(), e.toString());
+      log.debug(
+          "Could not send an eviction from cache '{}' to other members: {}",
+          eviction.cache(),
+          e.toString());
     }
   }
 
-  /** What was removed elsewhere is not told again. */
+  /** Evicts from the unwrapped cache, so that the eviction is not broadcast again. */
   @EventListener
   void on(ReceivedClusterEvent<CacheEviction> received) {
     var eviction = received.getEvent();

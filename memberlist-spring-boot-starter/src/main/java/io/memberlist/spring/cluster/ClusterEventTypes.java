@@ -120,7 +120,7 @@ public final class ClusterEventTypes {
     return Optional.ofNullable(byName.get(name));
   }
 
-  /** Looks for a name, or with null for all, at each place once. */
+  /** Searches for one name, or for all if null. Each source is searched at most once. */
   private synchronized void search(@Nullable String name) {
     if (search == null) {
       return;
@@ -135,12 +135,12 @@ public final class ClusterEventTypes {
     }
   }
 
-  /** Whoever sent an event cannot do anything about it. */
+  /** Runs while receiving, where there is no caller to throw to. */
   private void addOrWarn(Class<?> type) {
     try {
       add(type);
     } catch (IllegalStateException | IllegalArgumentException e) {
-      log.warn("{} is left out: {}", type.getName(), e.getMessage());
+      log.warn("Ignoring cluster event type {}: {}", type.getName(), e.getMessage());
     }
   }
 

@@ -41,12 +41,12 @@ public final class ClusterEvents implements ClusterEventPublisher, NodeMessages,
   private final ClusterBroadcast broadcast;
   private final ThreadPoolExecutor background;
 
-  /** Names of events, or outcomes, that the log has a line about. */
+  /** Event names and outcomes that have already been logged. */
   private final Set<Object> said = ConcurrentHashMap.newKeySet();
 
   private volatile boolean replaced;
 
-  /** Whether the node, or a Delegate bean, takes messages along from here. */
+  /** Whether the node or a Delegate bean exchanges messages with this instance. */
   private volatile boolean connected;
 
   /**
@@ -106,14 +106,14 @@ public final class ClusterEvents implements ClusterEventPublisher, NodeMessages,
     }
     if (replaced && !connected) {
       throw new IllegalStateException(
-          "a Delegate bean owns the user messages; cluster events work once it passes messages to"
-              + " ClusterEvents.handle and asks ClusterEvents.getBroadcasts");
+          "a Delegate bean owns the user messages; to use cluster events, it must pass messages to"
+              + " ClusterEvents.handle and call ClusterEvents.getBroadcasts");
     }
     if (!connected && said.add(Outcome.UNSENT)) {
       log.warn(
-          "Cluster events of this application reach nobody, because its Config or Memberlist bean"
-              + " has another Delegate. That one must pass messages to ClusterEvents.handle, and"
-              + " return ClusterEvents.broadcastQueue()");
+          "Cluster events are not being sent because the Config or Memberlist bean has its own"
+              + " Delegate. That Delegate must pass messages to ClusterEvents.handle and return"
+              + " ClusterEvents.broadcastQueue()");
     }
     types.get().published(event.getClass());
     var codec = codec(event.getClass());
@@ -158,7 +158,7 @@ public final class ClusterEvents implements ClusterEventPublisher, NodeMessages,
                 new IllegalArgumentException(
                     "no ClusterEventCodec can write "
                         + type.getName()
-                        + "; add Jackson or a bean"));
+                        + "; add Jackson or a ClusterEventCodec bean"));
   }
 
   /**
@@ -178,7 +178,7 @@ public final class ClusterEvents implements ClusterEventPublisher, NodeMessages,
     } catch (RuntimeException e) {
       counts.count(Outcome.INVALID, 1);
       if (said.add(Outcome.INVALID)) {
-        log.warn("A message looks like a cluster event, but cannot be read: {}", e.toString());
+        log.warn("Dropped a malformed cluster event: {}", e.toString());
       }
       return true;
     }
@@ -196,10 +196,10 @@ public final class ClusterEvents implements ClusterEventPublisher, NodeMessages,
       counts.count(Outcome.UNKNOWN, 1);
       if (isFirst(envelope)) {
         log.info(
-            "Cluster event '{}' of {} is ignored: no listener of this application takes a type with"
-                + " @ClusterEvent(\"{}\"), or that type lies outside of"
-                + " memberlist.cluster-events.base-packages. If it is of interest here, write an"
-                + " @EventListener method with it as the parameter",
+            "Ignoring cluster event '{}' from {}: no listener accepts a type annotated with"
+                + " @ClusterEvent(\"{}\"), or that type is outside"
+                + " memberlist.cluster-events.base-packages. To receive it, add an @EventListener"
+                + " method for that type",
             printable(envelope.name()),
             printable(envelope.origin()),
             printable(envelope.name()));
@@ -213,9 +213,9 @@ public final class ClusterEvents implements ClusterEventPublisher, NodeMessages,
       counts.count(Outcome.INVALID, 1);
       if (isFirst(envelope)) {
         log.warn(
-            "Cluster event '{}' of {} is lost, because it could not be read as {}: {}."
+            "Dropped cluster event '{}' from {} because it could not be read as {}: {}."
                 + " Both applications need the same version of the type and of the starter, and"
-                + " either both or neither need Jackson",
+                + " Jackson must be present in both or in neither",
             envelope.name(),
             printable(envelope.origin()),
             type.get().getName(),
@@ -235,19 +235,19 @@ public final class ClusterEvents implements ClusterEventPublisher, NodeMessages,
             .orElseThrow(
                 () ->
                     new IllegalArgumentException(
-                        "there is no codec '" + printable(envelope.codec()) + "' here"));
+                        "codec '" + printable(envelope.codec()) + "' is not available"));
     var common = envelope.common();
     return common != null && codec instanceof JacksonClusterEventCodec json
         ? json.readCommon(common, envelope.body(), type)
         : codec.read(envelope.body(), type);
   }
 
-  /** Whether nothing was said about events of that name yet; peers decide how many there are. */
+  /** Whether this event name has yet to be logged. Bounded, because peers choose the names. */
   private boolean isFirst(Envelope envelope) {
     return said.size() < MOST_SAID && said.add(envelope.name());
   }
 
-  /** What comes from others must not begin lines of its own in the log. */
+  /** Keeps peers from forging log lines. */
   private static String printable(String text) {
     return text.replaceAll("\\p{Cntrl}", "?");
   }
@@ -283,8 +283,8 @@ public final class ClusterEvents implements ClusterEventPublisher, NodeMessages,
   public void replacedByDelegate(String bean) {
     if (!replaced) {
       log.warn(
-          "Delegate bean '{}' owns the user messages, so cluster events are off unless it hands"
-              + " messages to ClusterEvents.handle and asks ClusterEvents.getBroadcasts",
+          "Delegate bean '{}' owns the user messages, so cluster events are disabled unless it"
+              + " passes messages to ClusterEvents.handle and calls ClusterEvents.getBroadcasts",
           bean);
     }
     replaced = true;

@@ -61,7 +61,8 @@ record Envelope(
     Objects.requireNonNull(envelope.body, "no body");
     for (var text : List.of(envelope.id, envelope.origin, envelope.name, envelope.codec)) {
       if (text.length() > LONGEST_TEXT) {
-        throw new IllegalArgumentException("a text of " + text.length() + " characters");
+        throw new IllegalArgumentException(
+            "a header field is too long: " + text.length() + " characters");
       }
     }
     return envelope;

@@ -45,7 +45,7 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
  */
 public final class MemberlistCoordinator
     implements ApplicationListener<MemberlistEvent>,
-        EventDelegate, // once it was told of each change; programs may still pass it on as one
+        EventDelegate, // kept for compatibility; its callbacks do nothing
         SmartInitializingSingleton,
         AutoCloseable {
 
@@ -54,7 +54,7 @@ public final class MemberlistCoordinator
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final int MOST_EARLY_CALLS = 1000;
 
-  /** In place of an early call that is being made, beside which there must not be another. */
+  /** Marks a deferred call that is running, so that the same call cannot overlap it. */
   private static final Runnable BEING_MADE = () -> {};
 
   private final Supplier<Memberlist> memberlist;
@@ -63,7 +63,7 @@ public final class MemberlistCoordinator
   private final ApplicationEventPublisher publisher;
   private final ScheduledExecutorService timer;
 
-  /** Calls while there was no coordinator: the first of each is made up for. */
+  /** Calls deferred while there was no coordinator. Each distinct call runs once. */
   private final Map<Object, Runnable> earlyCalls = new LinkedHashMap<>();
 
   /** Names of the alive instances with their starts in milliseconds since 1970. */
@@ -147,7 +147,7 @@ public final class MemberlistCoordinator
     return false;
   }
 
-  /** A call that came too early has been made. */
+  /** Records that a deferred call has finished. */
   synchronized void madeUpFor(Object call) {
     earlyCalls.remove(call);
   }
@@ -167,7 +167,7 @@ public final class MemberlistCoordinator
     }
   }
 
-  /** Decides if the instances have not changed for long enough. */
+  /** Checks the members, and picks the coordinator once they have been stable for long enough. */
   private synchronized @Nullable ApplicationEvent look() {
     lookIn(PAUSE_NANOS);
     var node = memberlist.get();
@@ -178,7 +178,7 @@ public final class MemberlistCoordinator
     looked = own.isPresent();
     if (!looked) {
       instances = Collections.emptyMap();
-      return decide(); // waiting would only make two of it
+      return decide(); // step down now, or there would be two coordinators
     }
     var application = Instance.of(own.get());
     var all = node.allNodes().stream().map(Instance::of).filter(application::isLike).toList();
@@ -200,10 +200,9 @@ public final class MemberlistCoordinator
     if (!application.isNamed() && !warned) {
       warned = true;
       log.warn(
-          "The metadata of this node does not name its application. So all members without such a"
-              + " name count as its instances, and the first of them is the coordinator ({}). A"
-              + " Delegate bean that supplies metadata can add the name with"
-              + " Tags.encode(nodeTags.all())",
+          "This node's metadata has no application name, so all members without one are treated as"
+              + " the same application, and the first by name is the coordinator ({}). A Delegate"
+              + " bean that supplies metadata can add the name with Tags.encode(nodeTags.all())",
           current);
     }
     return event;

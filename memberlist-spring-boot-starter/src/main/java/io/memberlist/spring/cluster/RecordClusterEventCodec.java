@@ -170,7 +170,7 @@ public final class RecordClusterEventCodec implements ClusterEventCodec {
       return Arrays.stream(raw.getEnumConstants())
           .filter(constant -> ((Enum<?>) constant).name().equals(name))
           .findFirst()
-          .orElseThrow(() -> new IllegalArgumentException("no such constant"));
+          .orElseThrow(() -> new IllegalArgumentException("unknown enum constant"));
     }
     if (raw == String.class) {
       return unpacker.unpackString();

@@ -39,7 +39,7 @@ public final class RunOnCoordinatorPostProcessor
 
   private final Supplier<MemberlistCoordinator> coordinator;
 
-  /** Beans that annotations need to do anything, and that the log has a line about. */
+  /** Missing annotation processors that have already been reported. */
   private final Set<String> missing = new HashSet<>();
 
   private @Nullable BeanFactory beans;
@@ -106,9 +106,7 @@ public final class RunOnCoordinatorPostProcessor
           && Arrays.stream(method.getParameterTypes())
               .anyMatch(RunOnCoordinatorPostProcessor::isOurs)
           && isMissing(TaskManagementConfigUtils.ASYNC_ANNOTATION_PROCESSOR_BEAN_NAME)) {
-        log.warn(
-            "{} keeps other events waiting: @Async does nothing without @EnableAsync",
-            name(method));
+        log.warn("{} blocks other events: @Async does nothing without @EnableAsync", name(method));
       }
     }
     return guarded;
@@ -138,7 +136,7 @@ public final class RunOnCoordinatorPostProcessor
     return now ? invocation.proceed() : null;
   }
 
-  /** Where scheduled methods run, if there is such a place. */
+  /** Runs a deferred call, on the application's task scheduler if it has one. */
   private void makeUpFor(Object call, MethodInvocation invocation) {
     var scheduler = beans == null ? null : beans.getBeanProvider(TaskScheduler.class).getIfUnique();
     TaskExecutor executor =

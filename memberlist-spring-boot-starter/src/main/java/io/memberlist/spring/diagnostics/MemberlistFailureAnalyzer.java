@@ -74,13 +74,19 @@ final class MemberlistFailureAnalyzer implements FailureAnalyzer {
         return mismatch(mismatch);
       } else if (cause instanceof NoSeedReachableException none) {
         long seeds = none.failures().stream().map(SeedFailure::seed).distinct().count();
-        return late("none of %s seeds answered.".formatted(seeds), none.failures(), none);
+        var what =
+            seeds == 0
+                ? "no seeds were found."
+                : seeds == 1
+                    ? "the only seed did not answer."
+                    : "none of %s seeds answered.".formatted(seeds);
+        return late(what, none.failures(), none);
       }
     }
     return null;
   }
 
-  /** All of them at once. */
+  /** Lists all violations at once. */
   private FailureAnalysis properties(InvalidMemberlistPropertyException cause) {
     return new FailureAnalysis(
         cause.getViolations().stream()
@@ -96,7 +102,7 @@ final class MemberlistFailureAnalyzer implements FailureAnalyzer {
         .formatted(violation.field(), violation.value(), violation.reason(), origin);
   }
 
-  /** Never shows it. */
+  /** Never includes the key itself. */
   private FailureAnalysis key(InvalidMemberlistKeyException cause) {
     return new FailureAnalysis(
         "The encryption key in '%s' is not valid: %s"
@@ -127,7 +133,8 @@ final class MemberlistFailureAnalyzer implements FailureAnalyzer {
     }
     return new FailureAnalysis(
         "Memberlist found no address to advertise. Candidates: " + candidates + ".",
-        "Set 'memberlist.advertise-addr' to the address under which other members reach this one.",
+        "Set 'memberlist.advertise-addr' to the address at which other members can reach this"
+            + " node.",
         cause);
   }
 
@@ -198,12 +205,12 @@ final class MemberlistFailureAnalyzer implements FailureAnalyzer {
     if (cause.getAnswered() >= cause.getWanted()) {
       return new FailureAnalysis(
           "Memberlist could not join the cluster: " + cause.getMessage() + ".",
-          "Let this node accept the others, or set 'memberlist.join.fail-fast' to false to start"
+          "Allow those members on this node, or set 'memberlist.join.fail-fast' to false to start"
               + " anyway.",
           cause);
     }
     return late(
-        "%s seeds answered, 'memberlist.join.min-seeds' is %s."
+        "only %s of the seeds answered, but 'memberlist.join.min-seeds' is %s."
             .formatted(cause.getAnswered(), cause.getWanted()),
         cause.getFailures(),
         cause);

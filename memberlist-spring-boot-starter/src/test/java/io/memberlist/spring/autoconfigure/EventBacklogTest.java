@@ -58,8 +58,7 @@ class EventBacklogTest {
         .withBean("slow", ApplicationListener.class, () -> slow(entered, never))
         .run(context -> entered.await());
 
-    assertThat(output)
-        .contains("3 events were still waiting when the application stopped: dropped");
+    assertThat(output).contains("Dropped 3 undelivered events at shutdown");
     await()
         .until(
             () ->
@@ -168,7 +167,7 @@ class EventBacklogTest {
       queue.add(MemberlistStoppedEvent::new);
     }
 
-    assertThat(output.toString().split("3 events are waiting", -1)).hasSize(3);
+    assertThat(output.toString().split("3 events are queued", -1)).hasSize(3);
   }
 
   @Test

@@ -85,7 +85,7 @@ class KeyringFileTest {
 
     new KeyringFile(resource).update(Keyring.of(ONE));
 
-    assertThat(output).contains("The keys of this node have changed, but").contains("a secret");
+    assertThat(output).contains("The keyring has changed, but").contains("a secret");
   }
 
   @Test
@@ -160,7 +160,7 @@ class KeyringFileTest {
                     .rootCause()
                     .isInstanceOf(InvalidMemberlistPropertyException.class)
                     .hasMessageContaining(
-                        "keyring-file = keyring.json: excludes memberlist.secret-key and"
-                            + " memberlist.encryption.keys"));
+                        "keyring-file = keyring.json: cannot be combined with memberlist.secret-key"
+                            + " or memberlist.encryption.keys"));
   }
 }

@@ -61,8 +61,7 @@ class PropertyAdviceTest {
 
     assertThat(said(output))
         .containsExactly(
-            "There is no property %s, set in application.yml; did you mean %s?"
-                .formatted(name, meant));
+            "Unknown property %s, set in application.yml; did you mean %s?".formatted(name, meant));
   }
 
   @Test
@@ -70,7 +69,7 @@ class PropertyAdviceTest {
     advise(Map.of("memberlist.quorum", "x"), Map.of());
 
     assertThat(said(output))
-        .containsExactly("There is no property memberlist.quorum, set in application.yml");
+        .containsExactly("Unknown property memberlist.quorum, set in application.yml");
   }
 
   @Test
@@ -79,7 +78,7 @@ class PropertyAdviceTest {
 
     assertThat(said(output))
         .containsExactly(
-            "There is no property MEMBERLIST_SEEDS, set in variables; did you mean"
+            "Unknown property MEMBERLIST_SEEDS, set in variables; did you mean"
                 + " memberlist.join.seeds?");
   }
 
@@ -132,8 +131,8 @@ class PropertyAdviceTest {
 
     assertThat(said(output))
         .containsExactly(
-            "memberlist.label is \"prod\", without the blanks, line ends or quotes around it in"
-                + " application.yml");
+            "memberlist.label is \"prod\" after removing the surrounding whitespace or quotes from"
+                + " the value in application.yml");
   }
 
   /** Shells know HOSTNAME, but do not hand it on. */
@@ -147,8 +146,8 @@ class PropertyAdviceTest {
 
     assertThat(said(output))
         .containsExactly(
-            "memberlist.name has the placeholder ${NO_SUCH_VARIABLE}, but nothing gives"
-                + " NO_SUCH_VARIABLE a value: is it exported? (set in application.yml)");
+            "memberlist.name contains the unresolved placeholder ${NO_SUCH_VARIABLE}; is"
+                + " NO_SUCH_VARIABLE defined and exported? (set in application.yml)");
   }
 
   /** Kubernetes leaves a variable that it does not know as it is written. */
@@ -158,8 +157,8 @@ class PropertyAdviceTest {
 
     assertThat(said(output))
         .containsExactly(
-            "MEMBERLIST_NAME has the placeholder $(POD_NAME), but nothing gives POD_NAME a value:"
-                + " is it exported? (set in variables)");
+            "MEMBERLIST_NAME contains the unresolved placeholder $(POD_NAME); is POD_NAME defined"
+                + " and exported? (set in variables)");
   }
 
   @Test
@@ -168,8 +167,8 @@ class PropertyAdviceTest {
 
     assertThat(said(output))
         .containsExactly(
-            "memberlist.cidrs-allowed is set, but empty: members of all networks are accepted (set"
-                + " in application.yml)");
+            "memberlist.cidrs-allowed is set but empty, so members from any network are accepted"
+                + " (set in application.yml)");
   }
 
   @Test
@@ -183,7 +182,7 @@ class PropertyAdviceTest {
         .untilAsserted(
             () ->
                 assertThat(said(output))
-                    .filteredOn(line -> line.startsWith("There is no property memberlist.seeds"))
+                    .filteredOn(line -> line.startsWith("Unknown property memberlist.seeds"))
                     .hasSize(1));
   }
 }

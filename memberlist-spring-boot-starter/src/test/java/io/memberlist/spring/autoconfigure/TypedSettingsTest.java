@@ -138,7 +138,7 @@ class TypedSettingsTest {
                     .rootCause()
                     .isInstanceOf(InvalidMemberlistKeyException.class)
                     .hasMessage(
-                        "The encryption key in '%s' is not valid: it is set, but empty. Remove it to go without encryption."
+                        "The encryption key in '%s' is not valid: it is set but empty. Remove it to disable encryption."
                             .formatted(property)));
   }
 

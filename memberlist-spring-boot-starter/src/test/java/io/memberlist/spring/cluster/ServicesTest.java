@@ -285,7 +285,7 @@ class ServicesTest {
     var config = Config.local().name("own").bindAddr("127.0.0.1").bindPort(0).build();
     runner.withBean(Config.class, () -> config).run(context -> events(context).publish(SOLD));
 
-    assertThat(output).contains("Cluster events of this application reach nobody");
+    assertThat(output).contains("Cluster events are not being sent");
   }
 
   @Test

@@ -244,8 +244,8 @@ class FailureAnalysisTest extends StartFailures {
             "Memberlist found no address to advertise. Candidates: 169.254.1.1 (link-local).");
     assertThat(printed.action())
         .isEqualTo(
-            "Set 'memberlist.advertise-addr' to the address under which other members reach this"
-                + " one.");
+            "Set 'memberlist.advertise-addr' to the address at which other members can reach this"
+                + " node.");
   }
 
   @Test

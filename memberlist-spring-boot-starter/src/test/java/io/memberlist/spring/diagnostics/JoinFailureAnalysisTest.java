@@ -66,7 +66,7 @@ class JoinFailureAnalysisTest extends StartFailures {
       assertThat(printed.description())
           .isEqualTo(
               """
-              Memberlist could not join the cluster within 30s: none of 1 seeds answered.
+              Memberlist could not join the cluster within 30s: the only seed did not answer.
                   - %1$s (%1$s): the answer is not memberlist's (is this the right port?)\
               """
                   .formatted(web.address()));
@@ -95,7 +95,7 @@ class JoinFailureAnalysisTest extends StartFailures {
     assertThat(printed.description())
         .isEqualTo(
             """
-            Memberlist could not join the cluster within 30s: none of 1 seeds answered.
+            Memberlist could not join the cluster within 30s: the only seed did not answer.
                 - %1$s (%1$s): connection closed without an answer (different label or encryption?)\
             """
                 .formatted(seed));
@@ -110,7 +110,8 @@ class JoinFailureAnalysisTest extends StartFailures {
 
     assertThat(printed.description())
         .startsWith(
-            "Memberlist could not join the cluster within 30s: none of 1 seeds answered.\n    - "
+            "Memberlist could not join the cluster within 30s: the only seed did not answer.\n"
+                + "    - "
                 + seed)
         .containsPattern(
             "connection closed without an answer|could not decrypt the answer|refused: ");
@@ -180,7 +181,7 @@ class JoinFailureAnalysisTest extends StartFailures {
 
     assertThat(printed.description())
         .isEqualTo(
-            "Memberlist could not join the cluster: 1 other seeds answered, but this node refuses"
+            "Memberlist could not join the cluster: 1 of the seeds answered, but this node refuses"
                 + " the members there ('memberlist.cidrs-allowed' or an AliveDelegate).");
   }
 
@@ -192,7 +193,7 @@ class JoinFailureAnalysisTest extends StartFailures {
 
     assertThat(printed.description())
         .isEqualTo(
-            "Memberlist could not join the cluster within 30s: 1 seeds answered,"
+            "Memberlist could not join the cluster within 30s: only 1 of the seeds answered, but"
                 + " 'memberlist.join.min-seeds' is 2.");
     assertThat(output).contains("{" + seed + "=answered, but 'memberlist.join.min-seeds' is 2}");
   }
@@ -212,7 +213,7 @@ class JoinFailureAnalysisTest extends StartFailures {
     assertThat(printed.description())
         .isEqualTo(
             """
-            Memberlist could not join the cluster within 30s: 1 seeds answered, 'memberlist.join.min-seeds' is 2.
+            Memberlist could not join the cluster within 30s: only 1 of the seeds answered, but 'memberlist.join.min-seeds' is 2.
                 - 127.0.0.1:%1$d (127.0.0.1:%1$d): connection refused\
             """
                 .formatted(free));
@@ -241,7 +242,7 @@ class JoinFailureAnalysisTest extends StartFailures {
             "memberlist.join.fail-fast=true");
 
     assertThat(printed.description())
-        .isEqualTo("Memberlist could not join the cluster within 30s: none of 0 seeds answered.");
+        .isEqualTo("Memberlist could not join the cluster within 30s: no seeds were found.");
   }
 
   @Configuration(proxyBeanMethods = false)

@@ -24,7 +24,7 @@ final class KeyOperations {
 
   private final Consumer<Keyring> changed;
 
-  /** With who is told of every change. */
+  /** Calls {@code changed} after every change to the keyring. */
   KeyOperations(Memberlist memberlist, Consumer<Keyring> changed) {
     this.memberlist = memberlist;
     this.changed = changed;
@@ -75,7 +75,7 @@ final class KeyOperations {
       changed.accept(ring);
     } catch (IllegalArgumentException e) {
       throw RefusalException.conflict(
-          "This key is the primary one; make another one primary first.");
+          "The primary key cannot be removed; make another key primary first.");
     }
   }
 
@@ -90,14 +90,14 @@ final class KeyOperations {
         .orElseThrow(KeyOperations::unknown);
   }
 
-  /** What was asked for is not repeated: somebody might have put the key there. */
+  /** Does not echo the fingerprint, in case the caller passed the key by mistake. */
   private static RefusalException unknown() {
     return RefusalException.notFound("There is no key with this fingerprint.");
   }
 
   private static byte[] decode(@Nullable String text) {
     if (text == null || text.isBlank()) {
-      throw RefusalException.badRequest("A key in base64 is needed.", "key");
+      throw RefusalException.badRequest("A base64-encoded key is required.", "key");
     }
     try {
       return Keyring.parseKey(text);

@@ -148,7 +148,7 @@ public class MemberlistEndpoint {
         .orElseThrow(
             () ->
                 RefusalException.badRequest(
-                    "'%s' is not a state; there are %s."
+                    "'%s' is not a valid state; expected one of: %s."
                         .formatted(
                             name,
                             all.stream()

@@ -66,7 +66,7 @@ public class MemberlistEndpointWebExtension {
   private static RefusalException nothing() {
     return RefusalException.because(
         RefusalException.METHOD_NOT_ALLOWED,
-        "The path must say what to do, as in '/memberlist/join'.",
+        "The path must name an operation, as in '/memberlist/join'.",
         null);
   }
 

@@ -26,10 +26,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 
-/**
- * What the endpoint does with the node and its tags. Waits at most as long as it is told, never
- * over 60 s.
- */
+/** The endpoint's operations on the node and its tags. Timeouts are capped at 60 s. */
 final class NodeOperations {
 
   static final Duration USUAL_LIMIT = Duration.ofSeconds(10);
@@ -65,8 +62,7 @@ final class NodeOperations {
     requireStarted();
     var seeds = text == null || text.isBlank() ? configuredSeeds.get() : split(text);
     if (seeds.isEmpty()) {
-      throw RefusalException.badRequest(
-          "There is nobody to join: no seeds are given, and none are configured.", "seeds");
+      throw RefusalException.badRequest("No seeds were given, and none are configured.", "seeds");
     }
     try {
       var result = memberlist.join(seeds, limit(timeout));
@@ -106,7 +102,7 @@ final class NodeOperations {
         .toList();
   }
 
-  /** The application goes on. A goodbye that nobody confirmed is one all the same. */
+  /** Leaves the cluster while the application keeps running. */
   Left leave(@Nullable Duration timeout) {
     requireStarted();
     var limit = limit(timeout);
@@ -121,7 +117,7 @@ final class NodeOperations {
 
   Status start() {
     if (memberlist.status() == Memberlist.Status.RUNNING) {
-      throw RefusalException.conflict("The node is running already.");
+      throw RefusalException.conflict("The node is already running.");
     }
     if (memberlist.status() != Memberlist.Status.STOPPED) {
       shutdown.ifUnique(MemberlistShutdownLifecycle::stop);
@@ -165,7 +161,7 @@ final class NodeOperations {
     }
   }
 
-  /** Waits until the change has spread, as long as it is told. */
+  /** Sets the tag and waits up to the limit for the change to spread. */
   synchronized OwnTags setTag(String name, @Nullable String value, Duration limit) {
     var announced = announcedTags();
     if (value == null) {
@@ -217,7 +213,7 @@ final class NodeOperations {
         || tags.replacedByDelegate()
         || !Arrays.equals(Tags.encode(tags.all()), memberlist.localNode().meta())) {
       throw RefusalException.conflict(
-          "The metadata of this node come from the application's own delegate, not from tags.");
+          "This node's metadata comes from the application's own delegate, not from tags.");
     }
     return tags;
   }

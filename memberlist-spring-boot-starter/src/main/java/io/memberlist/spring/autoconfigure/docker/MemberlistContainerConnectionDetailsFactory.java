@@ -84,7 +84,7 @@ final class MemberlistContainerConnectionDetailsFactory
         return container.getMappedPort(port);
       } catch (IllegalArgumentException e) {
         throw new IllegalStateException(
-            "The container '%s' does not publish the port %s of its gossip: add withExposedPorts(%s)"
+            "The container '%s' does not publish its gossip port %s: add withExposedPorts(%s)"
                 .formatted(container.getDockerImageName(), port, port),
             e);
       }

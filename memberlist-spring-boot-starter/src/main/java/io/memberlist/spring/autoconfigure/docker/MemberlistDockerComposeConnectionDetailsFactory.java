@@ -42,7 +42,7 @@ final class MemberlistDockerComposeConnectionDetailsFactory
       return new Details(service, service.ports().get(port));
     } catch (IllegalStateException e) {
       log.warn(
-          "Service {} of Docker Compose is not used as a seed, because it does not publish its port"
+          "Docker Compose service {} is not used as a seed because it does not publish its port"
               + " {}: add \"{}:{}\" and \"{}:{}/udp\" to its 'ports'",
           service.name(),
           port,

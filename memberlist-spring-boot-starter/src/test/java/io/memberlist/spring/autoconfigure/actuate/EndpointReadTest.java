@@ -192,8 +192,8 @@ class EndpointReadTest {
     assertThat(unknown.status()).isEqualTo(400);
     assertThat(unknown.text())
         .isEqualTo(
-            "{\"error\":\"'asleep' is not a state; there are alive, suspect, dead, left.\","
-                + "\"property\":\"state\"}");
+            "{\"error\":\"'asleep' is not a valid state; expected one of: alive, suspect, dead,"
+                + " left.\",\"property\":\"state\"}");
   }
 
   private static java.util.List<String> names(String query) {
