@@ -131,6 +131,20 @@ public final class MemberlistCoordinator
   }
 
   /**
+   * Like {@link #current()}, but does not start the periodic checks. Meant for monitoring, which
+   * should not activate a feature that the application does not use.
+   */
+  public Optional<String> peek() {
+    if (wanted) {
+      return current();
+    }
+    var all = candidates();
+    return all.isEmpty() || sinceLastChange(all).compareTo(settleTime) < 0
+        ? Optional.empty()
+        : oldest(alive(all));
+  }
+
+  /**
    * Whether a call may be made now.
    *
    * @param call the same for each call of a method
@@ -170,22 +184,13 @@ public final class MemberlistCoordinator
   /** Checks the members, and picks the coordinator once they have been stable for long enough. */
   private synchronized @Nullable ApplicationEvent look() {
     lookIn(PAUSE_NANOS);
-    var node = memberlist.get();
-    var own =
-        node.status() == Memberlist.Status.RUNNING
-            ? node.node(node.config().name()).filter(local -> local.state() == NodeState.ALIVE)
-            : Optional.<Node>empty();
-    looked = own.isPresent();
+    var all = candidates();
+    looked = !all.isEmpty();
     if (!looked) {
       instances = Collections.emptyMap();
       return decide(); // step down now, or there would be two coordinators
     }
-    var application = Instance.of(own.get());
-    var all = node.allNodes().stream().map(Instance::of).filter(application::isLike).toList();
-    var alive =
-        all.stream()
-            .filter(each -> each.node.state() == NodeState.ALIVE && each.since() >= 0)
-            .collect(Collectors.toMap(each -> each.node.name(), Instance::since));
+    var alive = alive(all);
     if (!alive.equals(instances)) {
       var quiet = instances.isEmpty() ? sinceLastChange(all) : Duration.ZERO;
       settledAtNanos = System.nanoTime() + settleTime.minus(quiet).toNanos();
@@ -197,7 +202,7 @@ public final class MemberlistCoordinator
       return null;
     }
     var event = decide();
-    if (!application.isNamed() && !warned) {
+    if (!all.get(0).isNamed() && !warned) {
       warned = true;
       log.warn(
           "This node's metadata has no application name, so all members without one are treated as"
@@ -206,6 +211,32 @@ public final class MemberlistCoordinator
           current);
     }
     return event;
+  }
+
+  /** Returns this application's instances in any state; none unless the local node is alive. */
+  private List<Instance> candidates() {
+    var node = memberlist.get();
+    if (node.status() != Memberlist.Status.RUNNING) {
+      return List.of();
+    }
+    return node.node(node.config().name())
+        .filter(local -> local.state() == NodeState.ALIVE)
+        .map(Instance::of)
+        .map(local -> node.allNodes().stream().map(Instance::of).filter(local::isLike).toList())
+        .orElse(List.of());
+  }
+
+  private static Map<String, Long> alive(List<Instance> all) {
+    return all.stream()
+        .filter(each -> each.node.state() == NodeState.ALIVE && each.since() >= 0)
+        .collect(Collectors.toMap(each -> each.node.name(), Instance::since));
+  }
+
+  private Optional<String> oldest(Map<String, Long> starts) {
+    var order = Map.Entry.<String, Long>comparingByValue().thenComparing(Map.Entry::getKey);
+    return starts.size() < minMembers
+        ? Optional.empty()
+        : starts.entrySet().stream().min(order).map(Map.Entry::getKey);
   }
 
   private void lookIn(long nanos) {
@@ -223,12 +254,7 @@ public final class MemberlistCoordinator
   }
 
   private @Nullable ApplicationEvent decide() {
-    boolean enough = instances.size() >= minMembers;
-    var first = Map.Entry.<String, Long>comparingByValue().thenComparing(Map.Entry::getKey);
-    current =
-        enough
-            ? instances.entrySet().stream().min(first).map(Map.Entry::getKey).orElse(null)
-            : null;
+    current = oldest(instances).orElse(null);
     boolean before = here;
     here = current != null && current.equals(memberlist.get().config().name());
     if (here) {

@@ -12,6 +12,7 @@ import io.memberlist.spring.event.NodeUpdatedEvent;
 import io.memberlist.spring.test.TestApplication;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.event.EventListener;
@@ -58,11 +59,28 @@ class BackgroundCallsTest {
       await().until(() -> spy.ready && events.awaitDelivered(Duration.ZERO));
 
       assertThat(spy.backgroundCalls).isEmpty();
-      assertThat(Thread.getAllStackTraces().keySet())
-          .filteredOn(thread -> !before.contains(thread))
-          .extracting(Thread::getName)
-          .as("timers that would call it later")
-          .noneMatch(name -> name.matches("memberlist.*-(heartbeat|coordinator|ui)\\b.*"));
+      assertNoTimersSince(before);
     }
+  }
+
+  @Test
+  void monitoringShowsTheCoordinatorWithoutStartingItsTimer() {
+    var before = Thread.getAllStackTraces().keySet();
+    try (var application =
+        TestApplication.start("memberlist.name=a", "memberlist.coordinator.settle-time=0")) {
+      assertThat(application.get("/actuator/memberlist").json().at("/coordinator").asString())
+          .isEqualTo("a");
+      assertThat(application.get("/actuator/prometheus").text())
+          .contains("memberlist_coordinator{name=\"memberlist\"} 1.0");
+      assertNoTimersSince(before);
+    }
+  }
+
+  private static void assertNoTimersSince(Set<Thread> before) {
+    assertThat(Thread.getAllStackTraces().keySet())
+        .filteredOn(thread -> !before.contains(thread))
+        .extracting(Thread::getName)
+        .as("timers that would call it later")
+        .noneMatch(name -> name.matches("memberlist.*-(heartbeat|coordinator|ui)\\b.*"));
   }
 }

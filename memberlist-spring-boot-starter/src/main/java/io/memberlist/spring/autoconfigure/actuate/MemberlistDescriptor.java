@@ -156,7 +156,7 @@ public record MemberlistDescriptor(
         (runs ? memberlist.status() : Memberlist.Status.STOPPED).name(),
         memberlist.config().name(),
         cluster(memberlist, runs ? states(members) : null),
-        runs && coordinator != null ? coordinator.current().orElse(null) : null,
+        runs && coordinator != null ? coordinator.peek().orElse(null) : null,
         join(memberlist, join, seeds),
         runs ? queues(memberlist, publishers) : null,
         runs ? members : List.of(),

@@ -79,10 +79,16 @@ final class NodeMeters implements MeterBinder, MetricsListener, AutoCloseable {
       }
     }
     var coordinator = beans.getBeanProvider(MemberlistCoordinator.class).getIfUnique();
-    if (coordinator != null) {
+    var node = beans.getBeanProvider(Memberlist.class).getIfUnique();
+    if (coordinator != null && node != null) {
       var gauge =
           Gauge.builder(
-              "memberlist.coordinator", coordinator, bean -> bean.isCoordinator() ? 1 : 0);
+              "memberlist.coordinator",
+              coordinator,
+              bean ->
+                  bean.peek().filter(name -> name.equals(node.config().name())).isPresent()
+                      ? 1
+                      : 0);
       clusterMeters.put(gauge.tags(tags).register(registry), registry);
     }
   }
