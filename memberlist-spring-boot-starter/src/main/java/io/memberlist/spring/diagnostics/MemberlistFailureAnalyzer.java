@@ -105,9 +105,7 @@ final class MemberlistFailureAnalyzer implements FailureAnalyzer {
   /** Never includes the key itself. */
   private FailureAnalysis key(InvalidMemberlistKeyException cause) {
     return new FailureAnalysis(
-        "The encryption key in '%s' is not valid: %s"
-                .formatted(cause.getProperty(), cause.getProblem())
-            + origins.lines(cause.getProperty()),
+        cause.getMessage() + origins.lines(cause.getProperty()),
         cause.getProperty().endsWith("keyring-file") ? FILE_ACTION : KEY_ACTION,
         cause);
   }

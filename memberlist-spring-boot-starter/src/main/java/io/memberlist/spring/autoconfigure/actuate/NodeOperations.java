@@ -110,7 +110,7 @@ final class NodeOperations {
     try {
       memberlist.leave(limit);
     } catch (OperationTimeoutException e) {
-      return new Left(true);
+      // the node has left, even if the news has not spread yet
     }
     return new Left(true);
   }
