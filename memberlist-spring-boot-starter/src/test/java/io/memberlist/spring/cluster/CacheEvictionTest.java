@@ -232,8 +232,8 @@ class CacheEvictionTest {
         .run(
             context ->
                 assertThat(output)
-                    .contains("There is no cache 'stokc'", "[prices, stock]")
-                    .contains("Without @EnableCaching"));
+                    .contains("Unknown cache 'stokc'", "[prices, stock]")
+                    .contains("no effect without @EnableCaching"));
     runner
         .withBean(CacheManager.class, ConcurrentMapCacheManager::new)
         .withPropertyValues("memberlist.cluster-events.enabled=false")

@@ -270,14 +270,14 @@ class ServicesTest {
     heard(unheard, Typed.class);
     heard(List.of(unreadable.encode(), another.encode()), Typed.class);
 
-    assertThat(output.toString().lines().filter(line -> line.contains("'shared-event' of")))
+    assertThat(output.toString().lines().filter(line -> line.contains("'shared-event' from")))
         .singleElement()
         .asString()
-        .contains("is ignored", "@ClusterEvent(\"shared-event\")", "@EventListener");
-    assertThat(output.toString().lines().filter(line -> line.contains("'article-sold' of go")))
+        .contains("Ignoring", "@ClusterEvent(\"shared-event\")", "@EventListener");
+    assertThat(output.toString().lines().filter(line -> line.contains("'article-sold' from go")))
         .singleElement()
         .asString()
-        .contains("WARN", "there is no codec 'cbor'");
+        .contains("WARN", "codec 'cbor' is not available");
   }
 
   @Test
