@@ -73,8 +73,8 @@ class ObservationTest {
         TestApplication.start(
             List.of(Recorder.class),
             "memberlist.name=own",
+            "memberlist.join.fail-fast=true", // the peer is a member before the join has ended
             "memberlist.join.seeds=" + peer.localNode().addressText())) {
-      await().until(() -> application.memberlist().numMembers() == 2);
       var node = application.memberlist();
       assertThat(node).isInstanceOf(ObservedMemberlist.class);
       node.sendReliable(node.node("peer").orElseThrow(), new byte[] {1});
