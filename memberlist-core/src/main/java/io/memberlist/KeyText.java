@@ -59,10 +59,10 @@ final class KeyText {
       return ". It has a placeholder without a value";
     }
     if (text.startsWith("/") || text.startsWith("file:")) {
-      return ". It looks like the path of a file; give what is in the file";
+      return ". It looks like the path of a file; use the file's content";
     }
     var words = PlainText.words(text);
     boolean keys = words.size() > 1 && words.stream().allMatch(word -> word.length() >= SHORTEST);
-    return keys ? ". It looks like several keys; give one" : "";
+    return keys ? ". It looks like several keys; specify only one" : "";
   }
 }

@@ -25,7 +25,7 @@ public final class NameTakenException extends MemberlistException {
             + name
             + " is taken by "
             + new Address(holder, null)
-            + "; give each node a name of its own, or leave it out");
+            + "; give each node a unique name, or leave it unset");
     this.name = name;
     this.holder = holder;
   }

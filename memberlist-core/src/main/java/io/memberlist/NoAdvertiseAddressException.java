@@ -14,7 +14,7 @@ public final class NoAdvertiseAddressException extends MemberlistException {
     super(
         "no address to advertise was found (candidates: "
             + (candidates.isEmpty() ? "none" : String.join(", ", candidates))
-            + "); set advertiseAddr to the address under which other members reach this one");
+            + "); set advertiseAddr to the address at which other members can reach this node");
     this.candidates = List.copyOf(candidates);
     this.networks = List.of();
   }

@@ -164,7 +164,7 @@ final class Setting<T> {
   }
 
   private static Setting<Duration> positive(String name, int... millis) {
-    return duration(name, v -> v.isZero() ? "must be more than 0" : notNegative(v), millis);
+    return duration(name, v -> v.isZero() ? "must be greater than 0" : notNegative(v), millis);
   }
 
   private static Setting<Duration> duration(
@@ -205,10 +205,12 @@ final class Setting<T> {
   private static @Nullable String label(String text) {
     int bytes = text.getBytes(UTF_8).length;
     if (bytes > 255) {
-      return "is too long: " + bytes + " bytes, at most 255 are possible";
+      return "is too long: " + bytes + " bytes, the limit is 255";
     }
     // half a surrogate pair would arrive as another text than the one sent
-    return UTF_8.newEncoder().canEncode(text) ? null : "has characters that UTF-8 cannot express";
+    return UTF_8.newEncoder().canEncode(text)
+        ? null
+        : "has characters that cannot be encoded in UTF-8";
   }
 
   private static @Nullable String address(String text) {

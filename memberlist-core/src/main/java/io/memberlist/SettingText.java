@@ -94,7 +94,8 @@ public final class SettingText {
   public static void checkSeed(String entry) {
     var seed = Seed.parse(entry, USUAL_PORT);
     if (seed.port() == 0 && !seed.service()) {
-      throw new IllegalArgumentException("\"" + entry + "\" has port 0, where nobody listens");
+      throw new IllegalArgumentException(
+          "\"" + entry + "\" has port 0, which cannot be connected to");
     }
   }
 

@@ -236,7 +236,7 @@ class ConfigTest {
 
     assertRefused(
         b -> b.label(label),
-        new Violation("label", label, "is too long: 256 bytes, at most 255 are possible"));
+        new Violation("label", label, "is too long: 256 bytes, the limit is 255"));
     assertAccepted(b -> b.label("x".repeat(255)));
     assertThatThrownBy(() -> Config.lan().label("ä".repeat(128)).build())
         .isInstanceOf(ConfigException.class);

@@ -109,7 +109,7 @@ class SettingTextTest {
   @ParameterizedTest
   @CsvSource({
     "127.0.0.1:79460, has no port within 0..65535",
-    "host:0, nobody listens",
+    "host:0, cannot be connected to",
     "host:, has no port",
     "7946, is neither an IP address nor a name",
     "10.0.0.256, is neither an IP address nor a name",
@@ -117,7 +117,7 @@ class SettingTextTest {
     "${SEEDS}, is neither an IP address nor a name",
     "-, is neither an IP address nor a name",
     "http://, has no host",
-    "a[b]:80, has brackets where none belong",
+    "a[b]:80, has misplaced brackets",
     "::1:7946, 'write [::1]:7946, or [::1:7946] if all of it is the address'"
   })
   void whatCanNeverWorkSaysWhy(String entry, String reason) {

@@ -88,7 +88,7 @@ public final class ClusterBroadcast {
               + message.length
               + " bytes cannot be published; 1 to "
               + options.maxBytes()
-              + " bytes are possible");
+              + " bytes are allowed");
     }
     known.add(message, nanoTime.getAsLong());
     if (message.length <= options.maxGossipBytes()) {

@@ -37,7 +37,7 @@ public record ClusterBroadcastOptions(
     atLeast("maxBytes", maxBytes, maxGossipBytes);
     atLeast("maxRemembered", maxRemembered, 1);
     if (window.isNegative() || window.isZero()) {
-      throw new IllegalArgumentException("window must be more than 0, not " + window);
+      throw new IllegalArgumentException("window must be greater than 0, not " + window);
     }
   }
 

@@ -81,7 +81,7 @@ class ClusterBroadcastTest {
 
     assertThatThrownBy(() -> broadcast.publish(new byte[11]))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("a message of 11 bytes cannot be published; 1 to 10 bytes are possible");
+        .hasMessage("a message of 11 bytes cannot be published; 1 to 10 bytes are allowed");
     assertThatThrownBy(() -> broadcast.publish(new byte[0]))
         .isInstanceOf(IllegalArgumentException.class);
     assertThat(cluster.reliable).isEmpty();
@@ -217,7 +217,7 @@ class ClusterBroadcastTest {
     assertThatThrownBy(() -> options.withMaxRemembered(0))
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> options.withWindow(Duration.ZERO))
-        .hasMessage("window must be more than 0, not PT0S");
+        .hasMessage("window must be greater than 0, not PT0S");
   }
 
   private static byte[] bytes(String text) {

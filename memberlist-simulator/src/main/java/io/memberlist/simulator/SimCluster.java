@@ -171,7 +171,7 @@ public final class SimCluster {
   public Duration runUntil(BooleanSupplier condition, Duration limit) {
     long start = clock.now();
     if (!clock.runUntil(condition, limit)) {
-      throw failure("the condition did not come true within " + limit);
+      throw failure("the condition was not met within " + limit);
     }
     return Duration.ofNanos(clock.now() - start);
   }

@@ -253,7 +253,7 @@ final class Dissection {
     Buf sealed = whole.skip(StreamFrame.HEADER);
     Buf plain = decrypted(whole, sealed, StreamFrame.associated((int) length, effectiveLabel));
     if (plain != null && plain.isEmpty()) {
-      problem(Refusal.PLAINTEXT_EMPTY, sealed.offset(), "nothing is encrypted in the message");
+      problem(Refusal.PLAINTEXT_EMPTY, sealed.offset(), "the decrypted message is empty");
     } else if (plain != null) {
       message(plain);
     }

@@ -110,7 +110,10 @@ public final class CryptoLayer {
     if (sealed.length() < least) {
       throw Refusal.CIPHERTEXT_TOO_SHORT.at(
           sealed.offset(),
-          sealed.length() + " bytes cannot be encrypted, at least " + least + " are needed");
+          sealed.length()
+              + " bytes are too few for a ciphertext, at least "
+              + least
+              + " are needed");
     }
     try {
       List<Slot> candidates = slots(ring);

@@ -57,8 +57,7 @@ public final class LabelLayer {
     byte[] bytes = label.getBytes(StandardCharsets.UTF_8);
     if (bytes.length > MAX) {
       throw new IllegalArgumentException(
-          "label \"%s\" is too long: %s bytes, at most 255 are possible"
-              .formatted(label, bytes.length));
+          "label \"%s\" is too long: %s bytes, the limit is 255".formatted(label, bytes.length));
     }
     return bytes;
   }
@@ -130,7 +129,7 @@ public final class LabelLayer {
     if (!skipCheck && !Arrays.equals(found == null ? NONE : found, own)) {
       throw Refusal.LABEL_MISMATCH.at(
           0,
-          found == null ? "no label, but one is required" : "the label is not that of this node");
+          found == null ? "no label, but one is required" : "the label does not match this node's");
     }
   }
 

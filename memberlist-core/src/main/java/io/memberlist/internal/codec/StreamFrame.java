@@ -52,7 +52,7 @@ public final class StreamFrame {
     Buf sealed = Buf.of(read(in, (int) length));
     Buf plain = new CryptoLayer().open(keys, sealed, associated(sealed.length(), label)).plain();
     if (plain.isEmpty()) {
-      throw Refusal.PLAINTEXT_EMPTY.with("nothing is encrypted in the message");
+      throw Refusal.PLAINTEXT_EMPTY.with("the decrypted message is empty");
     }
     return plain;
   }

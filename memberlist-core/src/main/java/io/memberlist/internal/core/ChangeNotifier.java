@@ -14,7 +14,7 @@ import java.util.Map;
 final class ChangeNotifier {
 
   private static final String REMEDY =
-      "give each node a name of its own (memberlist.name in Spring Boot), or leave it out";
+      "give each node a unique name (memberlist.name in Spring Boot), or leave it unset";
 
   private final Self self;
   private final MemberTable table;
@@ -90,7 +90,7 @@ final class ChangeNotifier {
             + " claims the name "
             + claim.node()
             + (record.state == NodeState.DEAD
-                ? ", which is still kept for " + known + ", a node that died"
+                ? ", which is still reserved for " + known + ", a node that died"
                 : ", which belongs to " + known + ": unless that node has just moved, " + REMEDY);
     conflict(record, claim, Level.WARN, text, now);
   }

@@ -180,7 +180,7 @@ public final class Core {
 
   /** Nobody could answer in time while the process was stopped. */
   private void forgiveSilence(long now) {
-    var text = "This process stood still for a while, so answers that were missed do not count";
+    var text = "This process was paused, so missed acks are not held against other members";
     self.output.log(new LogEvent(Level.WARN, "probe", text));
     prober.drop();
     membership.suspicions.restart(now);

@@ -262,9 +262,7 @@ final class Probe implements AckHandlers.AckHandler {
       if (member != null) {
         observe(member, member.observed.failed(true));
       }
-      log(
-          Level.WARN,
-          "Reached " + target.name() + " by stream but not by packets; is UDP blocked on the way?");
+      log(Level.WARN, "Reached " + target.name() + " over TCP but not over UDP; is UDP blocked?");
       end(Outcome.REACHED_BY_STREAM, now);
     } else {
       verdict(now);

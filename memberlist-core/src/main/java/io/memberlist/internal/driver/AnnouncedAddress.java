@@ -218,7 +218,7 @@ final class AnnouncedAddress {
               Level.ERROR,
               "This machine no longer has the announced address "
                   + IpAddress.text(current.ip())
-                  + ", nor another one that fits, so nobody can reach this node. "
+                  + ", nor a suitable replacement, so this node is unreachable. "
                   + REMEDY,
               Map.of());
     }
@@ -227,7 +227,7 @@ final class AnnouncedAddress {
   /** How users set it, in the words of the library and of Spring Boot. */
   static final String REMEDY =
       "Set advertiseAddr (memberlist.advertise-addr) or advertiseNetwork"
-          + " (memberlist.advertise-network) if the address cannot be found by itself";
+          + " (memberlist.advertise-network) if the address cannot be detected automatically";
 
   /** Nobody knows the node yet: a network that has come since the start may be the better one. */
   private void guessAgain() {

@@ -64,7 +64,8 @@ final class CoreLoop {
       return false;
     }
     if (shortage != null) {
-      core.failPending(new MemberlistException("the node ran short of memory or stack", shortage));
+      core.failPending(
+          new MemberlistException("the node ran out of memory or stack space", shortage));
       core.core().recover(System.nanoTime());
       shortage = null;
     }
@@ -112,6 +113,6 @@ final class CoreLoop {
     if (e instanceof VirtualMachineError error) {
       shortage = error; // an answer may have been lost with it
     }
-    log.log(Level.ERROR, "Unexpected error in the protocol core; the node goes on", e);
+    log.log(Level.ERROR, "Unexpected error in the protocol core; the node keeps running", e);
   }
 }

@@ -121,9 +121,9 @@ final class Engine implements Life {
       return;
     }
     closing = true;
-    Guard.fail(ending, new IllegalStateException("the node has ended by itself", why));
+    Guard.fail(ending, new IllegalStateException("the node stopped unexpectedly", why));
     var name = member.config().name();
-    var text = "Node " + name + " has ended by itself and is not a member any more";
+    var text = "Node " + name + " stopped unexpectedly and is no longer a member";
     Guard.run(() -> logs.state().log(Level.ERROR, text, why), e -> {});
     Guard.repeat(
         () -> {
@@ -263,7 +263,7 @@ final class Engine implements Life {
       try {
         Threads.await(goodbye, GOODBYE.toNanos(), "a change of the address");
       } catch (TimeoutException e) {
-        logs.state().log(Level.DEBUG, "Some members may not know yet that the address changes");
+        logs.state().log(Level.DEBUG, "Some members may not know of the address change yet");
       } finally {
         core.tell((back, now) -> back.comeBack(meta, now));
       }

@@ -91,7 +91,7 @@ final class FirstAddress {
               Level.WARN,
               "Packets of up to "
                   + config.udpBufferSize()
-                  + " bytes are longer than the network's MTU, "
+                  + " bytes exceed the network's MTU, "
                   + mtu
                   + ", and get lost where fragments are dropped; set udpBufferSize"
                   + " (memberlist.udp-buffer-size) to "
@@ -104,8 +104,7 @@ final class FirstAddress {
               Level.WARN,
               "The public address "
                   + address
-                  + " is announced without encryption: anybody who reaches it can join and read"
-                  + " along; set a secret key",
+                  + " is announced without encryption: anyone who can reach it can join and read the traffic; set a secret key",
               Map.of("node", config.name(), "address", address.toString()));
     }
   }

@@ -165,7 +165,7 @@ final class ThreadedPlace implements Place {
       throws IOException {
     try {
       if (!outbound.tryAcquire(deadline - nanos(), TimeUnit.NANOSECONDS)) {
-        throw new SocketTimeoutException("no other stream has ended in time");
+        throw new SocketTimeoutException("too many outgoing streams are open");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

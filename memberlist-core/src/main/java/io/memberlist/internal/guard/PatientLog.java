@@ -90,7 +90,7 @@ public final class PatientLog {
       long lost = LOST.getAndSet(0);
       if (lost > 0) {
         LoggerFactory.getLogger("io.memberlist.state")
-            .warn("{} lines were lost, since the log took too long", lost);
+            .warn("{} log lines were dropped because the appender was too slow", lost);
       }
     }
   }

@@ -70,7 +70,7 @@ final class DnsjavaClient implements DnsClient {
     try {
       var answer = new Message(exchange(server, query.toWire()));
       if (answer.getHeader().getID() != query.getHeader().getID()) {
-        throw new IOException("this answers another question");
+        throw new IOException("the response does not match the query");
       }
       return answer.getSection(Section.ANSWER);
     } catch (IOException e) {

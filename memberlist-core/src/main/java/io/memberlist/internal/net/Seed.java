@@ -140,7 +140,7 @@ public record Seed(@Nullable String nodeName, String host, int port, boolean ser
       throw wrong(entry, "has no host");
     }
     if (host.indexOf('[') >= 0 || host.indexOf(']') >= 0) {
-      throw wrong(entry, "has brackets where none belong");
+      throw wrong(entry, "has misplaced brackets");
     }
     if (IpAddress.isLiteral(host)) {
       return host;
@@ -148,7 +148,7 @@ public record Seed(@Nullable String nodeName, String host, int port, boolean ser
     int zone = host.indexOf('%');
     if (zone >= 0 && IpAddress.isLiteral(host.substring(0, zone))) {
       throw wrong(
-          entry, "has a zone, which means something on one machine only; use an address without %");
+          entry, "has a zone, which is valid on one machine only; use an address without %");
     }
     if (!isPossible(host)) {
       throw wrong(entry, "is neither an IP address nor a name; write host:port");

@@ -204,7 +204,7 @@ public final class Joiner {
     var name = member.core.view().local().name();
     member.renamed(name);
     var text =
-        "The name %s is taken by %s; this node only had it by default, and is now called %s"
+        "The name %s is taken by %s; it was only a default, so this node is now called %s"
             .formatted(taken.name(), LogText.of(taken.holder()), name);
     place.logs().state().unlimited(Level.INFO, text, Map.of("node", name));
     return true;

@@ -41,7 +41,7 @@ final class Lives {
     lifecycle.lock();
     try {
       if (status() != Status.STOPPED) {
-        throw new IllegalStateException("node \"" + config.name() + "\" is running already");
+        throw new IllegalStateException("node \"" + config.name() + "\" is already running");
       }
       release(current);
       failure = null;
@@ -74,8 +74,7 @@ final class Lives {
   }
 
   private IllegalStateException abandoned() {
-    return new IllegalStateException(
-        "node \"" + config.name() + "\" was shut down while it started");
+    return new IllegalStateException("node \"" + config.name() + "\" was shut down while starting");
   }
 
   void shutdown() {
@@ -203,7 +202,7 @@ final class Lives {
     return end == null
         ? List.of()
         : List.of(
-            new Problem(Code.ENDED, "The node has ended by itself: " + end.why(), end.since()));
+            new Problem(Code.ENDED, "The node stopped unexpectedly: " + end.why(), end.since()));
   }
 
   /** Of the present life, or of the next one. */

@@ -169,7 +169,7 @@ public final class LocalMemberlist implements Memberlist {
         member.operations().updateNode(),
         timeout,
         "updateNode",
-        "announced the new metadata, but they had not reached everybody within ");
+        "announced the new metadata, but it had not reached all members within ");
   }
 
   private static void requireNotNegative(Duration timeout, String operation) {

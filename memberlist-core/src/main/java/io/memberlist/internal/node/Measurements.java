@@ -161,8 +161,7 @@ public final class Measurements {
           () -> what.accept(current),
           e -> {
             observer.compareAndSet(current, null); // there may be another one by now
-            PatientLog.write(
-                () -> transportLog.warn("Traffic observer failed and is not called any more", e));
+            PatientLog.write(() -> transportLog.warn("Traffic observer failed and was removed", e));
           });
     }
   }

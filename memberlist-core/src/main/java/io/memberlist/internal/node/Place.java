@@ -111,7 +111,7 @@ public interface Place extends Executor {
 
     /** With what the system said. */
     public TooLongException(int length, IOException cause) {
-      super(length + " bytes may be too many: " + LogText.of(cause), cause);
+      super(length + " bytes may exceed the packet size limit: " + LogText.of(cause), cause);
     }
   }
 

@@ -121,7 +121,7 @@ public final class RateLimitedLog {
     }
     long omitted = admit(level, LogText.escape(subject)); // which limits its length as well
     if (omitted >= 0) {
-      var line = LogText.escape(text) + (omitted == 0 ? "" : " (" + omitted + " lines left out)");
+      var line = LogText.escape(text) + (omitted == 0 ? "" : " (" + omitted + " lines suppressed)");
       sink.write(level, line, cause, facts);
     }
   }

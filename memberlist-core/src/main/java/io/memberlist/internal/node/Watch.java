@@ -89,7 +89,7 @@ public final class Watch {
     long stalled = core.nanos(now);
     if (stalled > STALLED.toNanos()) {
       var text =
-          "The protocol has stood still for "
+          "The protocol thread has been stalled for "
               + seconds(stalled)
               + core.where()
               + "; the others will declare this node dead";
@@ -106,7 +106,7 @@ public final class Watch {
       var text =
           "The system has dropped "
               + loss.packets
-              + " packets because they were not fetched in time; give the process more CPU time,"
+              + " packets because they were not read in time; give the process more CPU time,"
               + " or raise net.core.rmem_max";
       found.add(problem(Code.PACKETS_LOST, text, loss.begin));
     }
@@ -138,7 +138,7 @@ public final class Watch {
               + what
               + " is "
               + Math.round(100 * fill)
-              + "% full; what does not fit in is lost";
+              + "% full; anything that does not fit is dropped";
       found.add(problem(Code.QUEUE_FILLING, text, since));
     }
   }

@@ -124,7 +124,7 @@ public final class MsgpackReader {
   private byte[] key() throws IOException {
     byte[] key = next().getValueType() == ValueType.MAP ? null : blob();
     if (key == null || key.length == 0) {
-      throw malformed("a key is no text, or empty");
+      throw malformed("a key is empty or not a string");
     }
     return key;
   }
@@ -140,7 +140,7 @@ public final class MsgpackReader {
     try {
       var type = next().getValueType();
       if (type != ValueType.MAP && type != ValueType.NIL) {
-        throw malformed("this is no map");
+        throw malformed("expected a map");
       }
       int entries = type == ValueType.NIL ? 0 : in.unpackMapHeader();
       for (int i = 0; i < entries; i++) {
@@ -224,7 +224,7 @@ public final class MsgpackReader {
       return flag(format);
     }
     if (format.getValueType() != ValueType.INTEGER) {
-      throw malformed("a number is of another type");
+      throw malformed("expected an integer");
     }
     // beyond 2^63 it becomes negative, as it does in the reference
     long value =
@@ -262,7 +262,7 @@ public final class MsgpackReader {
       case MAP -> {
         return bytesFromIntegers(2L * in.unpackMapHeader());
       }
-      default -> throw malformed("text or bytes are of another type");
+      default -> throw malformed("expected a string or bytes");
     }
   }
 
@@ -294,7 +294,7 @@ public final class MsgpackReader {
     require(1);
     MessageFormat format = in.getNextFormat();
     if (format == MessageFormat.NEVER_USED) {
-      throw malformed("c1 is no msgpack");
+      throw malformed("c1 is not valid msgpack");
     }
     return format;
   }
@@ -318,6 +318,6 @@ public final class MsgpackReader {
   private MalformedMessageException translated(MessagePackException e) {
     return e instanceof MessageInsufficientBufferException || e instanceof MessageSizeException
         ? endsEarly()
-        : malformed("this is no msgpack: " + e.getMessage());
+        : malformed("invalid msgpack: " + e.getMessage());
   }
 }

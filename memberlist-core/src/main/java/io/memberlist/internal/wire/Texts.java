@@ -19,7 +19,7 @@ public final class Texts {
   static String strict(byte[] bytes) {
     String text = new String(bytes, UTF_8);
     if (text.indexOf(REPLACEMENT) >= 0 && !isUtf8(bytes)) {
-      throw Refusal.BODY_MALFORMED.at(0, "a text is not valid UTF-8");
+      throw Refusal.BODY_MALFORMED.at(0, "a string is not valid UTF-8");
     }
     return text;
   }

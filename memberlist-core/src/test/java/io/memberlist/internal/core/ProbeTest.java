@@ -489,7 +489,7 @@ class ProbeTest {
     assertThat(node.state("m4")).isEqualTo(NodeState.ALIVE);
     assertThat(node.state("m2")).isEqualTo(NodeState.ALIVE);
     assertThat(node.health()).isEqualTo(score);
-    assertThat(node.output.logs).anyMatch(line -> line.text().contains("stood still"));
+    assertThat(node.output.logs).anyMatch(line -> line.text().contains("was paused"));
   }
 
   @Test

@@ -199,7 +199,7 @@ class ShutdownTest {
 
     assertThat(node.status()).isEqualTo(Status.STOPPED);
     assertThatThrownBy(() -> start.get(60, TimeUnit.SECONDS))
-        .hasRootCauseMessage("node \"a\" was shut down while it started");
+        .hasRootCauseMessage("node \"a\" was shut down while starting");
   }
 
   @Test
@@ -231,7 +231,7 @@ class ShutdownTest {
 
     assertThat(node.status()).isEqualTo(Status.STOPPED);
     assertThatThrownBy(() -> start.get(60, TimeUnit.SECONDS))
-        .hasRootCauseMessage("node \"a\" was shut down while it started");
+        .hasRootCauseMessage("node \"a\" was shut down while starting");
   }
 
   @Test

@@ -43,7 +43,7 @@ class RateLimitedLogTest {
     now += TimeUnit.SECONDS.toNanos(60);
     log.log(LogEvent.Level.WARN, "again");
 
-    assertThat(texts()).containsExactly("again", "again (1 lines left out)");
+    assertThat(texts()).containsExactly("again", "again (1 lines suppressed)");
   }
 
   @Test
@@ -54,7 +54,7 @@ class RateLimitedLogTest {
     now += TimeUnit.SECONDS.toNanos(60);
     log.log(LogEvent.Level.ERROR, "later");
 
-    assertThat(texts()).hasSize(21).last().isEqualTo("later (80 lines left out)");
+    assertThat(texts()).hasSize(21).last().isEqualTo("later (80 lines suppressed)");
   }
 
   @Test
@@ -80,7 +80,7 @@ class RateLimitedLogTest {
     log.about("peer", LogEvent.Level.WARN, "from port 2");
     log.about("other", LogEvent.Level.WARN, "from port 3");
 
-    assertThat(texts()).containsExactly("from port 1", "from port 3 (1 lines left out)");
+    assertThat(texts()).containsExactly("from port 1", "from port 3 (1 lines suppressed)");
   }
 
   @Test

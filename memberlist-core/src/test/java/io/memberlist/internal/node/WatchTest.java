@@ -116,8 +116,7 @@ class WatchTest {
         .containsExactly(
             tuple(
                 Code.QUEUE_FILLING,
-                "The queue of messages for the application is 75% full; what does not fit in is"
-                    + " lost"));
+                "The queue of messages for the application is 75% full; anything that does not fit is dropped"));
   }
 
   @Test
@@ -130,7 +129,8 @@ class WatchTest {
         .satisfies(
             problem -> {
               assertThat(problem.code()).isEqualTo(Code.PROTOCOL_STALLED);
-              assertThat(problem.text()).startsWith("The protocol has stood still for 12 s");
+              assertThat(problem.text())
+                  .startsWith("The protocol thread has been stalled for 12 s");
             });
   }
 

@@ -45,8 +45,8 @@ public abstract class MemberlistConfigProperties {
   }
 
   /**
-   * Values for everything that is not set: for one data centre, for members that are far apart, or
-   * for one machine.
+   * Set of defaults to use: lan for one data centre, wan for distant members, local for one
+   * machine.
    */
   private Preset preset = Preset.LAN;
 
@@ -57,7 +57,8 @@ public abstract class MemberlistConfigProperties {
   private @Nullable String name;
 
   /**
-   * Label that keeps clusters apart, at most 255 bytes; all members need the same. Default: none.
+   * Label that keeps clusters apart, at most 255 bytes; it must be the same on all members.
+   * Default: none.
    */
   private @Nullable String label;
 
@@ -73,17 +74,17 @@ public abstract class MemberlistConfigProperties {
   /** Port to listen on over UDP and TCP; 0 picks a free one. */
   private int bindPort = 7946;
 
-  /** IP address under which others reach this node. Default: derived from the interfaces. */
+  /** IP address at which other members reach this node. Default: derived from the interfaces. */
   private @Nullable String advertiseAddr;
 
   /**
    * Which of this machine's addresses to announce: those in a network such as 10.0.1.0/24, or of an
-   * interface such as eth1. The first entry that fits counts. Default: the address by which the
+   * interface such as eth1. The first matching entry is used. Default: the address by which the
    * seeds are reached.
    */
   private List<String> advertiseNetwork = new ArrayList<>();
 
-  /** Port under which others reach this node. Default: the bound one. */
+  /** Port at which other members reach this node. Default: the bound one. */
   private @Nullable Integer advertisePort;
 
   /** Version of the protocol to speak, 1 to 5. Older versions are only for very old members. */
@@ -96,20 +97,20 @@ public abstract class MemberlistConfigProperties {
   private @Nullable Duration tcpTimeout;
 
   /**
-   * How many members are asked to try as well if a member does not answer. Default: 3 (lan), 3
-   * (wan), 1 (local).
+   * Number of other members that are asked to ping a member that does not answer. Default: 3 (lan),
+   * 3 (wan), 1 (local).
    */
   private @Nullable Integer indirectChecks;
 
   /**
-   * How often each piece of news is sent: this number, times the number of digits of the size of
-   * the cluster. Default: 4 (lan), 4 (wan), 2 (local).
+   * How often each update is gossiped, multiplied by the number of digits in the cluster size.
+   * Default: 4 (lan), 4 (wan), 2 (local).
    */
   private @Nullable Integer retransmitMult;
 
   /**
-   * How much time a suspected member has to object, as a multiple of the probe interval. The time
-   * grows with the size of the cluster. Default: 4 (lan), 6 (wan), 3 (local).
+   * Time that a suspected member has to refute the suspicion, as a multiple of the probe interval.
+   * The time grows with the size of the cluster. Default: 4 (lan), 6 (wan), 3 (local).
    */
   private @Nullable Integer suspicionMult;
 
@@ -123,8 +124,8 @@ public abstract class MemberlistConfigProperties {
   private @Nullable Duration pushPullInterval;
 
   /**
-   * Time between two probes, each of another member; 0 for none. Default: 1s (lan), 5s (wan), 1s
-   * (local).
+   * Time between probes, which go to each member in turn; 0 disables probing. Default: 1s (lan), 5s
+   * (wan), 1s (local).
    */
   private @Nullable Duration probeInterval;
 
@@ -134,10 +135,10 @@ public abstract class MemberlistConfigProperties {
    */
   private @Nullable Duration probeTimeout;
 
-  /** Whether to leave out the attempt over TCP after a probe over UDP has failed. */
+  /** Whether to skip the TCP ping after a UDP probe has failed. */
   private boolean disableTcpPings = false;
 
-  /** How many times slower this node judges others, at most, while it has trouble itself. */
+  /** Maximum factor by which this node slows its probing while it is unhealthy itself. */
   private int awarenessMaxMultiplier = 8;
 
   /**
@@ -146,27 +147,27 @@ public abstract class MemberlistConfigProperties {
    */
   private @Nullable Duration gossipInterval;
 
-  /** Number of members that news is sent to in each round. Default: 3 (lan), 4 (wan), 3 (local). */
+  /** Number of members to gossip to in each round. Default: 3 (lan), 4 (wan), 3 (local). */
   private @Nullable Integer gossipNodes;
 
   /**
-   * How long a dead member stays on record and is told that it is taken for dead. Default: 30s
-   * (lan), 60s (wan), 15s (local).
+   * How long a dead member stays on record and still receives gossip, so that it can refute its
+   * death. Default: 30s (lan), 60s (wan), 15s (local).
    */
   private @Nullable Duration gossipToTheDeadTime;
 
-  /** Whether to refuse what is not encrypted. Counts only if there is a key. */
+  /** Whether to reject unencrypted traffic. Applies only if a key is set. */
   private boolean gossipVerifyIncoming = true;
 
-  /** Whether to encrypt what is sent. Counts only if there is a key. */
+  /** Whether to encrypt outgoing traffic. Applies only if a key is set. */
   private boolean gossipVerifyOutgoing = true;
 
   /** Whether to compress packets and streams if that makes them shorter. */
   private boolean enableCompression = true;
 
   /**
-   * Encryption key in base64: 16, 24 or 32 bytes. Encrypts, and joins memberlist.encryption.keys as
-   * the primary key. Default: none.
+   * Encryption key in base64: 16, 24 or 32 bytes. It is added to memberlist.encryption.keys as the
+   * primary key. Default: none.
    */
   private @Nullable String secretKey;
 
@@ -188,9 +189,7 @@ public abstract class MemberlistConfigProperties {
   /** Largest packet to send, 512B to 65507B. */
   private DataSize udpBufferSize = DataSize.ofBytes(1400);
 
-  /**
-   * How long after its death the name of a member may be taken from another address; 0 for never.
-   */
+  /** Time after which a node at another address may take the name of a dead member; 0 for never. */
   private Duration deadNodeReclaimTime = Duration.ofSeconds(10);
 
   /** Whether to refuse to send to an address without the name of its node. */
@@ -202,7 +201,7 @@ public abstract class MemberlistConfigProperties {
   /** Tags to add to every meter. */
   private Map<String, String> metricLabels = new LinkedHashMap<>();
 
-  /** How often the length of the queue of news is measured. */
+  /** How often the length of the broadcast queue is measured. */
   private Duration queueCheckInterval = Duration.ofSeconds(30);
 
   /**

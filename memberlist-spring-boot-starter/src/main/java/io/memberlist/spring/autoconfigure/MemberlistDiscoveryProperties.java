@@ -19,7 +19,7 @@ public class MemberlistDiscoveryProperties implements CheckedProperties {
     EXCLUDE
   }
 
-  /** Whether this application announces itself as an instance of a service and others are found. */
+  /** Whether to enable service registration and discovery. */
   private boolean enabled = true;
 
   /** Whether this application announces itself. */
@@ -28,22 +28,25 @@ public class MemberlistDiscoveryProperties implements CheckedProperties {
   /** Name of the service. Default: spring.application.name, else application. */
   private @Nullable String serviceId;
 
-  /** Host under which others call this application. Default: the advertised IP address. */
+  /** Host that other services use to call this application. Default: the advertised IP address. */
   private @Nullable String hostname;
 
-  /** Port under which others call this application. Default: that of the web server. */
+  /** Port that other services use to call this application. Default: that of the web server. */
   private @Nullable Integer port;
 
   /** Port of the actuator. Default: that of the management server. */
   private @Nullable Integer managementPort;
 
-  /** Whether this application is called by https. Default: whether the web server has SSL. */
+  /**
+   * Whether other services call this application over HTTPS. Default: whether the web server has
+   * SSL.
+   */
   private @Nullable Boolean secure;
 
   /** Zone of this application. Default: spring.cloud.loadbalancer.zone. */
   private @Nullable String zone;
 
-  /** When members that are suspected to have failed are found. */
+  /** When discovery returns suspected members. */
   private Suspects suspects = Suspects.FALLBACK;
 
   /** Whether load balancing prefers the instances with the shortest round-trip times. */

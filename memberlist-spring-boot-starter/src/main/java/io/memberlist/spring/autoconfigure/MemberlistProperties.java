@@ -15,21 +15,21 @@ import org.springframework.core.io.Resource;
 @ConfigurationProperties("memberlist")
 public class MemberlistProperties extends MemberlistConfigProperties {
 
-  /** Whether there is a node at all. */
+  /** Whether to create a node. */
   private boolean enabled = true;
 
   /** Whether the node starts with the application. */
   private boolean autoStartup = true;
 
   /**
-   * Whether the node keeps an application without a web server running until it is stopped. Switch
-   * it off for an application that ends by itself when its work is done.
+   * Whether the node keeps an application without a web server running until it is stopped. Disable
+   * it for an application that should exit when its work is done.
    */
   private boolean keepAlive = true;
 
   /**
-   * Whether to start a node again that has ended by itself, for example for lack of memory. The
-   * pauses in between are those between attempts to join.
+   * Whether to restart a node that stopped after a fatal error. Restarts use the same back-off as
+   * join attempts.
    */
   private boolean restart = true;
 
@@ -157,8 +157,8 @@ public class MemberlistProperties extends MemberlistConfigProperties {
     private List<String> keys = new ArrayList<>();
 
     /**
-     * File with the keys instead: a JSON array of base64 texts, the first encrypts. Rewritten when
-     * keys are added, used or removed while the node runs. Default: none.
+     * File that holds the keys as a JSON array of base64 strings, primary key first. It is
+     * rewritten when keys are added, used or removed while the node runs. Default: none.
      */
     private @Nullable Resource keyringFile;
 
@@ -332,8 +332,8 @@ public class MemberlistProperties extends MemberlistConfigProperties {
     private Duration forgetAfter = Duration.ofHours(72);
 
     /**
-     * File with the other members, written as they change: those that were there before a restart
-     * are tried like seeds. Default: none.
+     * File in which the current members are saved. After a restart, they are tried as additional
+     * seeds. Default: none.
      */
     private @Nullable Path peersFile;
 
@@ -382,7 +382,7 @@ public class MemberlistProperties extends MemberlistConfigProperties {
     /** Whether a suspicion waits for confirmations only from members that are alive. */
     private boolean livingAccusers = true;
 
-    /** Whether a suspected member that is heard from is told at once that it has to object. */
+    /** Whether to tell a suspected member of the suspicion as soon as it sends a packet. */
     private boolean promptRefutation = true;
 
     public boolean isCrashEvidence() {
@@ -429,7 +429,7 @@ public class MemberlistProperties extends MemberlistConfigProperties {
   public static class Interop {
 
     /**
-     * Whether to announce an IPv4 address in its 16-byte form, as members in Go do that listen on
+     * Whether to announce an IPv4 address in its 16-byte form, as Go members do when they listen on
      * all addresses.
      */
     private boolean mappedAddress = false;
@@ -446,13 +446,15 @@ public class MemberlistProperties extends MemberlistConfigProperties {
   /** Leaving when the application stops. */
   public static class Leave {
 
-    /** Whether the node says goodbye; without, others detect a failure. */
+    /**
+     * Whether the node announces that it is leaving. Otherwise, the other members detect a failure.
+     */
     private boolean enabled = true;
 
-    /** How long to wait until the goodbye is spread. */
+    /** How long to wait for the leave message to spread. */
     private Duration timeout = Duration.ofSeconds(5);
 
-    /** How long to keep answering after the goodbye, if there are others. */
+    /** How long to keep answering after leaving, if there are other members. */
     private Duration propagationDelay = Duration.ofSeconds(1);
 
     public boolean isEnabled() {
@@ -520,12 +522,11 @@ public class MemberlistProperties extends MemberlistConfigProperties {
   /** Health contributor. */
   public static class Health {
 
-    /** Members, this one included, below which the node is DOWN. */
+    /** Minimum number of members, including this one. With fewer, health is DOWN. */
     private int minMembers = 1;
 
     /**
-     * How long no member may have changed its state, after a start, before the node is UP; 0 for no
-     * such wait.
+     * How long membership must be stable after startup before health is UP; 0 disables the wait.
      */
     private Duration settleTime = Duration.ZERO;
 

@@ -32,7 +32,7 @@ public final class PropertyViolations {
   /** Checks that the duration is positive. */
   public PropertyViolations positive(String name, Duration value) {
     return value.isZero() || value.isNegative()
-        ? refuse(name, Durations.text(value), "must be more than 0")
+        ? refuse(name, Durations.text(value), "must be greater than 0")
         : this;
   }
 

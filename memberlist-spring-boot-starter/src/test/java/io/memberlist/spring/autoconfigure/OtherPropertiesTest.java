@@ -51,7 +51,7 @@ class OtherPropertiesTest {
                 "1024B",
                 "must not be below memberlist.cluster-events.max-gossip-size, which is 2048B"),
             new Violation(
-                "memberlist.cluster-events.duplicate-window", "0s", "must be more than 0"),
+                "memberlist.cluster-events.duplicate-window", "0s", "must be greater than 0"),
             new Violation(
                 "memberlist.cache-eviction.caches", "(empty)", "must name at least one cache"),
             new Violation("memberlist.coordinator.settle-time", "-1s", "must not be negative"),

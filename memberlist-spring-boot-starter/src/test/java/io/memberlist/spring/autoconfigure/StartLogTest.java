@@ -76,8 +76,7 @@ class StartLogTest {
     assertThat(warnings(output))
         .singleElement(InstanceOfAssertFactories.STRING)
         .endsWith(
-            "The public address 8.8.8.8:7946 is announced without encryption: anybody who reaches"
-                + " it can join and read along; set a secret key");
+            "The public address 8.8.8.8:7946 is announced without encryption: anyone who can reach it can join and read the traffic; set a secret key");
     assertThat(output).contains("8.8.8.8:7946 (configured), preset=local, seeds=none, label=none");
   }
 

@@ -59,7 +59,7 @@ final class Partitions implements Experiment {
 
   @Override
   public String question() {
-    return "What becomes of a cluster that was cut in two, and does it heal?";
+    return "What happens to a partitioned cluster, and does it heal?";
   }
 
   @Override

@@ -67,7 +67,7 @@ final class RollingRestart implements Experiment {
 
   @Override
   public String question() {
-    return "What does a rolling restart look like to those who stay?";
+    return "How does a rolling restart look to the members that keep running?";
   }
 
   @Override

@@ -236,7 +236,7 @@ final class NodeOperations {
       return USUAL_LIMIT;
     }
     if (wanted.isZero() || wanted.isNegative()) {
-      throw RefusalException.badRequest("The time limit must be more than 0.", "timeout");
+      throw RefusalException.badRequest("The time limit must be greater than 0.", "timeout");
     }
     return wanted.compareTo(LONGEST_LIMIT) > 0 ? LONGEST_LIMIT : wanted;
   }

@@ -15,7 +15,7 @@ public class MemberlistCacheEvictionProperties implements CheckedProperties {
   /** Whether removals from local caches are repeated on all other members. */
   private boolean enabled = false;
 
-  /** Names of the caches this is done for. */
+  /** Names of the caches whose evictions are broadcast. */
   private Set<String> caches = new LinkedHashSet<>();
 
   public boolean isEnabled() {

@@ -17,12 +17,15 @@ public class MemberlistClusterEventsProperties implements CheckedProperties {
   private boolean enabled = true;
 
   /**
-   * Packages whose events are heard, and no others. Default: all events that a listener takes,
-   * wherever their types lie.
+   * Packages to which received event types are restricted. Default: all event types that have a
+   * listener.
    */
   private List<String> basePackages = new ArrayList<>();
 
-  /** Encoded events up to this size travel by gossip, larger ones to each member by itself. */
+  /**
+   * Encoded events up to this size travel by gossip, and larger ones are sent to each member
+   * directly.
+   */
   private DataSize maxGossipSize = DataSize.ofKilobytes(1);
 
   /** Largest encoded event. */
@@ -31,7 +34,7 @@ public class MemberlistClusterEventsProperties implements CheckedProperties {
   /** How long events are remembered, so that each is delivered once. */
   private Duration duplicateWindow = Duration.ofMinutes(5);
 
-  /** Whether the application hears its own events. */
+  /** Whether the application also receives its own events. */
   private boolean publishLocally = true;
 
   public boolean isEnabled() {

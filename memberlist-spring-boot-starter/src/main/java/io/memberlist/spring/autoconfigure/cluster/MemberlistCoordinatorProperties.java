@@ -11,10 +11,10 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 @ConfigurationProperties("memberlist.coordinator")
 public class MemberlistCoordinatorProperties implements CheckedProperties {
 
-  /** How long the instances must not have changed before the coordinator does. */
+  /** How long the set of instances must be stable before the coordinator changes. */
   private Duration settleTime = Duration.ofSeconds(5);
 
-  /** Alive instances below which there is no coordinator. */
+  /** Minimum number of live instances for a coordinator to be chosen. */
   private int minMembers = 1;
 
   public Duration getSettleTime() {

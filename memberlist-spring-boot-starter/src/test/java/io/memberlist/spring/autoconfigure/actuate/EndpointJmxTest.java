@@ -76,7 +76,7 @@ class EndpointJmxTest {
   @Test
   void timeLimitsAreTexts() {
     assertThatThrownBy(() -> call("operate", "leave", "", "0s", "", null))
-        .hasStackTraceContaining("The time limit must be more than 0.");
+        .hasStackTraceContaining("The time limit must be greater than 0.");
     assertThat(application.memberlist().members()).hasSize(1);
   }
 }

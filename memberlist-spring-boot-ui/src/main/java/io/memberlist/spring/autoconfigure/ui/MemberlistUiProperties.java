@@ -6,7 +6,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 @ConfigurationProperties("memberlist.ui")
 public class MemberlistUiProperties {
 
-  /** Whether there is a live page. It shows all members and has no access rules of its own. */
+  /** Whether to serve the live page. It shows all members and has no access rules of its own. */
   private boolean enabled;
 
   /** Path of the live page. */
@@ -15,7 +15,7 @@ public class MemberlistUiProperties {
   /** How many pages may be open at once, 1 to 256. */
   private int maxClients = 16;
 
-  /** Whether single messages may be sampled while somebody watches. */
+  /** Whether to sample individual messages while a page is open. */
   private boolean traffic = true;
 
   public boolean isEnabled() {
