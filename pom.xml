@@ -268,7 +268,7 @@
             <doclint>all,-missing</doclint>
             <failOnWarnings>true</failOnWarnings>
             <quiet>true</quiet>
-            <excludePackageNames>io.memberlist.internal.*</excludePackageNames>
+            <excludePackageNames>io.memberlist.internal.*:io.memberlist.spring.internal</excludePackageNames>
           </configuration>
         </plugin>
         <plugin>
