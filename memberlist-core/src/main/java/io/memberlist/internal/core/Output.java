@@ -54,6 +54,9 @@ public interface Output {
   void startStreamPing(
       long exchangeId, NodeAddress peer, String peerName, Ping ping, long deadline);
 
+  /** A probe got no direct ack in time. The cause may be that this node has lost its address. */
+  default void ackMissed() {}
+
   /** Whether the application wants to know of every successful probe. */
   default boolean wantsPings() {
     return true;

@@ -186,6 +186,7 @@ final class Probe implements AckHandlers.AckHandler {
   private void askOthers(long now) {
     direct = false;
     askedAt = now;
+    self.output.ackMissed();
     cancelNextStep();
     for (var helper : self.table.random(self.config.indirectChecks(), this::canHelp)) {
       askHelper(helper.info);

@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -30,18 +31,15 @@ import org.jspecify.annotations.Nullable;
 final class AnnouncedAddress {
 
   /**
-   * Every second, so that others are told before they take the node for dead: a dead name cannot
-   * move for half a minute.
+   * While the address is gone. Short, so that others are told before they take the node for dead: a
+   * dead name cannot move for half a minute.
    */
-  static final Duration CHECKS = Duration.ofSeconds(1);
+  static final Duration RECHECK = Duration.ofSeconds(1);
 
   /** Addresses are taken away for a moment while they are renewed. */
   private static final int CHECKS_UNTIL_GONE = 2;
 
   private static final int CHECKS_UNTIL_ERROR = 60;
-
-  /** How many checks it takes until other networks are looked at, which is not as cheap. */
-  private static final int CHECKS_UNTIL_GUESS = 5;
 
   private static final int OTHERS_LOOKED_AT = 10;
 
@@ -87,8 +85,7 @@ final class AnnouncedAddress {
   private volatile AdvertisedAddress current;
   private byte @Nullable [] guess;
   private volatile boolean proven;
-  private int missing;
-  private int checks;
+  private final AtomicInteger missing = new AtomicInteger();
 
   /**
    * Begins with an address.
@@ -176,13 +173,9 @@ final class AnnouncedAddress {
     proven |= connected;
   }
 
-  /**
-   * Whether {@link #check()} may find something to do; cheap. For one thread, every {@link
-   * #CHECKS}.
-   */
+  /** Whether {@link #check()} may find something to do; cheap. */
   boolean doubtful() {
-    checks++;
-    return derived && (!usable() || !proven && checks % CHECKS_UNTIL_GUESS == 0);
+    return derived && (!proven || missing.get() > 0 || !usable());
   }
 
   /** Looks whether the machine still has the address. */
@@ -198,7 +191,7 @@ final class AnnouncedAddress {
 
   private void checkLocked() {
     if (usable()) {
-      missing = 0;
+      missing.set(0);
       if (!proven && cluster.alone()) {
         guessAgain();
       } else if (!proven) {
@@ -206,13 +199,13 @@ final class AnnouncedAddress {
       }
       return;
     }
-    missing++;
-    var next = missing < CHECKS_UNTIL_GONE ? null : replacement();
+    int missed = missing.incrementAndGet();
+    var next = missed < CHECKS_UNTIL_GONE ? null : replacement();
     if (next != null) {
       move(next, "since " + IpAddress.text(current.ip()) + " is gone");
-      missing = 0;
+      missing.set(0);
       proven = false; // perhaps only until the network is back
-    } else if (missing == CHECKS_UNTIL_ERROR && !loopback()) {
+    } else if (missed == CHECKS_UNTIL_ERROR && !loopback()) {
       logs.transport()
           .unlimited(
               Level.ERROR,
@@ -319,7 +312,8 @@ final class AnnouncedAddress {
     return IpAddress.inetAddress(current.ip());
   }
 
-  private boolean usable() {
+  /** Whether others can reach the node at its present address. */
+  boolean usable() {
     return !loopback() && machine.has(ip());
   }
 

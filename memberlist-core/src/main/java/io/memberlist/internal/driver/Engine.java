@@ -28,7 +28,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
@@ -177,9 +176,6 @@ final class Engine implements Life {
               member
                   .measurements()
                   .gauge(Metric.QUEUE_BROADCASTS, member.core().queuedBroadcasts()));
-      if (place.announced.derived()) {
-        place.deadlines.every(AnnouncedAddress.CHECKS.toNanos(), this::checkAddress);
-      }
       FirstAddress.log(member.config(), place.advertised(), logs);
     } catch (RuntimeException | Error e) {
       shutdown();
@@ -192,6 +188,7 @@ final class Engine implements Life {
     logs.members().flush();
     watch.tick();
     watch.lookAtSocket();
+    place.checkAddress();
   }
 
   @Override
@@ -212,27 +209,6 @@ final class Engine implements Life {
         fail(why);
       }
     };
-  }
-
-  private void checkAddress() {
-    if (place.announced.doubtful() && !closing) {
-      try {
-        place.execute(this::renewAddress);
-      } catch (RejectedExecutionException e) {
-        logs.transport()
-            .log(Level.DEBUG, "Could not start a thread to check the addresses; will try again");
-      }
-    }
-  }
-
-  private void renewAddress() {
-    try {
-      place.announced.check();
-    } catch (Throwable e) {
-      if (!closing) {
-        logs.transport().log(Level.ERROR, "Could not announce another address", e);
-      }
-    }
   }
 
   /** The own node among the others. */

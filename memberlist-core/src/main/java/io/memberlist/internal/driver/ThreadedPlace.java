@@ -2,6 +2,8 @@ package io.memberlist.internal.driver;
 
 import io.memberlist.Config;
 import io.memberlist.internal.codec.NonceSource;
+import io.memberlist.internal.core.LogEvent.Level;
+import io.memberlist.internal.guard.Guard;
 import io.memberlist.internal.net.MachineAddress;
 import io.memberlist.internal.net.Resolver;
 import io.memberlist.internal.net.SystemResolver;
@@ -24,6 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -54,6 +57,7 @@ final class ThreadedPlace implements Place {
   final Deadlines deadlines;
   final Streams streams;
   private final Semaphore outbound = new Semaphore(OUTBOUND);
+  private @Nullable Future<?> addressCheck;
 
   /**
    * No thread runs yet.
@@ -209,6 +213,42 @@ final class ThreadedPlace implements Place {
   @Override
   public void introduce(Address peer, boolean connected) {
     announced.tell(peer, connected);
+  }
+
+  /**
+   * Acks go to the announced address, so its loss shows with the next probe, and a healthy node
+   * needs no fast timer to notice it.
+   */
+  @Override
+  public synchronized void checkAddress() {
+    if (announced.derived() && (addressCheck == null || addressCheck.isDone())) {
+      checkAddressIn(Duration.ZERO);
+    }
+  }
+
+  private synchronized void checkAddressIn(Duration delay) {
+    addressCheck = deadlines.at(nanos() + delay.toNanos(), this::checkAddressNow);
+  }
+
+  private void checkAddressNow() {
+    if (!announced.doubtful()) {
+      return;
+    }
+    if (!announced.usable()) {
+      checkAddressIn(AnnouncedAddress.RECHECK);
+    }
+    try {
+      execute(() -> Guard.run(announced::check, this::addressCheckFailed));
+    } catch (RejectedExecutionException e) {
+      logs.transport()
+          .log(Level.DEBUG, "Could not start a thread to check the address; will try again");
+    }
+  }
+
+  private void addressCheckFailed(Throwable e) {
+    if (!closed()) {
+      logs.transport().log(Level.ERROR, "Could not announce another address", e);
+    }
   }
 
   @Override

@@ -172,6 +172,11 @@ final class CoreOutput implements Output {
   }
 
   @Override
+  public void ackMissed() {
+    place.checkAddress();
+  }
+
+  @Override
   public boolean wantsPings() {
     return member.config().ping() != null;
   }

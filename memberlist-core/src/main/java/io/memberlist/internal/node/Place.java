@@ -204,6 +204,9 @@ public interface Place extends Executor {
    */
   default void introduce(Address peer, boolean connected) {}
 
+  /** Begins to check whether the machine still has the announced address; does not wait. */
+  default void checkAddress() {}
+
   /** What the node announces as its address. */
   AdvertisedAddress advertised();
 

@@ -118,4 +118,16 @@ class ProberTest {
 
     assertThat(probed(node, 1)).containsExactly("m4");
   }
+
+  @Test
+  void onlyAMissedAckCallsForACheckOfTheOwnAddress() {
+    var node = WholeCore.probing(c -> c).knowing("m2");
+    node.acks(node.nextPing());
+    node.nextPing();
+    assertThat(node.output.missedAcks).isZero();
+
+    node.passMillis(10);
+
+    assertThat(node.output.missedAcks).isOne();
+  }
 }

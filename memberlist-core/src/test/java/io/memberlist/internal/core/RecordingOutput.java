@@ -27,6 +27,7 @@ final class RecordingOutput implements Output {
   final List<PushPull> pushPulls = new ArrayList<>();
   final List<Rejoin> rejoins = new ArrayList<>();
   final List<StreamPing> streamPings = new ArrayList<>();
+  int missedAcks;
   final List<MemberEvent> events = new ArrayList<>();
   final List<LogEvent> logs = new ArrayList<>();
   private final Map<Metric, Long> counters = new EnumMap<>(Metric.class);
@@ -75,6 +76,11 @@ final class RecordingOutput implements Output {
       long exchangeId, NodeAddress peer, String peerName, Ping ping, long deadline) {
     atEveryCall.run();
     streamPings.add(new StreamPing(exchangeId, peer, peerName, ping, deadline));
+  }
+
+  @Override
+  public void ackMissed() {
+    missedAcks++;
   }
 
   @Override

@@ -21,7 +21,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -192,7 +191,7 @@ class AnnouncedAddressTest {
     machine.remove("192.168.56.11");
     check(announced, 2);
     machine.add("192.168.56.77/24", "eth1", false);
-    assertThat(Stream.generate(announced::doubtful).limit(5)).contains(true);
+    assertThat(announced.doubtful()).isTrue();
     check(announced, 2);
 
     assertThat(cluster.moves).containsExactly("192.168.56.11", "10.0.2.15", "192.168.56.77");
@@ -282,7 +281,7 @@ class AnnouncedAddressTest {
             line -> {
               assertThat(line.getLevel()).isEqualTo(Level.ERROR);
               assertThat(line.getFormattedMessage())
-                  .contains("10.0.2.15", "nobody can reach this node", "memberlist.advertise-addr");
+                  .contains("10.0.2.15", "this node is unreachable", "memberlist.advertise-addr");
             });
   }
 
@@ -409,5 +408,23 @@ class AnnouncedAddressTest {
       moves.add(IpAddress.text(to.ip()));
       whileMoving.run();
     }
+  }
+
+  @Test
+  void anAddressThatIsBrieflyGoneTwiceIsKept() throws Exception {
+    var announced = start(c -> c);
+    announced.tell(at("192.168.56.10"), true);
+    cluster.others.add("192.168.56.10");
+
+    for (int renewal = 0; renewal < 2; renewal++) {
+      machine.remove("192.168.56.11");
+      announced.check();
+      machine.add("192.168.56.11/24", "eth1", false);
+      assertThat(announced.doubtful()).isTrue();
+      announced.check();
+    }
+
+    assertThat(cluster.moves).containsExactly("192.168.56.11");
+    assertThat(announced.doubtful()).isFalse();
   }
 }
