@@ -3,6 +3,7 @@ package io.memberlist.simulator.campaign;
 import io.memberlist.Node;
 import io.memberlist.internal.core.PeerAddress;
 import io.memberlist.internal.wire.NodeAddress;
+import io.memberlist.metrics.Metric;
 import io.memberlist.simulator.SimCluster;
 import io.memberlist.simulator.node.SimNode;
 import io.memberlist.simulator.time.SimRandom;
@@ -142,11 +143,16 @@ final class Users {
     if (join.result().others() != 1) {
       throw cluster.failure(node + " could not come back through " + peer + ": " + join.result());
     }
+    long pushPulls = node.count(Metric.TCP_CONNECT);
     cluster.run(AT_ONCE);
     for (int i = 0; i < applications.size(); i++) {
       if (applications.get(i).joins() == before.get(i)) {
         throw cluster.failure("the join of " + node + " and " + peer + " has lost a state");
       }
+    }
+    if (node.config().join().resync()) {
+      await(
+          node, "the second push/pull", () -> node.count(Metric.TCP_CONNECT) > pushPulls, PATIENCE);
     }
   }
 
