@@ -1,7 +1,7 @@
 package io.memberlist.transport;
 
+import io.memberlist.internal.guard.AsyncLog;
 import io.memberlist.internal.guard.Guard;
-import io.memberlist.internal.guard.PatientLog;
 import io.memberlist.internal.net.IpAddress;
 import io.memberlist.metrics.Metric;
 import io.memberlist.metrics.Statistics;
@@ -91,7 +91,7 @@ public final class MockTransport implements Transport {
     try {
       listener.onPacket(packet, 0, packet.length, from, System.nanoTime());
     } catch (Throwable e) {
-      PatientLog.write(() -> log.error("Packet from {} could not be handled", from, e));
+      AsyncLog.write(() -> log.error("Packet from {} could not be handled", from, e));
     }
   }
 
@@ -106,7 +106,7 @@ public final class MockTransport implements Transport {
       try {
         target.reader.execute(() -> target.receive(listener, bytes, address()));
       } catch (RejectedExecutionException e) {
-        PatientLog.write(() -> log.debug("Packet to {} was lost: too many are waiting", to));
+        AsyncLog.write(() -> log.debug("Packet to {} was lost: too many are waiting", to));
       }
     }
     return sentNanos;

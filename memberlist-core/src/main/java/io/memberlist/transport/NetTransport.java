@@ -3,8 +3,8 @@ package io.memberlist.transport;
 import static java.util.Objects.requireNonNull;
 
 import io.memberlist.NoAdvertiseAddressException;
+import io.memberlist.internal.guard.AsyncLog;
 import io.memberlist.internal.guard.Guard;
-import io.memberlist.internal.guard.PatientLog;
 import io.memberlist.internal.net.AddressChoice;
 import io.memberlist.internal.net.IpAddress;
 import io.memberlist.internal.net.MachineAddress;
@@ -159,7 +159,7 @@ public final class NetTransport implements Transport {
     try {
       listener.onStream(connection);
     } catch (Throwable e) {
-      PatientLog.write(
+      AsyncLog.write(
           () -> log.error("Stream from {} could not be served", connection.remoteAddress(), e));
       connection.close();
     }

@@ -1,6 +1,6 @@
 package io.memberlist.transport;
 
-import io.memberlist.internal.guard.PatientLog;
+import io.memberlist.internal.guard.AsyncLog;
 import io.memberlist.internal.net.IpAddress;
 import io.memberlist.metrics.Metric;
 import io.memberlist.metrics.Statistics;
@@ -60,7 +60,7 @@ final class PacketReader {
       listener.onPacket(
           packet.getData(), packet.getOffset(), packet.getLength(), from, receivedNanos);
     } catch (Throwable e) {
-      PatientLog.write(() -> log.error("Packet from {} could not be handled", from, e));
+      AsyncLog.write(() -> log.error("Packet from {} could not be handled", from, e));
     }
   }
 
@@ -84,7 +84,7 @@ final class PacketReader {
       return;
     }
     long before = unlogged;
-    PatientLog.write(
+    AsyncLog.write(
         () ->
             log.info(
                 "Ignored an empty packet from {} (a health check?){}",

@@ -1,7 +1,7 @@
 package io.memberlist.transport;
 
+import io.memberlist.internal.guard.AsyncLog;
 import io.memberlist.internal.guard.Guard;
-import io.memberlist.internal.guard.PatientLog;
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -45,7 +45,7 @@ final class ReceiveLoop implements Runnable {
 
   @Override
   public void run() {
-    Guard.repeat(this::once, e -> PatientLog.write(() -> log.error("Could not {}", what, e)));
+    Guard.repeat(this::once, e -> AsyncLog.write(() -> log.error("Could not {}", what, e)));
   }
 
   /** False if there will not be another one. */
@@ -58,7 +58,7 @@ final class ReceiveLoop implements Runnable {
       nextNanos = FIRST_NANOS;
     } catch (IOException e) {
       if (!stopped.getAsBoolean()) {
-        PatientLog.write(() -> log.error("Could not {}: {}", what, e.toString()));
+        AsyncLog.write(() -> log.error("Could not {}: {}", what, e.toString()));
         pause();
       }
     }

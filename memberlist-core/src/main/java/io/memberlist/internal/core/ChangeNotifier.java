@@ -70,7 +70,7 @@ final class ChangeNotifier {
   }
 
   /** The name of this node belongs to another one, which was there first. */
-  void turnedAway(Alive owner, long now) {
+  void nameTaken(Alive owner, long now) {
     var text =
         "The name "
             + owner.node()

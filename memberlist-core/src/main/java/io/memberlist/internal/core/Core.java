@@ -73,12 +73,12 @@ public final class Core {
 
   private final Self self;
   private final Broadcasts broadcasts;
-  private final PushPulls pushPulls;
+  private final PushPullScheduler pushPulls;
   private final Rejoin rejoin;
   private final Membership membership;
   private final Relay relay;
   private final PromptRefutation refutation;
-  private final Namesake namesake;
+  private final NameConflictCheck nameConflict;
   private final PeriodicTask probing;
   private final Prober prober;
   private final PeriodicTask gossiping;
@@ -106,12 +106,12 @@ public final class Core {
     pauseNanos = Math.max(PAUSE_NANOS, config.probeInterval().toNanos());
     self = new Self(config, options, selfAddress, output, hooks, random);
     broadcasts = new Broadcasts(self);
-    pushPulls = new PushPulls(self);
+    pushPulls = new PushPullScheduler(self);
     rejoin = new Rejoin(self, broadcasts, pushPulls);
     membership = new Membership(self, broadcasts, rejoin);
     relay = new Relay(self, broadcasts);
     refutation = new PromptRefutation(self, broadcasts);
-    namesake = new Namesake(self, membership, broadcasts);
+    nameConflict = new NameConflictCheck(self, membership, broadcasts);
     probing = new PeriodicTask(self.timers);
     prober = new Prober(self, membership, broadcasts, probing);
     gossiping = new PeriodicTask(self.timers);
@@ -140,7 +140,7 @@ public final class Core {
       return;
     }
     if (message instanceof Ping ping) {
-      namesake.pinged(ping, now);
+      nameConflict.pinged(ping, now);
       relay.answer(ping, source);
       rejoin.pingedBy(ping.sourceNode(), now);
     } else if (message instanceof Ack ack) {
@@ -172,14 +172,14 @@ public final class Core {
     }
     long due = self.timers.nextDeadline();
     if (due != Long.MAX_VALUE && now - due > pauseNanos) {
-      forgiveSilence(now);
+      resumeAfterPause(now);
     }
     self.timers.fireDue(now);
     gossip.arm(now);
   }
 
   /** Nobody could answer in time while the process was stopped. */
-  private void forgiveSilence(long now) {
+  private void resumeAfterPause(long now) {
     var text = "This process was paused, so missed acks are not held against other members";
     self.output.log(new LogEvent(Level.WARN, "probe", text));
     prober.drop();
@@ -228,7 +228,7 @@ public final class Core {
   public void join(
       RemoteState remote, boolean own, Consumer<@Nullable NodeAddress> ending, long now) {
     if (!stopped) {
-      namesake.join(remote, own, ending, now);
+      nameConflict.join(remote, own, ending, now);
       gossip.arm(now);
     }
   }
@@ -247,7 +247,7 @@ public final class Core {
   }
 
   /**
-   * A join exchange with another node has succeeded and was merged; not called for rejoin rounds.
+   * A join push/pull with another node has succeeded and was merged; not called for rejoin rounds.
    */
   public void onJoined(PeerAddress peer, long now) {
     if (!stopped) {
@@ -258,9 +258,9 @@ public final class Core {
   }
 
   /** A stream that {@link Output} was told to start has ended. */
-  public void onStreamEnded(long exchangeId, StreamResult result, long now) {
+  public void onStreamEnded(long streamId, StreamResult result, long now) {
     if (!stopped) {
-      self.acks.streamEnded(exchangeId, result, now);
+      self.acks.streamEnded(streamId, result, now);
       gossip.arm(now);
     }
   }

@@ -45,7 +45,7 @@ final class Membership {
     notifier = new ChangeNotifier(self);
     filter = new AliveFilter(self.hooks, notifier);
     pruning = new Pruning(self, broadcasts, notifier);
-    suspicions = new Suspicions(self, this::verdict);
+    suspicions = new Suspicions(self, this::suspicionExpired);
     flood = new MemberFlood(self, this, broadcasts);
     long probeNanos = self.config.probeInterval().toNanos();
     repeatNanos = probeNanos == 0 ? WITHOUT_PROBING_NANOS : probeNanos;
@@ -134,7 +134,7 @@ final class Membership {
     boolean newer = record.isOlderThan(message.incarnation());
     if (record.state == NodeState.LEFT && !newer) {
       if (packet && mayTellAgain(record, now)) { // it does not know that it has left
-        broadcasts.bare(message.address(), record.name(), false, accusation(record));
+        broadcasts.bare(message.address(), record.name(), false, deadMessage(record));
       }
       return;
     }
@@ -146,7 +146,7 @@ final class Membership {
     } else if (moved || newer) {
       accept(record, message, null, now);
     } else if (packet && record.state == NodeState.DEAD && mayTellAgain(record, now)) {
-      broadcasts.queue(record.name(), accusation(record), null);
+      broadcasts.queue(record.name(), deadMessage(record), null);
     }
   }
 
@@ -159,7 +159,7 @@ final class Membership {
     return due;
   }
 
-  private Dead accusation(MemberRecord record) {
+  private Dead deadMessage(MemberRecord record) {
     return new Dead(record.incarnation, record.name(), self.name);
   }
 
@@ -280,7 +280,7 @@ final class Membership {
   }
 
   /** A suspicion came to its end. */
-  private void verdict(String name, Suspicion suspicion, long now) {
+  private void suspicionExpired(String name, Suspicion suspicion, long now) {
     var record = table.find(name);
     if (record == null || record.state != NodeState.SUSPECT) {
       return;
@@ -291,7 +291,7 @@ final class Membership {
     notifier.log(
         Level.INFO,
         "Suspicion of " + name + " has expired, confirmations: " + suspicion.confirmations());
-    dead(accusation(record), now);
+    dead(deadMessage(record), now);
   }
 
   /** A member is dead or, by its own word, has left. */
@@ -338,7 +338,7 @@ final class Membership {
   /** Leave flag and own goodbye in one step. Only while the node has not left. */
   void leave(@Nullable Runnable done, long now) {
     self.left = true;
-    var goodbye = accusation(self.record);
+    var goodbye = deadMessage(self.record);
     broadcasts.queueLeave(self.name, goodbye, done);
     markDeadOrLeft(self.record, goodbye, now);
   }
@@ -351,13 +351,13 @@ final class Membership {
   void taken(PushNodeState namesake, boolean first, long now) {
     keptOut = true;
     if (first) {
-      notifier.turnedAway(alive(namesake), now);
+      notifier.nameTaken(alive(namesake), now);
     } else {
       notifier.conflict(self.record, alive(namesake), now);
     }
   }
 
-  /** Until the next exchange of states is merged, no packet makes others known. */
+  /** Until the next push/pull is merged, no packet makes others known. */
   void keepOut() {
     keptOut = true;
   }
@@ -399,7 +399,7 @@ final class Membership {
   /** Removes members without telling peers, and without remembering them as missing. */
   void discard(List<MemberRecord> members, long now) {
     for (var record : members) {
-      markDeadOrLeft(record, accusation(record), now);
+      markDeadOrLeft(record, deadMessage(record), now);
     }
     pruning.remove(members);
   }
@@ -428,7 +428,7 @@ final class Membership {
       return false;
     }
     notifier.log(Level.INFO, "Process of " + name + " is gone: connection refused, no ack");
-    dead(accusation(record), now);
+    dead(deadMessage(record), now);
     return true;
   }
 

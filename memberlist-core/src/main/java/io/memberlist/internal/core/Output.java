@@ -40,7 +40,7 @@ public interface Output {
   SendResult send(NodeAddress to, String toName, List<byte[]> messages, boolean crc, Metric kind);
 
   /** Starts a push/pull; {@link Core#onStreamEnded} follows. */
-  void startPushPull(long exchangeId, NodeAddress peer, String peerName);
+  void startPushPull(long streamId, NodeAddress peer, String peerName);
 
   /**
    * Starts a rejoin round; {@link Core#onStreamEnded} follows.
@@ -48,11 +48,10 @@ public interface Output {
    * @param lost a lost member to try besides the seeds, which the driver resolves and picks; null
    *     for none
    */
-  void startRejoin(long exchangeId, @Nullable NodeAddress lost, String lostName);
+  void startRejoin(long streamId, @Nullable NodeAddress lost, String lostName);
 
   /** Starts a stream ping; {@link Core#onStreamEnded} follows. */
-  void startStreamPing(
-      long exchangeId, NodeAddress peer, String peerName, Ping ping, long deadline);
+  void startStreamPing(long streamId, NodeAddress peer, String peerName, Ping ping, long deadline);
 
   /** A probe got no direct ack in time. The cause may be that this node has lost its address. */
   default void ackMissed() {}

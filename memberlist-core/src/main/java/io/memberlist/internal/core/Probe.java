@@ -87,7 +87,7 @@ final class Probe implements AckHandlers.AckHandler {
     }
     log(Level.ERROR, "Could not ping " + target.name() + " at " + target.address());
     if (result == SendResult.REMOTE_FAILURE) {
-      askOthers(start);
+      pingIndirectly(start);
     } else {
       end(Outcome.NOT_SENT, start);
     }
@@ -164,7 +164,7 @@ final class Probe implements AckHandlers.AckHandler {
       return;
     }
     log(Level.DEBUG, "No ack from " + target.name() + " within the probe timeout");
-    askOthers(now);
+    pingIndirectly(now);
   }
 
   /** The whole interval is over. */
@@ -176,20 +176,20 @@ final class Probe implements AckHandlers.AckHandler {
 
   private void conclude(long now) {
     if (direct && !over) {
-      askOthers(now);
+      pingIndirectly(now);
     } else {
       judge(now);
     }
   }
 
   /** Has other members ping it, and pings it over a stream. */
-  private void askOthers(long now) {
+  private void pingIndirectly(long now) {
     direct = false;
     askedAt = now;
     self.output.ackMissed();
     cancelNextStep();
     for (var helper : self.table.random(self.config.indirectChecks(), this::canHelp)) {
-      askHelper(helper.info);
+      sendPingReq(helper.info);
     }
     if (self.mayPingByStream(target)) {
       long latest = Math.max(deadline - now, prober.timeoutNanos) + now;
@@ -208,7 +208,7 @@ final class Probe implements AckHandlers.AckHandler {
         && !member.name().equals(target.name());
   }
 
-  private void askHelper(NodeInfo helper) {
+  private void sendPingReq(NodeInfo helper) {
     boolean nack = helper.sendsNacks();
     if (nack) {
       expectedNacks++;
@@ -243,7 +243,7 @@ final class Probe implements AckHandlers.AckHandler {
     }
     if (pingsAfterRefusal == PINGS_AFTER_REFUSAL) {
       evident = true;
-      verdict(now);
+      suspect(now);
       return;
     }
     pingsAfterRefusal++;
@@ -266,13 +266,13 @@ final class Probe implements AckHandlers.AckHandler {
       log(Level.WARN, "Reached " + target.name() + " over TCP but not over UDP; is UDP blocked?");
       end(Outcome.REACHED_BY_STREAM, now);
     } else {
-      verdict(now);
+      suspect(now);
     }
   }
 
   /** Nothing came back: the member is suspected. */
-  private void verdict(long now) {
-    delta = blame();
+  private void suspect(long now) {
+    delta = healthPenalty();
     tell(Outcome.UNANSWERED, now);
     var member = current();
     if (member != null) {
@@ -312,7 +312,7 @@ final class Probe implements AckHandlers.AckHandler {
    * How much of the failure is held against this node. Nothing if the target's machine refused a
    * connection: that answer came through the network.
    */
-  private int blame() {
+  private int healthPenalty() {
     if (evident) {
       return 0;
     }

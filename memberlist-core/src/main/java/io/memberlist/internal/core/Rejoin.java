@@ -32,7 +32,7 @@ final class Rejoin {
 
   private final Self self;
   private final Broadcasts broadcasts;
-  private final PushPulls pushPulls;
+  private final PushPullScheduler pushPulls;
   private final boolean enabled;
   private final long intervalNanos;
   private final Map<String, Lost> lost = new LinkedHashMap<>();
@@ -44,9 +44,9 @@ final class Rejoin {
   private int calls;
   private int lastAnswered;
   private TimerQueue.@Nullable Timer timer;
-  private long exchange;
+  private long streamId;
 
-  Rejoin(Self self, Broadcasts broadcasts, PushPulls pushPulls) {
+  Rejoin(Self self, Broadcasts broadcasts, PushPullScheduler pushPulls) {
     this.self = self;
     this.broadcasts = broadcasts;
     this.pushPulls = pushPulls;
@@ -64,7 +64,7 @@ final class Rejoin {
 
   /** As if it had not been running: {@link Core#recover}. */
   void restart(long now) {
-    self.acks.abandonStream(exchange);
+    self.acks.abandonStream(streamId);
     callsLeft = 0;
     if (timer != null) {
       self.timers.cancel(timer);
@@ -115,7 +115,7 @@ final class Rejoin {
     var entry = lost.get(name);
     if (entry != null && !entry.asked && givenUp(entry, now) && !self.left) {
       lost.put(name, new Lost(entry.peer, entry.node, entry.since, true));
-      pushPulls.exchange(entry.peer, (result, end) -> {});
+      pushPulls.pushPull(entry.peer, (result, end) -> {});
     }
   }
 
@@ -148,16 +148,16 @@ final class Rejoin {
     if (lost.values().removeIf(entry -> now - entry.since > forgetNanos)) {
       self.table.changed();
     }
-    exchange =
+    streamId =
         self.acks.beginStream(
             (result, end) ->
                 timer = self.timers.schedule(next - end > 0 ? next : end, this::round));
     var sought = sought();
     if (sought.isEmpty() || self.random.nextDouble() * self.table.members() >= sought.size()) {
-      self.output.startRejoin(exchange, null, "");
+      self.output.startRejoin(streamId, null, "");
     } else {
       var peer = sought.get(self.random.nextInt(sought.size())).peer;
-      self.output.startRejoin(exchange, peer.address(), peer.name());
+      self.output.startRejoin(streamId, peer.address(), peer.name());
     }
   }
 
@@ -197,7 +197,7 @@ final class Rejoin {
     var entry = lost.get(peer.name());
     if (lastAnswered < call && entry != null && givenUp(entry, now) && !self.left) {
       lastAnswered = call;
-      pushPulls.exchange(entry.peer, (result, end) -> {});
+      pushPulls.pushPull(entry.peer, (result, end) -> {});
     }
   }
 }

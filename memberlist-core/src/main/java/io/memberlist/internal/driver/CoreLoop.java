@@ -6,7 +6,7 @@ import io.memberlist.internal.guard.Guard;
 import io.memberlist.internal.node.CoreRunner;
 import io.memberlist.internal.node.Place.Input;
 import io.memberlist.internal.node.RateLimitedLog;
-import io.memberlist.internal.node.Watch.Activity;
+import io.memberlist.internal.node.Watchdog.Activity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,7 @@
 package io.memberlist.internal.driver;
 
+import io.memberlist.internal.guard.AsyncLog;
 import io.memberlist.internal.guard.Guard;
-import io.memberlist.internal.guard.PatientLog;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -22,7 +22,7 @@ final class Deadlines {
   Deadlines(String node) {
     executor =
         new ScheduledThreadPoolExecutor(
-            1, body -> remember(Guard.daemon(node, "deadlines", () -> PatientLog.hurry(body))));
+            1, body -> remember(Guard.daemon(node, "deadlines", () -> AsyncLog.enableFor(body))));
     executor.setRemoveOnCancelPolicy(true);
     executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
   }

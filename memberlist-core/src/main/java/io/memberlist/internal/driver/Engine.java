@@ -13,7 +13,7 @@ import io.memberlist.internal.node.Logs;
 import io.memberlist.internal.node.Measurements;
 import io.memberlist.internal.node.Member;
 import io.memberlist.internal.node.Operations;
-import io.memberlist.internal.node.Watch;
+import io.memberlist.internal.node.Watchdog;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.metrics.Metric;
 import io.memberlist.transport.AdvertisedAddress;
@@ -49,7 +49,7 @@ final class Engine implements Life {
   private final Thread coreThread;
   private final Thread callbackThread;
   private final @Nullable Thread messageThread;
-  private final Watch watch;
+  private final Watchdog watch;
   private final BiConsumer<Life, Throwable> onFailure;
   private final AtomicReference<@Nullable Failure> failure = new AtomicReference<>();
 
@@ -96,7 +96,7 @@ final class Engine implements Life {
     callbackThread = vital("callbacks", member.callbacks());
     var messages = member.messages();
     watch =
-        new Watch(
+        new Watchdog(
             place.loop.activity(),
             place.inbox::fill,
             member.callbacks(),
@@ -168,8 +168,8 @@ final class Engine implements Life {
         messageThread.start();
       }
       var started = member.start();
-      Threads.await(CompletableFuture.anyOf(started, ending), "start");
-      transport.start(packets(), new StreamAcceptance(member, place));
+      Futures.await(CompletableFuture.anyOf(started, ending), "start");
+      transport.start(packets(), new StreamAcceptor(member, place));
       place.deadlines.every(
           member.config().queueCheckInterval().toNanos(),
           () ->
@@ -237,7 +237,7 @@ final class Engine implements Life {
               (moved, done, now) ->
                   moved.moveTo(address, meta, () -> core.finish(done, true), now));
       try {
-        Threads.await(goodbye, GOODBYE.toNanos(), "a change of the address");
+        Futures.await(goodbye, GOODBYE.toNanos(), "a change of the address");
       } catch (TimeoutException e) {
         logs.state().log(Level.DEBUG, "Some members may not know of the address change yet");
       } finally {

@@ -43,7 +43,7 @@ final class Inbox {
     var lane = urgency == Urgency.HIGH ? high : urgency == Urgency.LOW ? low : urgent;
     lock.lock();
     try {
-      while (urgency == Urgency.PATIENT && !closed && !lane.hasRoom(0)) {
+      while (urgency == Urgency.BLOCKING && !closed && !lane.hasRoom(0)) {
         room.awaitUninterruptibly();
       }
       if (!closed) {

@@ -55,7 +55,7 @@ final class ThreadedPlace implements Place {
   final Inbox inbox;
   final CoreLoop loop;
   final Deadlines deadlines;
-  final Streams streams;
+  final StreamThreads streams;
   private final Semaphore outbound = new Semaphore(OUTBOUND);
   private @Nullable Future<?> addressCheck;
 
@@ -76,7 +76,7 @@ final class ThreadedPlace implements Place {
     inbox = new Inbox(config.handoffQueueDepth(), QUEUE_BYTES);
     loop = new CoreLoop(inbox, logs.state());
     deadlines = new Deadlines(config.name());
-    streams = new Streams(config.name(), config.streamThreads());
+    streams = new StreamThreads(config.name(), config.streamThreads());
   }
 
   @Override
@@ -127,7 +127,7 @@ final class ThreadedPlace implements Place {
   @Override
   public <T> CompletableFuture<T> outside(CompletableFuture<T> answer, String what) {
     try {
-      return CompletableFuture.completedFuture(Threads.await(answer, what));
+      return CompletableFuture.completedFuture(Futures.await(answer, what));
     } catch (Throwable e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -137,8 +137,8 @@ final class ThreadedPlace implements Place {
   public <T> T await(CompletableFuture<T> end, long limitNanos, String what)
       throws TimeoutException {
     return limitNanos == Long.MAX_VALUE
-        ? Threads.await(end, what)
-        : Threads.await(end, limitNanos, what);
+        ? Futures.await(end, what)
+        : Futures.await(end, limitNanos, what);
   }
 
   /** The lane has a thread that waits for it. */

@@ -70,7 +70,7 @@ public final class Guard {
   public static void vital(Runnable body, BooleanSupplier over, Consumer<Throwable> ended) {
     Throwable why = null;
     try {
-      PatientLog.hurry(body);
+      AsyncLog.enableFor(body);
     } catch (Throwable e) {
       why = e;
     }

@@ -58,10 +58,10 @@ final class CoreOutput implements Output {
   }
 
   @Override
-  public void startPushPull(long exchangeId, NodeAddress peer, String peerName) {
+  public void startPushPull(long streamId, NodeAddress peer, String peerName) {
     var to = Addresses.target(peer, peerName);
     start(
-        exchangeId,
+        streamId,
         () -> {
           member.sender.requireName(to);
           return member.client.pushPull(to);
@@ -75,17 +75,17 @@ final class CoreOutput implements Output {
   }
 
   @Override
-  public void startRejoin(long exchangeId, @Nullable NodeAddress lost, String lostName) {
+  public void startRejoin(long streamId, @Nullable NodeAddress lost, String lostName) {
     var address = lost == null ? null : Addresses.target(lost, lostName);
-    start(exchangeId, () -> member.joiner.rejoin(address), e -> {});
+    start(streamId, () -> member.joiner.rejoin(address), e -> {});
   }
 
   @Override
   public void startStreamPing(
-      long exchangeId, NodeAddress peer, String peerName, Ping ping, long deadline) {
+      long streamId, NodeAddress peer, String peerName, Ping ping, long deadline) {
     var to = Addresses.target(peer, peerName);
     start(
-        exchangeId,
+        streamId,
         () -> {
           member.sender.requireName(to);
           return member.client.ping(to, ping, deadline);
@@ -98,10 +98,10 @@ final class CoreOutput implements Output {
   }
 
   private void start(
-      long exchangeId,
+      long streamId,
       Callable<CompletableFuture<Boolean>> steps,
       Consumer<StreamFailedException> failed) {
-    var running = new Running(exchangeId, steps, failed);
+    var running = new Running(streamId, steps, failed);
     try {
       place.execute(running);
     } catch (RejectedExecutionException | OutOfMemoryError e) {

@@ -99,7 +99,7 @@ public final class CoreRunner {
 
   /** Tells the core something, if the node still runs. Waits for room. */
   public void tell(Input input) {
-    place.enter(input, Urgency.PATIENT, 0);
+    place.enter(input, Urgency.BLOCKING, 0);
   }
 
   /**

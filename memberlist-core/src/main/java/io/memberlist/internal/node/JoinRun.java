@@ -75,7 +75,7 @@ final class JoinRun {
 
   /** Begins; the future is completed when every address was contacted. */
   CompletableFuture<@Nullable Void> start() {
-    employ();
+    startWorkers();
     return done;
   }
 
@@ -97,7 +97,7 @@ final class JoinRun {
   }
 
   /** As many threads as there is work for. */
-  private void employ() {
+  private void startWorkers() {
     int more;
     synchronized (this) {
       more = Math.min(PARALLEL - workers, waiting.size());
@@ -108,14 +108,14 @@ final class JoinRun {
         executor.execute(this::work);
       }
     } catch (RejectedExecutionException | OutOfMemoryError e) {
-      dismiss(more, e);
+      workersEnded(more, e);
       return;
     }
-    dismiss(0, null);
+    workersEnded(0, null);
   }
 
   /** Workers are gone, or have never come. The others take their share, if there are any. */
-  private void dismiss(int gone, @Nullable Throwable why) {
+  private void workersEnded(int gone, @Nullable Throwable why) {
     synchronized (this) {
       workers -= gone;
       if (workers > 0) {
@@ -139,7 +139,7 @@ final class JoinRun {
       item = waiting.poll();
     }
     if (item == null) {
-      dismiss(1, null);
+      workersEnded(1, null);
       return false;
     }
     var address = item.address;
@@ -183,7 +183,7 @@ final class JoinRun {
       return;
     }
     replace(item, addresses);
-    employ();
+    startWorkers();
   }
 
   private synchronized void replace(Item seed, List<Address> addresses) {

@@ -2,7 +2,7 @@ package io.memberlist.internal.node;
 
 import io.memberlist.internal.core.LogEvent.Level;
 import io.memberlist.internal.guard.Guard;
-import io.memberlist.internal.node.Watch.Activity;
+import io.memberlist.internal.node.Watchdog.Activity;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;

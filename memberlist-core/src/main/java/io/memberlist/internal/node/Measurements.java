@@ -3,8 +3,8 @@ package io.memberlist.internal.node;
 import io.memberlist.ProbeTrace;
 import io.memberlist.TrafficObserver;
 import io.memberlist.TrafficObserver.Kind;
+import io.memberlist.internal.guard.AsyncLog;
 import io.memberlist.internal.guard.Guard;
-import io.memberlist.internal.guard.PatientLog;
 import io.memberlist.internal.wire.Ack;
 import io.memberlist.internal.wire.IndirectPing;
 import io.memberlist.internal.wire.Message;
@@ -82,7 +82,7 @@ public final class Measurements {
             listener.sample(metric, value);
           }
         },
-        e -> PatientLog.write(() -> log.warn("Metrics listener failed on {}", metric.meter(), e)));
+        e -> AsyncLog.write(() -> log.warn("Metrics listener failed on {}", metric.meter(), e)));
   }
 
   /** Replaces the observer; null: there is none any more. */
@@ -161,7 +161,7 @@ public final class Measurements {
           () -> what.accept(current),
           e -> {
             observer.compareAndSet(current, null); // there may be another one by now
-            PatientLog.write(() -> transportLog.warn("Traffic observer failed and was removed", e));
+            AsyncLog.write(() -> transportLog.warn("Traffic observer failed and was removed", e));
           });
     }
   }

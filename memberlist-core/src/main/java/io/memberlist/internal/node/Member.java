@@ -137,7 +137,7 @@ public final class Member {
             waking.set(false);
             woken.onUserBroadcastQueued(now);
           },
-          Urgency.PROMPT,
+          Urgency.UNBOUNDED,
           0);
     }
   }

@@ -123,7 +123,7 @@ final class PacketReceiver {
       } else if (message instanceof User user) {
         deliver(user.payload());
       } else {
-        enter(message, Urgency.PATIENT, 0, "probe");
+        enter(message, Urgency.BLOCKING, 0, "probe");
       }
     }
 

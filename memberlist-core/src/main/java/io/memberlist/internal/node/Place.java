@@ -46,9 +46,9 @@ public interface Place extends Executor {
   /** What becomes of an input for the core if there are too many. */
   enum Urgency {
     /** The caller waits for room. */
-    PATIENT,
+    BLOCKING,
     /** Room is made: for callers that must not wait, of an input that is there once at most. */
-    PROMPT,
+    UNBOUNDED,
     /** It is dropped; taken before {@link #LOW}. */
     HIGH,
     /** It is dropped. */

@@ -2,7 +2,7 @@ package io.memberlist.internal.node;
 
 import io.memberlist.internal.core.LogEvent;
 import io.memberlist.internal.core.LogEvent.Level;
-import io.memberlist.internal.guard.PatientLog;
+import io.memberlist.internal.guard.AsyncLog;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -61,7 +61,7 @@ public final class RateLimitedLog {
         event = event.addKeyValue("memberlist." + fact.getKey(), LogText.escape(fact.getValue()));
       }
       var complete = event;
-      PatientLog.write(() -> complete.log(line));
+      AsyncLog.write(() -> complete.log(line));
     }
   }
 

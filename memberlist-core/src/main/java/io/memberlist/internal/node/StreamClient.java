@@ -51,7 +51,7 @@ final class StreamClient {
       Address to, boolean join, Function<RemoteState, CompletableFuture<T>> merging) {
     long start = place.nanos();
     var asking =
-        new Talk<RemoteState>(to, Kind.EXCHANGE, Metric.MESSAGES_SENT_EXCHANGE) {
+        new Request<RemoteState>(to, Kind.EXCHANGE, Metric.MESSAGES_SENT_EXCHANGE) {
           @Override
           byte[] message() {
             measurements.count(Metric.TCP_CONNECT);
@@ -83,7 +83,7 @@ final class StreamClient {
   /** A user message; ends when it was handed to the operating system. */
   CompletableFuture<Boolean> user(Address to, byte[] payload) {
     var bytes = codec.encodeUser(payload);
-    return new Talk<Boolean>(to, Kind.APPLICATION, Metric.MESSAGES_SENT_APPLICATION) {
+    return new Request<Boolean>(to, Kind.APPLICATION, Metric.MESSAGES_SENT_APPLICATION) {
       @Override
       byte[] message() {
         return bytes;
@@ -107,7 +107,7 @@ final class StreamClient {
    * @param deadline of the whole conversation
    */
   CompletableFuture<Boolean> ping(Address to, Ping ping, long deadline) {
-    return new Talk<Boolean>(to, Kind.PING, Metric.MESSAGES_SENT_PROBE) {
+    return new Request<Boolean>(to, Kind.PING, Metric.MESSAGES_SENT_PROBE) {
       @Override
       byte[] message() {
         return codec.encodePing(ping);
@@ -149,13 +149,13 @@ final class StreamClient {
   }
 
   /** What all conversations have in common. */
-  private abstract class Talk<T> implements Conversation<T> {
+  private abstract class Request<T> implements Conversation<T> {
     private final Address to;
     private final Kind kind;
     private final Metric counted;
     private boolean connected;
 
-    private Talk(Address to, Kind kind, Metric counted) {
+    private Request(Address to, Kind kind, Metric counted) {
       this.to = to;
       this.kind = kind;
       this.counted = counted;

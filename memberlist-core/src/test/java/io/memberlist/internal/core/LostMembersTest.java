@@ -33,7 +33,7 @@ class LostMembersTest {
   private static Rejoin round(WholeCore node) {
     int before = node.output.rejoins.size();
     if (before > 0) {
-      long id = node.output.rejoins.get(before - 1).exchangeId();
+      long id = node.output.rejoins.get(before - 1).streamId();
       node.core.onStreamEnded(id, StreamResult.FAILURE, node.now);
     }
     node.pass(Duration.ofSeconds(30));

@@ -55,7 +55,7 @@ final class MembershipFixture {
     timers = self.timers;
     health = self.health;
     rumours = new RecordingRumours(self);
-    rejoin = new Rejoin(self, rumours, new PushPulls(self));
+    rejoin = new Rejoin(self, rumours, new PushPullScheduler(self));
     membership = new Membership(self, rumours, rejoin);
   }
 

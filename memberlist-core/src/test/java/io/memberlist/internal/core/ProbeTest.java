@@ -262,7 +262,7 @@ class ProbeTest {
     assertThat(stream.peer()).isEqualTo(addressOf("m4"));
     assertThat(stream.ping()).isEqualTo(ping);
     assertThat(stream.deadline()).isEqualTo(node.now + millis(190));
-    node.core.onStreamEnded(stream.exchangeId(), StreamResult.SUCCESS, node.now);
+    node.core.onStreamEnded(stream.streamId(), StreamResult.SUCCESS, node.now);
     node.passMillis(190);
 
     assertThat(node.state("m4")).isEqualTo(NodeState.ALIVE);
@@ -283,7 +283,7 @@ class ProbeTest {
 
     node.awaitPing("m4");
     node.passMillis(10);
-    var stream = node.output.streamPings.get(0).exchangeId();
+    var stream = node.output.streamPings.get(0).streamId();
     node.passMillis(195);
     assertThat(node.state("m4")).isEqualTo(NodeState.ALIVE);
     node.core.onStreamEnded(stream, StreamResult.FAILURE, node.now);
@@ -394,7 +394,7 @@ class ProbeTest {
     assertThat(stream.deadline()).isEqualTo(node.now + millis(500));
     assertThat(node.sent(IndirectPing.class)).hasSize(1);
     assertThat(node.state("m4")).isEqualTo(NodeState.ALIVE);
-    node.core.onStreamEnded(stream.exchangeId(), StreamResult.FAILURE, node.now);
+    node.core.onStreamEnded(stream.streamId(), StreamResult.FAILURE, node.now);
     assertThat(node.state("m4")).isEqualTo(NodeState.SUSPECT);
   }
 
@@ -435,7 +435,7 @@ class ProbeTest {
     node.passMillis(10);
     int last = node.output.streamPings.size() - 1;
     node.core.onStreamEnded(
-        node.output.streamPings.get(last).exchangeId(), StreamResult.REFUSED, node.now);
+        node.output.streamPings.get(last).streamId(), StreamResult.REFUSED, node.now);
     return ping;
   }
 

@@ -73,7 +73,7 @@ class ProbeTraceTest {
     var stream = observed("m4");
     stream.awaitPing("m4");
     stream.passMillis(10);
-    var id = stream.output.streamPings.get(0).exchangeId();
+    var id = stream.output.streamPings.get(0).streamId();
     stream.core.onStreamEnded(id, StreamResult.SUCCESS, stream.now);
     stream.passMillis(190);
     assertThat(last(stream).outcome()).isEqualTo(Outcome.REACHED_BY_STREAM);

@@ -17,11 +17,11 @@ final class RecordingOutput implements Output {
 
   record Packet(NodeAddress to, String toName, List<byte[]> messages, boolean crc, Metric kind) {}
 
-  record PushPull(long exchangeId, NodeAddress peer, String peerName) {}
+  record PushPull(long streamId, NodeAddress peer, String peerName) {}
 
-  record Rejoin(long exchangeId, @Nullable NodeAddress lost, String lostName) {}
+  record Rejoin(long streamId, @Nullable NodeAddress lost, String lostName) {}
 
-  record StreamPing(long exchangeId, NodeAddress peer, String peerName, Ping ping, long deadline) {}
+  record StreamPing(long streamId, NodeAddress peer, String peerName, Ping ping, long deadline) {}
 
   final List<Packet> packets = new ArrayList<>();
   final List<PushPull> pushPulls = new ArrayList<>();
@@ -60,22 +60,22 @@ final class RecordingOutput implements Output {
   }
 
   @Override
-  public void startPushPull(long exchangeId, NodeAddress peer, String peerName) {
+  public void startPushPull(long streamId, NodeAddress peer, String peerName) {
     atEveryCall.run();
-    pushPulls.add(new PushPull(exchangeId, peer, peerName));
+    pushPulls.add(new PushPull(streamId, peer, peerName));
   }
 
   @Override
-  public void startRejoin(long exchangeId, @Nullable NodeAddress lost, String lostName) {
+  public void startRejoin(long streamId, @Nullable NodeAddress lost, String lostName) {
     atEveryCall.run();
-    rejoins.add(new Rejoin(exchangeId, lost, lostName));
+    rejoins.add(new Rejoin(streamId, lost, lostName));
   }
 
   @Override
   public void startStreamPing(
-      long exchangeId, NodeAddress peer, String peerName, Ping ping, long deadline) {
+      long streamId, NodeAddress peer, String peerName, Ping ping, long deadline) {
     atEveryCall.run();
-    streamPings.add(new StreamPing(exchangeId, peer, peerName, ping, deadline));
+    streamPings.add(new StreamPing(streamId, peer, peerName, ping, deadline));
   }
 
   @Override

@@ -73,13 +73,13 @@ class RecoveryTest {
         }
       }
       while (streamPings < node.output.streamPings.size()) {
-        end(node.output.streamPings.get(streamPings++).exchangeId(), StreamResult.FAILURE);
+        end(node.output.streamPings.get(streamPings++).streamId(), StreamResult.FAILURE);
       }
       while (pushPulls < node.output.pushPulls.size()) {
-        end(node.output.pushPulls.get(pushPulls++).exchangeId(), StreamResult.SUCCESS);
+        end(node.output.pushPulls.get(pushPulls++).streamId(), StreamResult.SUCCESS);
       }
       while (rejoins < node.output.rejoins.size()) {
-        end(node.output.rejoins.get(rejoins++).exchangeId(), StreamResult.SUCCESS);
+        end(node.output.rejoins.get(rejoins++).streamId(), StreamResult.SUCCESS);
       }
     }
 

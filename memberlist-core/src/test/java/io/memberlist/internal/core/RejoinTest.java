@@ -39,7 +39,7 @@ class RejoinTest {
 
   /** A round ends, whatever it found. */
   private void roundEnds() {
-    node.core.onStreamEnded(lastRound().exchangeId(), StreamResult.FAILURE, node.now);
+    node.core.onStreamEnded(lastRound().streamId(), StreamResult.FAILURE, node.now);
   }
 
   private void dies(String name) {

@@ -32,7 +32,7 @@ class ResyncTest {
     assertThat(node.output.pushPulls.get(0).peer()).isEqualTo(PEER.address());
     assertThat(node.output.pushPulls.get(0).peerName()).isEqualTo("b");
     node.core.onStreamEnded(
-        node.output.pushPulls.get(0).exchangeId(), StreamResult.FAILURE, node.now);
+        node.output.pushPulls.get(0).streamId(), StreamResult.FAILURE, node.now);
     node.pass(Duration.ofHours(1));
     assertThat(node.output.pushPulls).hasSize(1);
   }

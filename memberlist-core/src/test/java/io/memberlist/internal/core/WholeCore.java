@@ -226,7 +226,7 @@ final class WholeCore {
   /** The stream that was started last has ended. */
   void streamEnds(StreamResult result) {
     var last = output.streamPings.get(output.streamPings.size() - 1);
-    core.onStreamEnded(last.exchangeId(), result, now);
+    core.onStreamEnded(last.streamId(), result, now);
   }
 
   Duration sinceStart() {

@@ -21,10 +21,10 @@ class InboxTest {
   void whoMustNotWaitGetsInAlsoWhenTheLaneIsFull() {
     var inbox = new Inbox(10, MANY_BYTES);
     for (int i = 0; i < 1024; i++) {
-      inbox.enter(task("ping"), Urgency.PATIENT, 0);
+      inbox.enter(task("ping"), Urgency.BLOCKING, 0);
     }
 
-    inbox.enter(task("wake"), Urgency.PROMPT, 0);
+    inbox.enter(task("wake"), Urgency.UNBOUNDED, 0);
 
     var drained = new ArrayList<Input>();
     inbox.drainUrgent(drained, 2000);
@@ -83,10 +83,10 @@ class InboxTest {
   void whoMeetsAFullUrgentLaneWaitsForRoom() {
     var inbox = new Inbox(1, 1);
     for (int i = 0; i < 1024; i++) {
-      inbox.enter(task("ping"), Urgency.PATIENT, 0);
+      inbox.enter(task("ping"), Urgency.BLOCKING, 0);
     }
 
-    var waiting = Nodes.inBackground(() -> inbox.enter(task("ack"), Urgency.PATIENT, 0));
+    var waiting = Nodes.inBackground(() -> inbox.enter(task("ack"), Urgency.BLOCKING, 0));
     var batch = new ArrayList<Input>();
     inbox.drainUrgent(batch, 1);
 
@@ -100,10 +100,10 @@ class InboxTest {
     var inbox = new Inbox(1, 1);
     var discarded = Collections.synchronizedList(new ArrayList<String>());
     for (int i = 0; i < 1024; i++) {
-      inbox.enter(discardable("ping", discarded), Urgency.PATIENT, 0);
+      inbox.enter(discardable("ping", discarded), Urgency.BLOCKING, 0);
     }
     var waiting =
-        Nodes.inBackground(() -> inbox.enter(discardable("ack", discarded), Urgency.PATIENT, 0));
+        Nodes.inBackground(() -> inbox.enter(discardable("ack", discarded), Urgency.BLOCKING, 0));
 
     inbox.close();
 

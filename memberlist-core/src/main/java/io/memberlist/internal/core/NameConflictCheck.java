@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * alone does not prove it, since a node that comes back with a new address finds its old one. So
  * whoever is there is asked.
  */
-final class Namesake {
+final class NameConflictCheck {
 
   /** At once, since a packet may be lost. */
   private static final int PINGS = 3;
@@ -27,7 +27,7 @@ final class Namesake {
   private final long timeoutNanos;
   private final Map<Integer, Inquiry> open = new HashMap<>();
 
-  Namesake(Self self, Membership membership, Broadcasts broadcasts) {
+  NameConflictCheck(Self self, Membership membership, Broadcasts broadcasts) {
     this.self = self;
     this.membership = membership;
     this.broadcasts = broadcasts;

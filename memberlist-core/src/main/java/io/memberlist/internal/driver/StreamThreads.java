@@ -1,7 +1,7 @@
 package io.memberlist.internal.driver;
 
+import io.memberlist.internal.guard.AsyncLog;
 import io.memberlist.internal.guard.Guard;
-import io.memberlist.internal.guard.PatientLog;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** Threads for streams, made on demand and ended after 30 s of idleness. */
-final class Streams implements Executor {
+final class StreamThreads implements Executor {
 
   private static final int IDLE_SECONDS = 30;
 
@@ -24,7 +24,7 @@ final class Streams implements Executor {
   private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
 
-  Streams(String node, @Nullable ThreadFactory custom) {
+  StreamThreads(String node, @Nullable ThreadFactory custom) {
     var numbers = new AtomicInteger();
     ThreadFactory factory =
         custom != null
@@ -46,7 +46,7 @@ final class Streams implements Executor {
    */
   private void live(Runnable body) {
     remember(threads);
-    PatientLog.hurry(body);
+    AsyncLog.enableFor(body);
   }
 
   /** Without memory for that the work is done all the same: somebody waits for its end. */

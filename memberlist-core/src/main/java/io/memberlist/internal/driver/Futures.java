@@ -8,9 +8,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Blocking waits for futures, with the exceptions that the API documents. */
-final class Threads {
+final class Futures {
 
-  private Threads() {}
+  private Futures() {}
 
   /**
    * Waits for the answer; what it failed with is thrown. An interrupted thread does not get it,

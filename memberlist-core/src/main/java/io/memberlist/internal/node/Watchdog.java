@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Looks after the node's own threads, queues and socket, so that it can say what is wrong with it
  * instead of seeming well.
  */
-public final class Watch {
+public final class Watchdog {
 
   /** Shorter ones are usual: a busy machine, or a burst of news. */
   private static final Duration STALLED = Duration.ofSeconds(3);
@@ -46,7 +46,7 @@ public final class Watch {
    * @param packets how full the queue of packets is, from 0 to 1
    * @param droppedPackets how many packets the system has dropped so far
    */
-  public Watch(
+  public Watchdog(
       Activity core,
       DoubleSupplier packets,
       Lane callbacks,

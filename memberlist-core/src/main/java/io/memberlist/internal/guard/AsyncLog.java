@@ -15,18 +15,18 @@ import org.slf4j.LoggerFactory;
  * member for dead. So another thread writes the lines. As a rule they are written when the call
  * returns; only a log that has proved to be slow is not waited for.
  */
-public final class PatientLog {
+public final class AsyncLog {
 
-  private static final long PATIENCE_MILLIS = 200;
+  private static final long MAX_WAIT_MILLIS = 200;
   private static final int WAITING_LINES = 1000;
 
-  private static final ThreadLocal<Boolean> HURRIED = ThreadLocal.withInitial(() -> false);
+  private static final ThreadLocal<Boolean> ENABLED = ThreadLocal.withInitial(() -> false);
   private static final AtomicLong LOST = new AtomicLong();
 
   /** One thread for the whole process, while there is something to write. */
   private static final ThreadPoolExecutor WRITER =
       new ThreadPoolExecutor(
-          1, 1, 1, TimeUnit.SECONDS, new ArrayBlockingQueue<>(WAITING_LINES), PatientLog::thread);
+          1, 1, 1, TimeUnit.SECONDS, new ArrayBlockingQueue<>(WAITING_LINES), AsyncLog::thread);
 
   private static volatile boolean slow;
 
@@ -34,7 +34,7 @@ public final class PatientLog {
     WRITER.allowCoreThreadTimeOut(true);
   }
 
-  private PatientLog() {}
+  private AsyncLog() {}
 
   private static Thread thread(Runnable body) {
     var thread = new Thread(body, "memberlist-log");
@@ -43,18 +43,18 @@ public final class PatientLog {
   }
 
   /** Runs the body of a thread whose lines must not hold it up. */
-  public static void hurry(Runnable body) {
-    HURRIED.set(true);
+  public static void enableFor(Runnable body) {
+    ENABLED.set(true);
     try {
       body.run();
     } finally {
-      HURRIED.remove();
+      ENABLED.remove();
     }
   }
 
   /** Writes a line: right here on the application's threads, as it expects it. */
   public static void write(Runnable line) {
-    if (!HURRIED.get()) {
+    if (!ENABLED.get()) {
       line.run();
       return;
     }
@@ -62,7 +62,7 @@ public final class PatientLog {
     try {
       var written = WRITER.submit(() -> write(line, author));
       if (!slow) {
-        written.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+        written.get(MAX_WAIT_MILLIS, TimeUnit.MILLISECONDS);
       }
     } catch (TimeoutException e) {
       slow = true;

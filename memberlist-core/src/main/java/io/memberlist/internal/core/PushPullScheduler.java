@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Periodic push/pulls with random members, less often in large clusters; and one more with a peer a
  * little after a join, for what the peer did not yet know when many nodes joined at once.
  */
-final class PushPulls {
+final class PushPullScheduler {
 
   private static final long SECOND = 1_000_000_000;
 
@@ -18,9 +18,9 @@ final class PushPulls {
   private final MemberTable table;
   private final long intervalNanos;
   private TimerQueue.@Nullable Timer timer;
-  private long exchange;
+  private long streamId;
 
-  PushPulls(Self self) {
+  PushPullScheduler(Self self) {
     this.self = self;
     this.table = self.table;
     this.intervalNanos = self.config.pushPullInterval().toNanos();
@@ -28,7 +28,7 @@ final class PushPulls {
 
   /**
    * Warm start of a simulation: as if it had been going on for long among the nodes known now, so
-   * that the first exchange comes at any moment of a whole waiting time.
+   * that the first push/pull comes at any moment of a whole waiting time.
    */
   void warm(long now) {
     long waiting = Formulas.pushPullInterval(intervalNanos, table.size());
@@ -48,7 +48,7 @@ final class PushPulls {
 
   /** As if it had not been running: {@link Core#recover}. */
   void restart(long now) {
-    self.acks.abandonStream(exchange);
+    self.acks.abandonStream(streamId);
     if (timer != null) {
       self.timers.cancel(timer);
       schedule(now);
@@ -60,11 +60,11 @@ final class PushPulls {
     if (self.config.join().resync()) {
       long spread = Math.max(SECOND, table.size() * SPREAD_NANOS_PER_NODE);
       self.timers.schedule(
-          now + SECOND + self.random.nextLong(spread + 1), at -> exchange(peer, (r, end) -> {}));
+          now + SECOND + self.random.nextLong(spread + 1), at -> pushPull(peer, (r, end) -> {}));
     }
   }
 
-  /** One waiting time from now on; the next one begins when the exchange has ended. */
+  /** One waiting time from now on; the next one begins when the push/pull has ended. */
   private void schedule(long now) {
     long waiting = Formulas.pushPullInterval(intervalNanos, table.size());
     timer = self.timers.schedule(now + waiting, this::run);
@@ -75,12 +75,12 @@ final class PushPulls {
     if (peer == null) {
       schedule(now);
     } else {
-      exchange = exchange(peer, (result, end) -> schedule(end));
+      streamId = pushPull(peer, (result, end) -> schedule(end));
     }
   }
 
   /** Starts a push/pull and returns its number. */
-  long exchange(PeerAddress peer, AckHandlers.StreamHandler ending) {
+  long pushPull(PeerAddress peer, AckHandlers.StreamHandler ending) {
     long id = self.acks.beginStream(ending);
     self.output.startPushPull(id, peer.address(), peer.name());
     return id;

@@ -14,7 +14,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** A join of a node whose name somebody else has. */
-class NamesakeTest {
+class NameConflictCheckTest {
 
   private static final PushNodeState OTHER_ME = record("me", "elsewhere", NodeState.ALIVE);
   private static final PushNodeState PEER = record("peer", "peer", NodeState.ALIVE);

@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Gives each stream that a peer opens a thread of its own, as long as there are not too many. */
-final class StreamAcceptance implements StreamListener {
+final class StreamAcceptor implements StreamListener {
 
   /** Streams of peers that watch this process: one as a rule, more while many start. */
   private static final int MAX_STANDING = 32;
@@ -29,7 +29,7 @@ final class StreamAcceptance implements StreamListener {
   private final AtomicBoolean lookingForRoom = new AtomicBoolean();
   private final AtomicInteger accepted = new AtomicInteger();
 
-  StreamAcceptance(Member member, ThreadedPlace place) {
+  StreamAcceptor(Member member, ThreadedPlace place) {
     this.member = member;
     this.place = place;
     this.limit = member.config().limits().streams();
@@ -40,17 +40,17 @@ final class StreamAcceptance implements StreamListener {
     member.measurements().count(Metric.TCP_ACCEPT);
     long deadline = place.nanos() + member.config().tcpTimeout().toNanos();
     if (accepted.incrementAndGet() > limit) {
-      turnAway(connection, "more than " + limit + " streams at once");
+      reject(connection, "more than " + limit + " streams at once");
       return;
     }
     try {
       place.execute(() -> serve(connection, deadline));
     } catch (RejectedExecutionException e) {
-      turnAway(connection, "no thread");
+      reject(connection, "no thread");
     }
   }
 
-  private void turnAway(StreamConnection connection, String why) {
+  private void reject(StreamConnection connection, String why) {
     accepted.decrementAndGet();
     if (!place.closed()) {
       member.measurements().count(Metric.STREAMS_REFUSED_BUSY);

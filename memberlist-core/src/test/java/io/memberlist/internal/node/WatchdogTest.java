@@ -10,7 +10,7 @@ import io.memberlist.Problem;
 import io.memberlist.Problem.Code;
 import io.memberlist.internal.core.MemberEvent.Change;
 import io.memberlist.internal.core.MemberEvent.Kind;
-import io.memberlist.internal.node.Watch.Activity;
+import io.memberlist.internal.node.Watchdog.Activity;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** What a node finds wrong with itself. No test waits: the watch is asked as if it were later. */
-class WatchTest {
+class WatchdogTest {
 
   private final CountDownLatch entered = new CountDownLatch(1);
   private final CountDownLatch goOn = new CountDownLatch(1);
@@ -55,7 +55,8 @@ class WatchTest {
           4,
           1000,
           measurements);
-  private final Watch watch = new Watch(core, () -> 0, callbacks, messages, dropped::get, clock);
+  private final Watchdog watch =
+      new Watchdog(core, () -> 0, callbacks, messages, dropped::get, clock);
 
   private void block() {
     entered.countDown();

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class PushPullsTest {
+class PushPullSchedulerTest {
 
   /** LAN: every 30 s, without probes, which would find out that nobody is there. */
   private final WholeCore node = WholeCore.random(c -> c.probeInterval(Duration.ZERO));
@@ -25,7 +25,7 @@ class PushPullsTest {
 
   private void exchangeEnds() {
     var last = node.output.pushPulls.get(node.output.pushPulls.size() - 1);
-    node.core.onStreamEnded(last.exchangeId(), StreamResult.FAILURE, node.now);
+    node.core.onStreamEnded(last.streamId(), StreamResult.FAILURE, node.now);
   }
 
   private void knowing(int others) {
