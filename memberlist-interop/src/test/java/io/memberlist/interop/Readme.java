@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The commands and snippets of the README, as a reader copies them. */
+/** The commands and snippets of the README or another page, as a reader copies them. */
 final class Readme {
 
   static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
@@ -26,7 +26,11 @@ final class Readme {
   }
 
   static Readme read() throws IOException {
-    return new Readme(Files.readString(ROOT.resolve("README.md")));
+    return read("README.md");
+  }
+
+  static Readme read(String page) throws IOException {
+    return new Readme(Files.readString(ROOT.resolve(page)));
   }
 
   /** The only snippet of the language that contains the text. */
@@ -61,7 +65,7 @@ final class Readme {
 
   private static String only(String what, List<String> found) {
     if (found.size() != 1) {
-      throw new AssertionError("the README should have one " + what + ", but has " + found);
+      throw new AssertionError("the page should have one " + what + ", but has " + found);
     }
     return found.get(0);
   }

@@ -4,6 +4,9 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.memberlist.Config;
+import io.memberlist.Keyring;
+import io.memberlist.Memberlist;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -117,6 +120,48 @@ class ReadmeTest {
     second.close();
 
     awaitLine(first, Pattern.compile(" is gone: FAILED"));
+
+    awaitLine(startFromArchive(settings), Pattern.compile(" joined, members: 2"));
+  }
+
+  private ExternalProcess startFromArchive(Map<String, String> settings) throws Exception {
+    var page = Readme.read("docs/deployment.md");
+    Files.copy(
+        folder.resolve("orders/target/orders-0.0.1-SNAPSHOT.jar"), folder.resolve("orders.jar"));
+    run(folder, page.command("java -Djarmode"));
+    run(folder, page.command("java -XX:ArchiveClassesAtExit"));
+    assertThat(folder.resolve("app/orders.jsa")).isNotEmptyFile();
+    var command = page.command("java -XX:SharedArchiveFile") + " --memberlist.bind-port=0";
+    return start("archived", folder, command, settings);
+  }
+
+  @Test
+  void theCommandLineListsAClusterWithTheKeyThatTheManualCreates() throws Exception {
+    var key = run(folder, Readme.read("docs/security.md").command("openssl")).strip();
+    var keyFile = Files.writeString(folder.resolve("key"), key + "\n");
+    var page = Readme.read("docs/cli.md");
+    var config = Config.lan().name("orders-1").bindAddr("127.0.0.1").bindPort(0).label("prod");
+
+    try (var node = Memberlist.create(config.secretKey(Keyring.parseKey(key)).build())) {
+      for (var source : List.of("file:", "env:")) {
+        var command =
+            page.command("memberlist members --join 10.0.0.5 --label prod --key " + source)
+                .replace("10.0.0.5", node.localNode().addressText())
+                .replace("/run/secrets/gossip-key", keyFile.toString());
+        var script = "env GOSSIP_KEY=" + key + " memberlist-cli/bin/" + command;
+        assertThat(run(Readme.ROOT, script)).contains("orders-1");
+      }
+    }
+  }
+
+  @Test
+  void dockerComposeAcceptsTheExample() throws Exception {
+    var version = run(folder, "sh -c 'docker compose version || true'");
+    assumeTrue(version.contains("Compose version"), "Docker Compose is not installed");
+    write("compose.yaml", Readme.read("docs/deployment.md").snippet("yaml", "services:"));
+
+    assertThat(run(folder.resolve("orders"), "env GOSSIP_KEY=secret docker compose config"))
+        .contains("replicas: 3", "MEMBERLIST_SECRETKEY: secret");
   }
 
   /** Spring Security is on the class path of no module, since it would guard their tests. */
