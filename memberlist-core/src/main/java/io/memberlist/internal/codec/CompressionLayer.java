@@ -29,8 +29,12 @@ public final class CompressionLayer {
   private static final int MOST =
       (int) Math.min(MAX_OUTPUT, Math.max(ALWAYS, Runtime.getRuntime().maxMemory() / 8));
 
+  /** An idle cluster sends only pings and acks, which are too short to be compressed. */
+  private static final int PLAIN_PACKETS_UNTIL_IDLE = 16;
+
   private final LzwEncoder encoder = new LzwEncoder();
   private @Nullable LzwDecoder decoder;
+  private int plainPackets;
   private int left = MOST;
 
   /**
@@ -54,6 +58,9 @@ public final class CompressionLayer {
 
   /** Begins with another datagram, of that length. */
   void renew(int length) {
+    if (++plainPackets == PLAIN_PACKETS_UNTIL_IDLE) {
+      decoder = null; // an idle node need not keep its tables
+    }
     left = Math.min(MOST, Math.max(ALWAYS, left + RATIO * length));
   }
 
@@ -75,6 +82,7 @@ public final class CompressionLayer {
     }
     var lzw = decoder == null ? new LzwDecoder() : decoder;
     decoder = lzw;
+    plainPackets = 0;
     try {
       return Buf.of(lzw.decode(Buf.of(data), left));
     } finally {

@@ -119,7 +119,8 @@ final class LzwEncoder {
    */
   private void chooseTable(int inputLength) {
     used = Math.min(LARGEST_TABLE, 4 * Integer.highestOneBit(inputLength | 64));
-    if (used > table.length) {
+    // also shrinks, so that an idle node does not keep the table of its busiest moment
+    if (used > table.length || used < table.length / 4) {
       table = new int[used];
     }
     shift = Integer.numberOfLeadingZeros(used) + 1;
