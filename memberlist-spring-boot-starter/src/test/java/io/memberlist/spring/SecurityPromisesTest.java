@@ -32,7 +32,7 @@ class SecurityPromisesTest {
           set but empty, the application does not | STARTER | autoconfigure/TypedSettingsTest | anEmptySecretNeverMeansNoEncryption
           never show it                           | STARTER | autoconfigure/actuate/SecretsTest | noKeyAppearsInAnyEndpointOrOnThePageOrInTheLog
           of all members, but no keys             | STARTER | autoconfigure/actuate/SecretsTest | noKeyAppearsInAnyEndpointOrOnThePageOrInTheLog
-          Most old news is ignored                | CORE    | internal/core/DeadTest | dead_07_alive_08_def_55_replayedAliveDoesNotRevive
+          Members ignore most outdated                | CORE    | internal/core/DeadTest | dead_07_alive_08_def_55_replayedAliveDoesNotRevive
           Members with another label, or with none | CORE   | internal/driver/LabelTest | lab_15_to_18_nodesWithOneLabelJoinOthersDoNot
           Members with an address elsewhere       | CORE    | internal/driver/AllowListTest | cidr_07_cidr_08_aNodeFromElsewhereIsListedByNobodyButItself
           Three rolling restarts keep the         | CORE    | internal/driver/EncryptionTransitionTest | enc_06_to_enc_10_leave_02_sixRestartsWithoutLosingTheCluster

@@ -107,7 +107,10 @@ final class Suspicions {
     arm(name, suspicion, now);
   }
 
-  /** Another member has the same suspicion; false if that is not new, or nobody waits for it. */
+  /**
+   * Counts another accuser, which shortens the suspicion. Returns false if that member was already
+   * counted, or if the suspicion has all the confirmations it needs.
+   */
   boolean confirm(String name, Suspicion suspicion, String from, long now) {
     if (!suspicion.unconfirmed() || suspicion.accusers.contains(from)) {
       return false;
