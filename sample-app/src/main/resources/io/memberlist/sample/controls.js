@@ -54,7 +54,7 @@ export function start({ state, ui, changed, base }) {
       });
       message = answer.ok ? '' : (await answer.json()).error;
     } catch {
-      message = 'The application does not answer.';
+      message = 'The application is not responding.';
     }
     await refresh();
     commanded.clear();

@@ -238,7 +238,7 @@ public final class UiHub {
       current.forEach(client -> look(client, now));
       stopIfUnwatched();
     } catch (Throwable e) { // or there would be no further tick
-      log.error("The live page could not be brought up to date", e);
+      log.error("Failed to update the live page", e);
     }
   }
 

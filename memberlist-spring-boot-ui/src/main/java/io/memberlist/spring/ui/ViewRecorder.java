@@ -86,7 +86,7 @@ public final class ViewRecorder implements EventDelegate, ConflictDelegate {
 
   @Override
   public void notifyRejoin(JoinResult result) {
-    note("joined-cluster", null, "found " + result.others() + " lost members again");
+    note("joined-cluster", null, "Reconnected to " + result.others() + " of the missing members");
   }
 
   private synchronized void add(String kind, Node node, List<String> by) {

@@ -65,7 +65,7 @@ final class DemoCommands implements DisposableBean {
     limit();
     if (count < 1 || nodes.all().size() + count > DemoNodes.LIMIT) {
       throw new RefusedException(
-          HttpStatus.CONFLICT, "at most " + DemoNodes.LIMIT + " demo nodes are possible");
+          HttpStatus.CONFLICT, "the demo is limited to " + DemoNodes.LIMIT + " nodes");
     }
     var started = new ArrayList<String>();
     for (int i = 0; i < count; i++) {
@@ -88,7 +88,7 @@ final class DemoCommands implements DisposableBean {
 
   void leave(String name) {
     var node = running(name);
-    run("let " + name + " leave", name, node::leave);
+    run("told " + name + " to leave", name, node::leave);
   }
 
   void pause(String name, Duration time) {
@@ -100,19 +100,19 @@ final class DemoCommands implements DisposableBean {
 
   void resume(String name) {
     var node = running(name);
-    run("let " + name + " go on", null, node::resume);
+    run("resumed " + name, null, node::resume);
   }
 
   void slow(String name, Duration delay, double loss) {
     var node = running(name);
     check(delay, Duration.ZERO, MOST_DELAY, "delay");
     if (!(loss >= 0 && loss <= MOST_LOSS)) {
-      throw new RefusedException(HttpStatus.BAD_REQUEST, "loss must be 0 to " + MOST_LOSS);
+      throw new RefusedException(HttpStatus.BAD_REQUEST, "loss must be between 0 and " + MOST_LOSS);
     }
     var slowness = new DemoLink.Slowness(delay, loss);
     var text =
         slowness.equals(DemoLink.Slowness.NONE)
-            ? "made " + name + " quick again"
+            ? "restored " + name + " to full speed"
             : "slowed " + name + " down by " + delay.toMillis() + " ms";
     run(text, null, () -> node.slow(slowness));
   }
@@ -121,9 +121,9 @@ final class DemoCommands implements DisposableBean {
     limit();
     var node = node(name);
     if (node.running()) {
-      throw new RefusedException(HttpStatus.CONFLICT, name + " runs");
+      throw new RefusedException(HttpStatus.CONFLICT, name + " is already running");
     }
-    run("started " + name + " again", name, () -> node.start(nodes.seeds()));
+    run("restarted " + name, name, () -> node.start(nodes.seeds()));
   }
 
   void tags(String name, Map<String, String> tags) {
@@ -132,7 +132,7 @@ final class DemoCommands implements DisposableBean {
     if (bytes > MOST_TAG_BYTES) {
       throw new RefusedException(
           HttpStatus.BAD_REQUEST,
-          "the tags need " + bytes + " bytes, there is room for " + MOST_TAG_BYTES);
+          "the tags need " + bytes + " bytes, but the limit is " + MOST_TAG_BYTES);
     }
     run("changed the tags of " + name, null, () -> tag(node, tags));
   }
@@ -141,7 +141,7 @@ final class DemoCommands implements DisposableBean {
     try {
       node.tag(tags);
     } catch (NodeMetadataException e) {
-      log.info("Tags of {} were refused: {}", node.name(), e.getMessage());
+      log.info("Could not update the tags of {}: {}", node.name(), e.getMessage());
     }
   }
 
@@ -192,7 +192,7 @@ final class DemoCommands implements DisposableBean {
     }
     if (text == null || text.isBlank() || text.length() > MOST_TEXT) {
       throw new RefusedException(
-          HttpStatus.BAD_REQUEST, "an event has 1 to " + MOST_TEXT + " characters of text");
+          HttpStatus.BAD_REQUEST, "the event text must be 1 to " + MOST_TEXT + " characters long");
     }
     say(null, "sent an event from " + (node == null ? own : node.name()));
     var note = new Note(text);
@@ -230,7 +230,7 @@ final class DemoCommands implements DisposableBean {
     limit();
     var node = node(name);
     if (!node.running()) {
-      throw new RefusedException(HttpStatus.CONFLICT, name + " does not run");
+      throw new RefusedException(HttpStatus.CONFLICT, name + " is not running");
     }
     return node;
   }
@@ -251,7 +251,7 @@ final class DemoCommands implements DisposableBean {
           try {
             command.run();
           } catch (RuntimeException e) {
-            log.error("A command of the page failed: {}", text, e);
+            log.error("Demo command failed: {}", text, e);
           }
         });
   }
@@ -269,7 +269,8 @@ final class DemoCommands implements DisposableBean {
       }
       if (lately.size() >= PER_SECOND) {
         throw new RefusedException(
-            HttpStatus.TOO_MANY_REQUESTS, "at most " + PER_SECOND + " commands a second");
+            HttpStatus.TOO_MANY_REQUESTS,
+            "too many commands; the limit is " + PER_SECOND + " per second");
       }
       lately.addLast(now);
     }

@@ -77,7 +77,7 @@ class DemoConfiguration {
   DemoGuard demoGuard(SampleProperties properties, Environment environment) {
     var address = environment.getProperty("server.address", "all addresses");
     log.info(
-        "Controls are on, listening on {}",
+        "Demo controls enabled, listening on {}",
         address.equals(DemoNodes.LOOPBACK) ? "loopback only" : address);
     return new DemoGuard(properties.allowedHosts());
   }

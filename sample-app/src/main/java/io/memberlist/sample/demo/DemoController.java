@@ -172,7 +172,8 @@ class DemoController {
       return DurationStyle.detectAndParse(text == null ? otherwise : text);
     } catch (IllegalArgumentException e) {
       throw new RefusedException(
-          HttpStatus.BAD_REQUEST, "\"" + text + "\" is no duration; write 500ms or 3s");
+          HttpStatus.BAD_REQUEST,
+          "\"" + text + "\" is not a valid duration; use a value like 500ms or 3s");
     }
   }
 
@@ -183,7 +184,7 @@ class DemoController {
 
   @ExceptionHandler
   ResponseEntity<Map<String, String>> unreadable(HttpMessageNotReadableException e) {
-    return answer(HttpStatus.BAD_REQUEST, "the body is not the JSON that this command takes");
+    return answer(HttpStatus.BAD_REQUEST, "the request body is not valid JSON for this command");
   }
 
   private static ResponseEntity<Map<String, String>> answer(HttpStatus status, String error) {

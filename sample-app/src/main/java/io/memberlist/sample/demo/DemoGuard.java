@@ -48,13 +48,13 @@ final class DemoGuard extends OncePerRequestFilter {
   private @Nullable String refusal(HttpServletRequest request) {
     var host = request.getHeader("Host");
     if (!knownHost(host)) {
-      return "this name is not one of the application's: set sample.allowed-hosts";
+      return "this host name is not allowed: add it to sample.allowed-hosts";
     }
     if (READING.contains(request.getMethod())) {
       return null;
     }
     if (!sameOrigin(request, host)) {
-      return "commands are taken from the application's page only";
+      return "commands are only accepted from the application's own page";
     }
     if (!request.getRequestURI().startsWith(request.getContextPath() + DemoController.PATH)) {
       return null;

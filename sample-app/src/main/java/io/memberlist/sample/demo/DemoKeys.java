@@ -91,7 +91,7 @@ final class DemoKeys {
       all.forEach(ring -> change(ring, key));
     } catch (IllegalArgumentException e) {
       next = Step.ADD;
-      throw refused("somebody else has changed the keys; begin again");
+      throw refused("the keys were changed elsewhere; start over");
     }
     var done = new Done(next, fingerprint(key), all.size());
     next = Step.values()[(next.ordinal() + 1) % Step.values().length];

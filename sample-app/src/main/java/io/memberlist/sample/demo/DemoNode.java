@@ -105,7 +105,7 @@ final class DemoNode {
     try {
       memberlist.leave(LEAVE);
     } catch (MemberlistException e) {
-      log.info("{} left: {}", name(), e.getMessage());
+      log.info("{} could not leave gracefully: {}", name(), e.getMessage());
     } finally {
       memberlist.shutdown();
     }

@@ -131,7 +131,7 @@ final class DemoTransport implements Transport {
       Thread.sleep(time.toMillis());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("Connection was given up");
+      throw new InterruptedIOException("Interrupted while connecting");
     }
   }
 

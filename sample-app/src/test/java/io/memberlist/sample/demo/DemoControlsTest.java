@@ -133,7 +133,7 @@ class DemoControlsTest {
     var refused =
         command("PUT", "/demo/nodes/demo-1/tags", "{\"zone\":\"" + "z".repeat(600) + "\"}");
     assertThat(refused.statusCode()).isEqualTo(400);
-    assertThat(refused.body()).contains("there is room for 512");
+    assertThat(refused.body()).contains("the limit is 512");
   }
 
   @Test
@@ -188,7 +188,7 @@ class DemoControlsTest {
     assertThat(command("POST", "/demo/nodes/nobody/kill", "{}"))
         .satisfies(refused(404, "no demo node nobody"));
     assertThat(command("POST", "/demo/nodes/demo-1/pause", "{\"for\":\"soon\"}"))
-        .satisfies(refused(400, "is no duration"));
+        .satisfies(refused(400, "is not a valid duration"));
     assertThat(command("PUT", "/demo/cut", "{\"groups\":[[\"x\"],[\"own\"]]}"))
         .satisfies(refused(400, "x is unknown"));
     assertThat(command("POST", "/demo/events", "{\"text\":\"" + "x".repeat(201) + "\"}"))

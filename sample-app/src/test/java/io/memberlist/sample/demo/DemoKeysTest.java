@@ -72,7 +72,7 @@ class DemoKeysTest {
 
   @Test
   void theLogSaysThatThereAreControlsAndForWhom(CapturedOutput output) {
-    assertThat(output).contains("Controls are on, listening on loopback only");
+    assertThat(output).contains("Demo controls enabled, listening on loopback only");
   }
 
   private List<byte[]> keys(int node) {

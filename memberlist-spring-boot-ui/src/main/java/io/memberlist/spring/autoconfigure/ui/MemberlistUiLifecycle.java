@@ -37,7 +37,7 @@ final class MemberlistUiLifecycle
     var port = environment.getProperty("local.server.port");
     if (port != null) {
       log.info(
-          "The live page, for everybody who can reach it: {}://localhost:{}{}{}/",
+          "Live page (no access control of its own): {}://localhost:{}{}{}/",
           environment.containsProperty("server.ssl.bundle")
                   || environment.containsProperty("server.ssl.key-store")
               ? "https"

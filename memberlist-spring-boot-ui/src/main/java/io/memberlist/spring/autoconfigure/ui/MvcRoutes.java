@@ -108,7 +108,7 @@ final class MvcRoutes {
     @Override
     public void send(Frame frame) throws IOException {
       if (end.getCount() == 0) {
-        throw new IOException("the page is gone");
+        throw new IOException("the client disconnected");
       }
       if (first) {
         sse.retry(Duration.ofSeconds(2));
@@ -123,7 +123,7 @@ final class MvcRoutes {
     @Override
     public void heartbeat() throws IOException {
       if (end.getCount() == 0) {
-        throw new IOException("the page is gone");
+        throw new IOException("the client disconnected");
       }
       sse.comment("hb");
       sse.send();

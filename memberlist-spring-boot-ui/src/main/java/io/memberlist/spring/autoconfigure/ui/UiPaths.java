@@ -45,7 +45,9 @@ final class UiPaths {
     var path = properties.getPath();
     if (!path.startsWith("/") || path.chars().anyMatch(c -> "*{}?# ".indexOf(c) >= 0)) {
       throw new InvalidConfigurationPropertyValueException(
-          "memberlist.ui.path", path, "It must begin with / and have no pattern in it.");
+          "memberlist.ui.path",
+          path,
+          "It must begin with / and must not contain wildcards or variables.");
     }
     return path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
   }

@@ -154,10 +154,10 @@ final class WebFluxRoutes {
         demand.acquire();
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        throw new IOException("the page takes nothing", e);
+        throw new IOException("the client stopped reading", e);
       }
       if (emitter.isCancelled()) {
-        throw new IOException("the page is gone");
+        throw new IOException("the client disconnected");
       }
       emitter.next(event);
     }

@@ -215,9 +215,9 @@ export class Stream {
         this.state.problem = 'Not allowed – sign in and reload';
       } else if (answer.status === 404) {
         clearTimeout(this.#timer);
-        this.state.problem = 'The page was switched off';
+        this.state.problem = 'The live page has been disabled';
       } else if (answer.ok) {
-        this.state.problem = 'Too many pages are open – waiting for a place';
+        this.state.problem = 'Too many pages are open – waiting for one to close';
       }
     } catch {
       this.state.problem = null;

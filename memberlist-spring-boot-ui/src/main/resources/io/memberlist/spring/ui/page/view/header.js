@@ -38,14 +38,14 @@ export function bar(state, ui) {
     return html`<div><span>${state.problem}</span></div>`;
   }
   if (ui.defect) {
-    return html`<div><span>The page has a defect: ${ui.defect} – reload</span></div>`;
+    return html`<div><span>Something went wrong: ${ui.defect}. Please reload the page.</span></div>`;
   }
   if (state.connection !== 'lost') {
     return nothing;
   }
   const silent = performance.now() - state.lastHeard;
   const wait = Math.max(0, state.retryAt - performance.now());
-  return html`<div><span>Connection to this application lost ${seconds(silent)} ago – what you see is old.
+  return html`<div><span>Connection to this application lost ${seconds(silent)} ago – this view is out of date.
     ${wait > 0 ? `Trying again in ${seconds(wait)}.` : 'Trying again.'}</span>
     <button type="button" @click=${ui.retry}>Try now</button></div>`;
 }
