@@ -12,7 +12,10 @@ import io.memberlist.Keyring;
 public record PageHead(String application, boolean traffic) {
 
   private static final int VERSION = 1;
-  private static final String ABOUT = "https://github.com/hashicorp/memberlist";
+
+  /** Must match the URL in the root POM; {@code FirstScreenTest} checks that. */
+  private static final String ABOUT = "https://memberlist.io";
+
   private static final int PATCHES_PER_SECOND = 4;
 
   String json(String instance, long now, ClusterViews views) {

@@ -3,7 +3,10 @@ package io.memberlist.sample.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.sample.Sample;
+import java.io.File;
 import java.util.List;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.xpath.XPathFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -86,5 +89,21 @@ class FirstScreenTest {
     var picture = browser.all("#picture").get(0).getRect();
     assertThat(browser.all("#detail").get(0).getRect().x).isGreaterThan(picture.x + picture.width);
     assertThat(browser.script(BEYOND)).as("beyond the screen").isEqualTo(List.of());
+  }
+
+  @Test
+  void theProductNameLinksToTheHomePageInThePom(Browser browser) throws Exception {
+    var pom =
+        DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(new File("../pom.xml"));
+    var home = XPathFactory.newInstance().newXPath().evaluate("/project/url", pom);
+    browser.go(sample.url());
+    browser.awaitVerdict("5 members, all healthy");
+
+    browser.click("[aria-label^=Help]");
+
+    assertThat(browser.all("header a, #help a"))
+        .hasSize(2)
+        .extracting(link -> link.getText() + " " + link.getDomAttribute("href"))
+        .containsOnly("Memberlist for Java " + home);
   }
 }

@@ -20,5 +20,5 @@ export function help(ui, about = '') {
       others try as well. If it does not answer them either, it is suspected, and some seconds later it counts as missing.</p>
     <p class="soft">You see what one member knows. A message takes less than a millisecond; in the picture it takes nearly a
       second, so that you can see it. Of many messages a part is shown.</p>
-    <p class="soft">Memberlist for Java is an independent implementation of the protocol of <a href=${about} rel="noreferrer">HashiCorp’s memberlist</a>.</p>`;
+    <p class="soft"><a href=${about} rel="noreferrer">Memberlist for Java</a> is an independent implementation of HashiCorp’s memberlist protocol.</p>`;
 }
