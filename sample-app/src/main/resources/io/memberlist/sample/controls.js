@@ -6,16 +6,16 @@ const TOUR = [
   ['Kill a member', 'and see how the others find out.', 'Kill', 'kill',
     'Nobody is notified. A ping goes unanswered, others try as well, and only then is the member suspected. If it does not speak up in time, it counts as missing.',
     (s) => s.stories.some((x) => did(x, 'killed') && has(x, 'everybody-knows'))],
-  ['Pause one for 3 seconds', 'and see how it keeps its place.', 'Pause', 'pause',
-    'The suspicion reaches the suspect, too. It tells everybody that it is alive, so a short pause costs nobody its place.',
+  ['Pause one for 3 seconds', 'and see it stay in the cluster.', 'Pause', 'pause',
+    'The suspicion reaches the suspect, too. It tells everybody that it is alive, so a short pause does not get it removed.',
     (s) => s.stories.some((x) => did(x, 'paused') && has(x, 'refuted'))],
   ['Cut the network in two', 'and see what each side believes.', 'Cut', 'cut',
     'Pings no longer get through, so each side reports the other as missing.',
     (s) => (s.groups?.length ?? 1) > 1],
-  ['Heal the network', 'and see how both sides find each other.', 'Heal', 'heal',
-    'Nodes remember whom they have lost and go on trying to reach them. The first that answers brings both sides together.',
+  ['Heal the network', 'and see both sides reconnect.', 'Heal', 'heal',
+    'Nodes remember the members they have lost and keep trying to reach them. The first that answers brings both sides together.',
     (s, seen) => seen.cut && (s.groups?.length ?? 1) === 1],
-  ['Slow a member down', 'and see how it doubts itself.', 'Slow down', 'slow',
+  ['Slow a member down', 'and see it give others more time.', 'Slow down', 'slow',
     'A slow member cannot tell whether others are silent or it is late itself. So it counts its own failures, and gives the others more time.',
     (s, seen) => seen.doubted],
 ];
@@ -125,7 +125,7 @@ export function start({ state, ui, changed, base }) {
       ${button('add', 'Add a member')}${demo.cut ? button('heal', 'Heal the network') : button('cut', 'Cut the network')}
       <details class="more-commands"><summary>More</summary><div>${button('key', KEYS[demo.keys] ?? 'Change the key', noKey)}
         ${button('tags', 'Change a tag')}
-        <label for="event-text">Text of an event</label>
+        <label for="event-text">Event text</label>
         <input id="event-text" maxlength="200" .value=${text} @input=${(e) => { text = e.target.value; }}>${button('event', 'Send to all')}</div></details></div>`;
   }
 
@@ -145,10 +145,10 @@ export function start({ state, ui, changed, base }) {
     // without this the button would offer the next member, and a double click would hit two
     const underWay = effect ? demo.nodes.some((n) => status(n.name) === effect && isMember(n.name)) : (command === 'cut') === Boolean(demo.cut);
     const possible = !underWay && (!effect || name);
-    return html`<div class="line"><p><b id="tour-head">${at + 1}/${TOUR.length} ${what}</b> <span class="soft">${shows}</span></p>
+    return html`<div class="line"><p><b id="tour-head">${at + 1}/${TOUR.length} ${what}</b><br><span class="soft">${shows}</span></p>
       <button type="button" id="tour-do" data-tour=${command} aria-disabled=${possible ? 'false' : 'true'}
         @click=${() => { if (possible) commands[command](name); }}>${underWay ? 'Watch…' : effect && name ? `${label} ${name}` : label}</button></div>
-      <details class="soft"><summary>Why</summary>${why}</details>`;
+      <details class="soft"><summary>How it works</summary>${why}</details>`;
   }
 
   ui.truth = (name) => (status(name) === 'running' ? undefined : status(name));

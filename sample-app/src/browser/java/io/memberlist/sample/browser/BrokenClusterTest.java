@@ -65,7 +65,8 @@ class BrokenClusterTest {
     assertThat(browser.text("#story"))
         .containsSubsequence(
             "You killed demo-1", "demo-1 is suspected", "demo-1 is missing", "Everybody knows");
-    assertThat(browser.content("#figures")).contains("demo-1 is missing", "demo-1, from its end");
+    assertThat(browser.content("#figures"))
+        .contains("demo-1 is missing", "demo-1, from when it stopped");
     assertThat(browser.driver().getTitle()).isEqualTo("✕ 1 missing – sample");
     assertThat(browser.all("#matrix td.tone-dead")).hasSize(4);
     assertThat(browser.all("#picture .node.dead")).hasSize(1);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.memberlist.sample.Sample;
 import java.io.File;
 import java.util.List;
+import java.util.Map;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.xpath.XPathFactory;
 import org.junit.jupiter.api.AfterAll;
@@ -28,15 +29,23 @@ class FirstScreenTest {
       })).observe({ type: 'layout-shift', buffered: true });\
       """;
 
-  /** Members, their names, and the first command, as far as they are not wholly on the screen. */
+  /** Members, their names, and the first commands, as far as they are not wholly on the screen. */
   private static final String BEYOND =
       """
-      return [...document.querySelectorAll('#verdict, .stage, .node .disc, .node text, [data-command=cut]')]
+      return [...document.querySelectorAll('#verdict, .stage, .node .disc, .node text, [data-command=cut], #tour-do')]
         .filter((e) => {
           const box = e.getBoundingClientRect();
           return box.width === 0 || box.top < 0 || box.left < 0 || box.bottom > innerHeight || box.right > innerWidth;
         })
         .map((e) => e.outerHTML.slice(0, 100));\
+      """;
+
+  /** The labels of the buttons whose background is neither white nor transparent. */
+  private static final String FILLED =
+      """
+      return [...document.querySelectorAll('button')]
+        .filter((e) => !['rgb(255, 255, 255)', 'rgba(0, 0, 0, 0)'].includes(getComputedStyle(e).backgroundColor))
+        .map((e) => e.textContent);\
       """;
 
   private static Sample sample;
@@ -105,5 +114,23 @@ class FirstScreenTest {
         .hasSize(2)
         .extracting(link -> link.getText() + " " + link.getDomAttribute("href"))
         .containsOnly("Memberlist for Java " + home);
+  }
+
+  @Test
+  void oneButtonStandsOutAndRareCommandsAreBehindMore(Browser browser) {
+    browser.screen(
+        1366,
+        768,
+        Map.of("prefers-color-scheme", "light", "prefers-reduced-motion", "no-preference"));
+    browser.go(sample.url());
+    browser.await(() -> browser.text("#tour-do").equals("Kill demo-1"));
+
+    assertThat(browser.script(FILLED)).isEqualTo(List.of("Kill demo-1"));
+    assertThat(browser.text("#controls").lines())
+        .containsExactly("Add a member", "Cut the network", "More");
+    assertThat(browser.all(".figure").stream().map(figure -> figure.getRect().y).distinct())
+        .as("rows of figures")
+        .hasSize(1);
+    assertThat(browser.text(".legend")).contains("Members", "Has heard the latest news");
   }
 }

@@ -117,7 +117,7 @@ class PureModulesTest {
             """;
 
     assertThat(ask("view/verdict.js", body))
-        .isEqualTo(List.of("left", "Last known, 12 s old: 6 members, all healthy"));
+        .isEqualTo(List.of("info", "Last known, 12 s old: 6 members, all healthy"));
   }
 
   @ParameterizedTest
@@ -248,5 +248,11 @@ class PureModulesTest {
         """;
 
     assertThat(ask("lib/lit-html/lit-html.js", body)).isEqualTo(0L);
+  }
+
+  @Test
+  void onlyAMemberThatLeftGetsTheIconForLeaving() {
+    assertThat(ask("words.js", "return m.kinds.filter((k) => m.entry({ k })[0] === 'left');"))
+        .isEqualTo(List.of("left"));
   }
 }

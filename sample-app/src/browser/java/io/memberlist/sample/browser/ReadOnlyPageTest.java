@@ -29,14 +29,13 @@ class ReadOnlyPageTest {
     browser.go(Applications.url(context));
     browser.awaitVerdict("3 members, all healthy");
     browser.await(() -> browser.painted());
-    assertThat(browser.text("#picture")).contains("Real messages", "full exchange");
+    assertThat(browser.text("#picture")).contains("Real messages", "Member list sync");
     browser.assertAccessible();
 
     browser.click("#motion");
     browser.await(() -> browser.text("#last-second").contains("pings and answers"));
     assertThat(browser.painted()).isFalse();
-    assertThat(browser.script("return document.getElementById('motion').ariaPressed"))
-        .isEqualTo("false");
+    assertThat(browser.text("#motion")).isEqualTo("Animation: off");
 
     new Actions(browser.driver()).sendKeys("m").perform();
     browser.await(() -> browser.painted());
@@ -229,7 +228,7 @@ class ReadOnlyPageTest {
     var keys = new Actions(browser.driver());
 
     keys.sendKeys("?").perform();
-    browser.await(() -> browser.text("#help").contains("filter of the members"));
+    browser.await(() -> browser.text("#help").contains("filter the members"));
     browser.assertAccessible();
     browser.click("#single-keys");
     keys.sendKeys(Keys.ESCAPE).perform();
@@ -238,8 +237,7 @@ class ReadOnlyPageTest {
 
     keys.sendKeys("m").sendKeys("?").perform();
     assertThat(browser.script("return document.getElementById('help').open")).isEqualTo(false);
-    assertThat(browser.script("return document.getElementById('motion').ariaPressed"))
-        .isEqualTo("true");
+    assertThat(browser.text("#motion")).isEqualTo("Animation: on");
     assertThat(browser.script("return Object.keys(localStorage)"))
         .isEqualTo(List.of("memberlist.keys"));
     browser.assertQuiet();

@@ -15,15 +15,15 @@ function axis(extra = {}) {
 const DEFINITIONS = [
   {
     id: 'chart-rates', head: 'rates-head', title: 'Messages per second',
-    series: [['pings', '--ping'], ['gossip', '--gossip', [2, 3]], ['full exchanges', '--sync', [8, 4]], ['application', '--indirect', [6, 2, 2, 2]]],
+    series: [['pings', '--ping'], ['gossip', '--gossip', [2, 3]], ['member list syncs', '--sync', [8, 4]], ['app data', '--indirect', [6, 2, 2, 2]]],
     data: (s) => [s.rates.map((r) => r.t / 1000), s.rates.map((r) => r.ping), s.rates.map((r) => r.gossip), s.rates.map((r) => r.sync), s.rates.map((r) => r.user)],
     words: (s) => {
       const r = s.rates.at(-1);
-      return r ? `in the last second: ${r.ping} pings, ${r.gossip} gossip, ${r.sync} full exchanges, ${r.user} application` : 'begins when somebody watches';
+      return r ? `in the last second: ${r.ping} pings, ${r.gossip} gossip, ${r.sync} member list syncs, ${r.user} app data` : 'no data yet';
     },
   },
   {
-    id: 'chart-rtt', head: 'rtt-head', title: 'How long a ping takes, ms',
+    id: 'chart-rtt', head: 'rtt-head', title: 'Ping round trip, ms',
     series: [['median', '--ping'], ['worst', '--dead', [6, 4]]],
     data: (s) => [s.rates.map((r) => r.t / 1000), s.rates.map((r) => r.rtt?.[0] ?? null), s.rates.map((r) => r.rtt?.[1] ?? null)],
     words: (s) => {

@@ -18,6 +18,7 @@ function frame(tone) {
     case 'suspect': return svg`<path d="M0-11.5 11.5 10h-23z" /><path d="M0-3v6M0 6.6v.2" />`;
     case 'dead': return svg`<rect x="-11" y="-11" width="22" height="22" /><path d="M-5-5l10 10M5-5l-10 10" />`;
     case 'left': return svg`<circle r="11" stroke-dasharray="2 3" /><path d="M-5.8 0h10.8M1.4-4.3l4.3 4.3-4.3 4.3" />`;
+    case 'info': return svg`<circle r="11" /><path d="M0-5.200v.2M0-.5v6" />`;
     default: return svg`<circle r="11" /><path d="M-5 0l3.600 4.300 6.500-7.900" />`;
   }
 }

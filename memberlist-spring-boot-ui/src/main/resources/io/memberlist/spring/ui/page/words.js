@@ -144,9 +144,9 @@ function alone(state, now) {
     };
   }
   return {
-    tone: 'left',
+    tone: 'info',
     text: 'Alone – nobody has joined yet',
-    reason: own ? `Others join by memberlist.join.seeds=${own.a}` : '',
+    reason: own ? `Other nodes can join with memberlist.join.seeds=${own.a}` : '',
     key: 'alone',
   };
 }
@@ -160,7 +160,7 @@ export function verdict(state, now) {
   const n = counts(members);
   const here = n.ALIVE + n.SUSPECT;
   if (state.status === 'STOPPED') {
-    return { tone: 'left', text: 'This node is stopped', reason: 'You see what it knew last.', key: 'stopped' };
+    return { tone: 'info', text: 'This node is stopped', reason: 'This is its last known view.', key: 'stopped' };
   }
   if (state.status === 'LEFT') {
     return { tone: 'left', text: 'This node has left the cluster', reason: 'It still answers until it is shut down.', key: 'left' };
@@ -215,8 +215,8 @@ function asked(s) {
 
 /** How many messages there were: what is said while nothing moves. */
 export function lastSecond(rates) {
-  if (!rates) return 'Messages are counted from now on.';
-  const parts = [[rates.ping, 'ping or answer', 'pings and answers'], [rates.gossip, 'gossip message'], [rates.sync, 'full exchange'], [rates.user, 'application message']];
+  if (!rates) return 'Counting messages…';
+  const parts = [[rates.ping, 'ping or answer', 'pings and answers'], [rates.gossip, 'gossip message'], [rates.sync, 'member list sync'], [rates.user, 'application message']];
   return `In the last second: ${parts.filter(([n], i) => n || i < 2).map(([n, word, many]) => (many && n !== 1 ? `${n} ${many}` : plural(n, word))).join(', ')}.`;
 }
 
@@ -226,7 +226,7 @@ export function step(s, several = false) {
   const is = s.also?.length ? 'are' : 'is';
   const about = several ? ` ${who}` : '';
   switch (s.k) {
-    case 'control': return ['left', `You ${s.text}`, ''];
+    case 'control': return ['info', `You ${s.text}`, ''];
     case 'ping-unanswered': return ['suspect', `${s.n} did not answer a ping`, `${s.by} waited ${s.ms} ms`];
     case 'asked-others': return ['suspect', s.via?.length ? `Others tried${about}` : `Tried TCP${about}`, asked(s)];
     case 'suspected': return ['suspect', `${who} ${is} suspected`, `by ${list(s.by ?? []) || 'another member'}${s.ms ? `; it has ${seconds(s.ms)} to answer` : ''}`];
@@ -236,8 +236,8 @@ export function step(s, several = false) {
     case 'left': return ['left', `${who} left`, 'it said goodbye, so nobody had to suspect it'];
     case 'returned': return ['alive', `${who} ${is} back`, ''];
     case 'everybody-knows': return ['alive', 'Everybody knows', `${s.last} heard last, ${seconds(s.ms)} after the first`];
-    case 'dismissed': return ['left', `${who} ${is} no longer expected`, 'it was dismissed, or has been missing for too long'];
-    default: return ['left', s.k, ''];
+    case 'dismissed': return ['info', `${who} ${is} no longer expected`, 'it was dismissed, or has been missing for too long'];
+    default: return ['info', s.k, ''];
   }
 }
 
@@ -260,15 +260,15 @@ export function incident(story, now) {
 
 /** Where several members need other words than one. */
 const KINDS_OF_MANY = {
-  failed: 'are missing', updated: 'changed their tags', suspected: 'are suspected', refuted: 'answered after all', conflict: 'have names two nodes claim', reaped: 'are no longer on record',
+  failed: 'are missing', updated: 'changed their tags', suspected: 'are suspected', refuted: 'answered after all', conflict: 'have name conflicts', reaped: 'were removed from the list',
 };
 
 const KINDS = {
   joined: ['alive', 'joined'], left: ['left', 'left'], failed: ['dead', 'is missing'],
-  updated: ['left', 'changed its tags'], suspected: ['suspect', 'is suspected'], refuted: ['alive', 'answered after all'],
-  conflict: ['dead', 'is a name two nodes claim'], reaped: ['left', 'is no longer on record'], started: ['alive', 'started'],
-  stopped: ['left', 'stopped'], 'join-failed': ['suspect', 'could not join'], 'joined-cluster': ['alive', 'joined a cluster'],
-  event: ['alive', 'event'], key: ['left', 'key'], control: ['left', 'command'], restarted: ['left', 'The application was restarted'],
+  updated: ['info', 'changed its tags'], suspected: ['suspect', 'is suspected'], refuted: ['alive', 'answered after all'],
+  conflict: ['dead', 'has a name conflict'], reaped: ['info', 'was removed from the list'], started: ['alive', 'started'],
+  stopped: ['info', 'stopped'], 'join-failed': ['suspect', 'could not join'], 'joined-cluster': ['alive', 'joined a cluster'],
+  event: ['info', 'event'], key: ['info', 'key'], control: ['info', 'command'], restarted: ['info', 'The application was restarted'],
 };
 
 /** What the choice of the time line offers. */
@@ -280,11 +280,11 @@ export const KIND_NAMES = {
 
 /** An entry of the time line: tone, subject, sentence. */
 export function entry(e) {
-  const [tone, words] = KINDS[e.k] ?? ['left', e.k];
+  const [tone, words] = KINDS[e.k] ?? ['info', e.k];
   if (e.count) {
     return [tone, plural(e.count, 'member'), `${KINDS_OF_MANY[e.k] ?? words}: ${e.first} … ${e.last}`];
   }
-  const by = e.by?.length ? ` (says ${e.by.join(', ')})` : '';
+  const by = e.by?.length ? ` (reported by ${e.by.join(', ')})` : '';
   if (e.k === 'control') {
     return [tone, 'You', e.text];
   }

@@ -57,9 +57,9 @@ export function detail(state, ui) {
     ${pair('address', html`<span class="mono">${m.a}</span>`)}
     ${pair('incarnation', m.i)}
     ${pair('protocol version', m.v)}
-    ${pair('ping takes', m.rtt === undefined ? nothing : `${m.rtt} ms`)}
+    ${pair('ping time', m.rtt === undefined ? nothing : `${m.rtt} ms`)}
     ${pair('last answer', m.lastHeard === undefined ? nothing : `${age(t - m.lastHeard)} ago`)}
     ${pair('suspected by', suspicion(m, t))}
     ${pair('tags', tags(m))}${pair('metadata', meta(m))}
-    ${pair('its page', page(m, state))}${pair('events', events(state, m.n))}</dl></div>`;
+    ${pair('live page', page(m, state))}${pair('events', events(state, m.n))}</dl></div>`;
 }

@@ -27,10 +27,10 @@ export function header(state, ui) {
     <span class="chip minor">${keys ? `encrypted, ${keys} key${keys === 1 ? '' : 's'}` : 'not encrypted'}</span>
     <span class="space"></span>
     <span class="chip ${tone}">${state.connection === 'live' ? '●' : '○'} ${WORDS[state.connection]}</span>
-    ${hello?.limits.trafficPerSecond === 0 ? nothing : html`<button type="button" id="motion" class="minor" aria-pressed=${ui.motion} @click=${ui.toggleMotion}>Motion</button>`}
+    ${hello?.limits.trafficPerSecond === 0 ? nothing : html`<button type="button" id="motion" class="minor" @click=${ui.toggleMotion}>Animation: ${ui.motion ? 'on' : 'off'}</button>`}
     <button type="button" class="minor" @click=${ui.toggleTheme}>Theme: ${ui.theme}</button>
     ${hello?.about ? html`<a class="product minor" href=${hello.about} rel="noreferrer">Memberlist for Java</a>` : nothing}
-    <button type="button" aria-label="Help and keys" @click=${ui.openHelp}>?</button>`;
+    <button type="button" aria-label="Help and keyboard shortcuts" @click=${ui.openHelp}>?</button>`;
 }
 
 export function bar(state, ui) {

@@ -2,7 +2,7 @@ import { html, nothing } from '../lib/lit-html/lit-html.js';
 import { icon, safe } from '../icons.js';
 
 const MOST = 12;
-const LETTERS = { A: ['alive', 'alive'], S: ['suspect', 'suspect'], D: ['dead', 'failed'], L: ['left', 'left'] };
+const LETTERS = { A: ['alive', 'alive'], S: ['suspect', 'suspected'], D: ['dead', 'missing'], L: ['left', 'left'] };
 
 function cell(letter) {
   if (letter === '-') return html`<td><span class="hidden">itself</span></td>`;

@@ -14,12 +14,13 @@ const LABEL = 16;
 const WHOLE_LABEL = 64;
 const REASON_LENGTH = 30;
 const MESSAGES = [
-  ['ping', 'ping', svg`<circle r="4" />`],
-  ['indirect', 'ping through others', svg`<path d="M5 0L-4 4.500L-4-4.500Z" />`],
-  ['gossip', 'gossip', svg`<path d="M5.500 0L0 4.500L-5.500 0L0-4.500Z" />`],
-  ['sync', 'full exchange', svg`<rect x="-3" y="-6" width="6" height="12" />`],
-  ['left', 'application', svg`<rect x="-4" y="-4" width="8" height="8" />`],
+  ['ping', 'Ping (are you there?)', svg`<circle r="4" />`],
+  ['indirect', 'Ping via another member', svg`<path d="M5 0L-4 4.500L-4-4.500Z" />`],
+  ['gossip', 'Gossip (news)', svg`<path d="M5.500 0L0 4.500L-5.500 0L0-4.500Z" />`],
+  ['sync', 'Member list sync', svg`<rect x="-3" y="-6" width="6" height="12" />`],
+  ['left', 'App data', svg`<rect x="-4" y="-4" width="8" height="8" />`],
 ];
+const KNOWS = ['gossip', 'Has heard the latest news', svg`<circle r="5" />`];
 
 function shape(m, plan) {
   const tone = STATES[m.s]?.tone ?? 'left';
@@ -128,18 +129,22 @@ function inFront(plan, places) {
 }
 
 function caption(ui, plan, all) {
-  const parts = [ui.moves ? 'Real messages, slowed down.' : 'Every member talks to every other.'];
-  if (plan.wall) parts.push('The red line is the cut.');
+  const parts = [ui.moves ? 'Real messages, slowed down.' : 'Members check on each other.'];
+  parts.push(plan.wall ? 'The red line is the cut.' : 'Click any member.');
   if (all.length > MOST) parts.push(`${MOST} of ${all.length.toLocaleString('en')} shown.`);
   return parts.join(' ');
 }
 
-/** What moves, or in words if nothing shall move. */
-function messages(state, ui) {
-  if (state.hello?.limits.trafficPerSecond === 0) return nothing;
-  if (!ui.moves) return html`<span id="last-second">${ui.lastSecond(lastSecond)}</span>`;
-  return MESSAGES.map(([name, words, form]) => html`<span>
-    <svg viewBox="-7 -7 14 14" width="14" height="14" aria-hidden="true" class="message ${name}">${form}</svg>${words}</span>`);
+function key([name, words, form]) {
+  return html`<span><svg viewBox="-7 -7 14 14" width="14" height="14" aria-hidden="true" class="message ${name}">${form}</svg>${words}</span>`;
+}
+
+/** With the animation off, a sentence with counts replaces the symbols of messages. */
+function legend(state, ui, plan) {
+  const messages = ui.moves ? MESSAGES.map(key) : html`<span id="last-second">${ui.lastSecond(lastSecond)}</span>`;
+  return html`<div class="legend"><b>Members</b>${Object.values(STATES).map((s) => html`<span>${icon(s.tone)} ${s.word}</span>`)}
+      ${state.hello?.mode === 'all-views' && !plan.dense ? key(KNOWS) : nothing}</div>
+    ${state.hello?.limits.trafficPerSecond === 0 ? nothing : html`<div class="legend"><b>Messages</b>${messages}</div>`}`;
 }
 
 export function picture(state, ui) {
@@ -153,6 +158,5 @@ export function picture(state, ui) {
       ${mesh(plan)}${wall(plan)}${seeds(state, plan, t)}
       ${repeat(inFront(plan, places), (m) => m.n, (m) => node(m, state, plan, ui, t, places.get(m.n)))}
     </svg><canvas id="traffic" aria-hidden="true"></canvas>${menu(ui)}</div>
-    ${ui.replay ? replayBar(ui) : html`<div class="legend">${messages(state, ui)}
-      ${Object.values(STATES).map((s) => html`<span>${icon(s.tone)} ${s.word}</span>`)}</div>`}`;
+    ${ui.replay ? replayBar(ui) : legend(state, ui, plan)}`;
 }

@@ -31,7 +31,7 @@ function steps(story, ui) {
 function incident(state, ui) {
   const story = shownStory(state, ui);
   if (!story) {
-    return html`<p class="soft">Nothing has happened to a member yet. If one does not answer, this shows what the others do about it, step by step.</p>`;
+    return html`<p class="soft">No failures so far. When a member stops answering, you can follow how the others react here.</p>`;
   }
   const t = now(state);
   return html`<div class="head"><label class="hidden" for="incident">Incident</label>
@@ -52,9 +52,9 @@ export function story(state, ui) {
   const present = kinds.filter((k) => k === ui.kind || state.log.some((e) => e.k === k));
   return html`<div class="head"><h2 id="story-head">What happened</h2></div>
     <div class="incident">${incident(state, ui)}</div>
-    <div class="head"><label class="soft" for="kind">Everything, newest first</label>
+    <div class="head"><label class="soft" for="kind">Events, newest first</label>
       <select id="kind" @change=${(e) => ui.setKind(e.target.value)}>
         <option value="">all</option>
         ${present.map((k) => html`<option value=${k} ?selected=${k === ui.kind}>${KIND_NAMES[k] ?? k}</option>`)}</select></div>
-    <ol class="feed" tabindex="0" aria-label="Everything that happened, newest first">${repeat(log, (e) => `${e.view}${e.q}`, (e) => line(e, ui))}</ol>`;
+    <ol class="feed" tabindex="0" aria-label="Events, newest first">${repeat(log, (e) => `${e.view}${e.q}`, (e) => line(e, ui))}</ol>`;
 }

@@ -10,7 +10,7 @@ export function current(state) {
     return judged;
   }
   const silent = performance.now() - state.lastHeard;
-  return { ...judged, tone: 'left', text: `Last known, ${seconds(silent)} old: ${judged.text}` };
+  return { ...judged, tone: 'info', text: `Last known, ${seconds(silent)} old: ${judged.text}` };
 }
 
 /** A sentence in which the names of members lead to them. */
