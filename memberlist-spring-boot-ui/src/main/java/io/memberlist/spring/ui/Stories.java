@@ -211,11 +211,18 @@ final class Stories {
   }
 
   private Incident begin() {
+    if (incidents.size() == KEPT) {
+      // every leave is an incident, and a rolling restart must not push out an ongoing failure
+      var oldest =
+          incidents.stream()
+              .filter(one -> !one.open())
+              .reduce((newer, older) -> older)
+              .orElse(incidents.getLast());
+      incidents.remove(oldest);
+      changed.remove(oldest);
+    }
     var incident = new Incident(++ids);
     incidents.addFirst(incident);
-    if (incidents.size() > KEPT) {
-      changed.remove(incidents.removeLast());
-    }
     return incident;
   }
 

@@ -44,7 +44,11 @@ function takeStory(state, story) {
   const at = state.stories.findIndex((s) => s.id === story.id);
   if (at >= 0) state.stories[at] = story;
   else state.stories.unshift(story);
-  state.stories.length = Math.min(state.stories.length, STORIES);
+  if (state.stories.length > STORIES) {
+    // the same rule as on the server: incidents that are over go first, but never the newest
+    const over = state.stories.findLastIndex((s) => !s.open);
+    state.stories.splice(over > 0 ? over : STORIES, 1);
+  }
 }
 
 /** Adds entries, oldest first; a run of many that goes on is one entry. */
