@@ -275,7 +275,10 @@ function draw() {
   if (link.getAttribute('href') !== icon) link.setAttribute('href', icon);
   place('verdict').className = `tone-${current(state).tone}`;
   render(figures(state), place('figures'));
+  const focused = document.activeElement?.closest('.node');
   render(picture(state, ui), place('picture'));
+  // a member that gets a label moves to the front, and moving an element takes its focus away
+  focused?.focus({ preventScroll: true });
   if (ui.moves || ui.replay) traffic.place(place('traffic'), ui.plan);
   if (ui.menu) placeMenu(ui.plan, ui.menu, document.querySelector('.stage'));
   const beside = ui.selected && ui.detailAt === 'picture' && state.everyone.has(ui.selected);
