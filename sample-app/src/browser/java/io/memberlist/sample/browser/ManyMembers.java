@@ -56,7 +56,9 @@ class ManyMembers {
       this.recorders = recorders;
       nodes =
           new CopyOnWriteArrayList<>(
-              IntStream.range(0, members).mapToObj(member -> node(member, 1)).toList());
+              IntStream.range(0, members)
+                  .mapToObj(member -> node(member, state(member), 1))
+                  .toList());
       clock.scheduleAtFixedRate(this::change, changeMicros, changeMicros, TimeUnit.MICROSECONDS);
       clock.scheduleAtFixedRate(
           this::message, MESSAGE_MILLIS, MESSAGE_MILLIS, TimeUnit.MILLISECONDS);
@@ -69,7 +71,7 @@ class ManyMembers {
     /** One member after the other. */
     private void change() {
       int member = changes++ % members;
-      var changed = node(member, nodes.get(member).incarnation() + 1);
+      var changed = node(member, state(member), nodes.get(member).incarnation() + 1);
       nodes.set(member, changed);
       recorders.of(name(0)).notifyUpdate(changed);
     }
@@ -80,19 +82,6 @@ class ManyMembers {
         var to = nodes.get(1 + sent++ * 7 % (members - 1));
         told.sent(TrafficObserver.Kind.GOSSIP, to.name(), to.address(), 100);
       }
-    }
-
-    private static Node node(int member, long incarnation) {
-      return new Node(
-          name(member),
-          new byte[] {10, 0, (byte) (member / 250), (byte) (member % 250 + 1)},
-          7946,
-          Tags.encode(Map.of("zone", List.of("a", "b", "c").get(member % 3))),
-          state(member),
-          incarnation,
-          Instant.now(),
-          new Node.Versions(1, 5, 2, 0, 0, 0),
-          Duration.ofNanos(200_000 + 1000L * member));
     }
 
     private static NodeState state(int member) {
@@ -137,6 +126,19 @@ class ManyMembers {
     public void close() {
       clock.shutdownNow();
     }
+  }
+
+  static Node node(int member, NodeState state, long incarnation) {
+    return new Node(
+        Paper.name(member),
+        new byte[] {10, 0, (byte) (member / 250), (byte) (member % 250 + 1)},
+        7946,
+        Tags.encode(Map.of("zone", List.of("a", "b", "c").get(member % 3))),
+        state,
+        incarnation,
+        Instant.now(),
+        new Node.Versions(1, 5, 2, 0, 0, 0),
+        Duration.ofNanos(200_000 + 1000L * member));
   }
 
   @Bean

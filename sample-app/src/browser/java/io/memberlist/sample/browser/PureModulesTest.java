@@ -255,4 +255,27 @@ class PureModulesTest {
     assertThat(ask("words.js", "return m.kinds.filter((k) => m.entry({ k })[0] === 'left');"))
         .isEqualTo(List.of("left"));
   }
+
+  @Test
+  void anIncidentFromAnEarlierDayShowsItsDate() {
+    var body =
+        """
+        const story = { members: { b: 'MISSING' }, steps: [{ t: +new Date(2025, 2, 3, 23, 50) }] };
+        return [new Date(2025, 2, 3, 23, 59), new Date(2025, 2, 4, 3, 0)].map((now) => m.incident(story, +now));\
+        """;
+
+    assertThat(ask("words.js", body))
+        .isEqualTo(List.of("23:50 b: missing", "3 Mar, 23:50 b: missing"));
+  }
+
+  @Test
+  void onlyMessagesThatCrossTheCutBreakOnTheWall() {
+    var body =
+        """
+        const plan = m.layout([...'abcd'].map((n) => ({ n, s: 'ALIVE' })), false, [['a', 'b'], ['c', 'd']]);
+        return ['b', 'c'].map((to) => m.breaksAt(plan, 'a', to)?.toFixed(1) ?? 'arrives');\
+        """;
+
+    assertThat(ask("geometry.js", body)).isEqualTo(List.of("arrives", "0.5"));
+  }
 }
