@@ -127,7 +127,7 @@ class PureModulesTest {
       textBlock =
           """
           k: 'ping-unanswered', by: 'a', ms: 500 | d did not answer a ping | a waited 500 ms
-          k: 'asked-others', via: ['b', 'c'], tcp: true, nacks: 1 | Others tried | b and c, and tried TCP; 1 of 2 got no answer either
+          k: 'asked-others', via: ['b', 'c'], tcp: true, nacks: 1 | Others tried | asked b and c, and tried TCP; 1 of 2 got no answer either
           k: 'asked-others', via: [], tcp: true | Tried TCP | there is nobody else to ask
           k: 'suspected', by: ['a'], ms: 24000 | d is suspected | by a; it has 24 s to answer
           k: 'confirmed', by: 'b', from: 24000, to: 11381 | b could not reach it either | so it has less time: 11 s instead of 24 s
@@ -277,5 +277,11 @@ class PureModulesTest {
         """;
 
     assertThat(ask("geometry.js", body)).isEqualTo(List.of("arrives", "0.5"));
+  }
+
+  @Test
+  void inAnIncidentOfSeveralMembersAConfirmationNamesTheSuspect() {
+    assertThat(ask("words.js", "return m.step({ k: 'confirmed', n: 'd', by: 'b' }, true)[1];"))
+        .isEqualTo("b could not reach d either");
   }
 }

@@ -210,7 +210,7 @@ function asked(s) {
   if (!via.length) return s.tcp ? 'there is nobody else to ask' : '';
   const tcp = s.tcp ? ', and tried TCP' : '';
   const nacks = s.nacks ? `; ${s.nacks} of ${via.length} got no answer either` : '';
-  return list(via) + tcp + nacks;
+  return `asked ${list(via)}${tcp}${nacks}`;
 }
 
 /** How many messages there were: what is said while nothing moves. */
@@ -230,7 +230,7 @@ export function step(s, several = false) {
     case 'ping-unanswered': return ['suspect', `${s.n} did not answer a ping`, `${s.by} waited ${s.ms} ms`];
     case 'asked-others': return ['suspect', s.via?.length ? `Others tried${about}` : `Tried TCP${about}`, asked(s)];
     case 'suspected': return ['suspect', `${who} ${is} suspected`, `by ${list(s.by ?? []) || 'another member'}${s.ms ? `; it has ${seconds(s.ms)} to answer` : ''}`];
-    case 'confirmed': return ['suspect', `${s.by} could not reach it either`, `so it has less time: ${seconds(s.to)} instead of ${seconds(s.from)}`];
+    case 'confirmed': return ['suspect', `${s.by} could not reach ${several ? who : 'it'} either`, `so it has less time: ${seconds(s.to)} instead of ${seconds(s.from)}`];
     case 'refuted': return ['alive', `${who} answered`, 'it heard that it is suspected, and told everybody that it is alive'];
     case 'failed': return ['dead', `${who} ${is} missing`, 'no answer came in time: declared failed'];
     case 'left': return ['left', `${who} left`, 'it said goodbye, so nobody had to suspect it'];
