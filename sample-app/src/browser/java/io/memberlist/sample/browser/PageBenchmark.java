@@ -3,6 +3,7 @@ package io.memberlist.sample.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import io.memberlist.spring.ui.Recorders;
 import io.memberlist.spring.ui.UiHub;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -41,6 +43,10 @@ class PageBenchmark {
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
   private static final int SECONDS = 20;
   private static final int SLACK = 3;
+  private static final int EVENT_ROWS = 100;
+
+  /** By then the charts are full and the browser has compiled the hot code. */
+  private static final int WARM_UP_MINUTES = 3;
 
   private final List<Reader> readers = new ArrayList<>();
   private ConfigurableApplicationContext context;
@@ -85,26 +91,59 @@ class PageBenchmark {
   @Test
   void theTabDoesNotGrowInTenMinutes() {
     readers.add(new Reader(Applications.port(context)));
-    try (var browser = Browser.open(Applications.url(context), 1440, 1000, Browser.STILL)) {
-      awaitSeconds(130); // the charts are full after two minutes
-      double heap = browser.heapMegabytes();
-      long nodes = domNodes(browser);
-      awaitSeconds(600);
-      double laterHeap = browser.heapMegabytes();
-      long laterNodes = domNodes(browser);
+    try (var browser = Browser.open(Applications.url(context), 1440, 1000, Browser.MOVING)) {
+      var sizes = new ArrayList<TabSize>();
+      for (int minute = 1; minute <= WARM_UP_MINUTES + 10; minute++) {
+        awaitSeconds(60);
+        fillEventList(browser);
+        var size = TabSize.of(browser);
+        log.info("Minute {}: {}", minute, size);
+        sizes.add(size);
+      }
 
-      log.info(
-          "Tab: {} MB and {} DOM nodes, then {} MB and {}", heap, nodes, laterHeap, laterNodes);
+      var first = sizes.get(WARM_UP_MINUTES - 1);
+      var last = sizes.get(sizes.size() - 1);
       assertThat(browser.text("header")).contains("live");
-      assertThat(laterHeap).isLessThan(1.1 * heap);
-      assertThat(laterNodes).isLessThan(nodes + nodes / 10);
+      assertThat(last.nodes).as("DOM nodes").isLessThan(first.nodes + 100);
+      assertThat(last.megabytes).as("heap, MB").isLessThan(1.1 * first.megabytes);
     }
   }
 
-  /** Includes those that are detached but still referenced. */
-  private static long domNodes(Browser browser) {
-    return (Long)
-        browser.driver().executeCdpCommand("Memory.getDOMCounters", Map.of()).get("nodes");
+  /** Left alone, the list takes 50 minutes to reach its limit, and looks like a leak until then. */
+  private void fillEventList(Browser browser) {
+    var recorders = context.getBean(Recorders.class);
+    browser.await(
+        () -> {
+          IntStream.range(0, EVENT_ROWS).forEach(i -> recorders.note("event", null, "event " + i));
+          return (Long) browser.script("return document.querySelectorAll('.feed li').length")
+              >= EVENT_ROWS;
+        });
+    awaitSeconds(2);
+  }
+
+  /** What survives a garbage collection, including detached nodes that are still referenced. */
+  private record TabSize(double megabytes, long nodes) {
+
+    /** A single frame between the collection and the reading would add a megabyte of garbage. */
+    private static final String HOLD_FRAMES =
+        """
+        const request = window.requestAnimationFrame;
+        const held = [];
+        window.requestAnimationFrame = (callback) => held.push(callback);
+        window.releaseFrames = () => {
+          window.requestAnimationFrame = request;
+          held.forEach((callback) => request(callback));
+        };
+        request(arguments[0]);\
+        """;
+
+    static TabSize of(Browser browser) {
+      browser.driver().executeAsyncScript(HOLD_FRAMES);
+      double megabytes = browser.heapMegabytes();
+      var counters = browser.driver().executeCdpCommand("Memory.getDOMCounters", Map.of());
+      browser.script("releaseFrames()");
+      return new TabSize(megabytes, (Long) counters.get("nodes"));
+    }
   }
 
   @Test
