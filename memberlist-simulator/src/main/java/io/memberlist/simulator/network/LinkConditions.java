@@ -45,7 +45,7 @@ public record LinkConditions(
           loss, duplication, reordering, corruption, replay, streamRefusal, streamCut, streamLoss
         }) {
       if (!(each >= 0 && each <= 1)) {
-        throw new IllegalArgumentException(each + " is no probability");
+        throw new IllegalArgumentException(each + " is not a probability");
       }
     }
   }

@@ -131,6 +131,6 @@ class FirstScreenTest {
     assertThat(browser.all(".figure").stream().map(figure -> figure.getRect().y).distinct())
         .as("rows of figures")
         .hasSize(1);
-    assertThat(browser.text(".legend")).contains("Members", "Has heard the latest news");
+    assertThat(browser.text(".legend")).contains("Members", "Knows of the last change");
   }
 }

@@ -3,8 +3,8 @@ package io.memberlist.sample.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.sample.Sample;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -14,11 +14,10 @@ class MissingMembersTest {
 
   private Sample sample;
 
-  @BeforeEach
-  void start(Browser browser) {
+  private void start(Browser browser, String... more) {
+    var arguments = Stream.of("--sample.demo-nodes=4", "--memberlist.gossip-to-the-dead-time=1s");
     sample =
-        Sample.start(
-            "sample-1", "--sample.demo-nodes=4", "--memberlist.gossip-to-the-dead-time=1s");
+        Sample.start("sample-1", Stream.concat(arguments, Stream.of(more)).toArray(String[]::new));
     browser.go(sample.url());
     browser.awaitVerdict("5 members, all healthy");
   }
@@ -34,6 +33,7 @@ class MissingMembersTest {
 
   @Test
   void aMemberThatFailedStaysUntilItIsBack(Browser browser) {
+    start(browser);
     browser.command("kill", "demo-2");
     // at once, while the others still take it for alive
     assertThat(browser.content(".node[data-name=demo-2]")).contains("stopped; nobody knows yet");
@@ -85,6 +85,7 @@ class MissingMembersTest {
 
   @Test
   void aPartitionIsOneIncidentAndBothHalvesStay(Browser browser) {
+    start(browser);
     browser.command("cut");
     // the wall falls at once
     assertThat(browser.all(".cutline")).hasSize(1);
@@ -109,6 +110,7 @@ class MissingMembersTest {
   /** The second click at the same place is for the same member. */
   @Test
   void aSecondClickNeverHitsAnotherMember(Browser browser) {
+    start(browser);
     browser.command("kill", "demo-2");
     browser.clickMember("demo-2");
 
@@ -120,6 +122,7 @@ class MissingMembersTest {
 
   @Test
   void aSecondClickOnTheTourKillsNobodyElse(Browser browser) {
+    start(browser);
     browser.await(() -> browser.text("#tour-do").equals("Kill demo-1"));
 
     // the second click comes in the first frame that shows the effect of the first
@@ -138,6 +141,7 @@ class MissingMembersTest {
 
   @Test
   void aDismissedMemberLeavesThePageAndItsIncidentStays(Browser browser) {
+    start(browser);
     browser.command("kill", "demo-2");
     awaitRecords(browser, 4);
     browser.awaitVerdict("demo-2 missing since ");
@@ -151,5 +155,16 @@ class MissingMembersTest {
     assertThat(sample.get("/actuator/health").body()).doesNotContain("demo-2");
     assertThat(browser.content("#incident")).contains("demo-2");
     browser.await(() -> browser.content("#chart-rates .swatches").contains("incident"));
+  }
+
+  @Test
+  void aMemberThatRejoinHasGivenUpLeavesThePage(Browser browser) {
+    start(browser, "--memberlist.rejoin.interval=1s", "--memberlist.rejoin.forget-after=2s");
+
+    browser.command("kill", "demo-2");
+
+    browser.awaitVerdict("4 members, all healthy");
+    assertThat(browser.all(".node")).hasSize(4);
+    assertThat(browser.content("#incident")).contains("demo-2");
   }
 }

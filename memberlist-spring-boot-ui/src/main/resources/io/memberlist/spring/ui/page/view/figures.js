@@ -9,7 +9,7 @@ function figure(id, head, value, more) {
 function members(state) {
   const n = counts([...state.everyone.values()]);
   const more = [[n.SUSPECT, 'suspected'], [n.DEAD, 'missing'], [n.LEFT, 'left']].filter(([some]) => some).map(([some, word]) => `${some} ${word}`);
-  return figure('figure-members', 'Members here', (n.ALIVE + n.SUSPECT).toLocaleString('en'), more.join(', ') || 'nobody is missing');
+  return figure('figure-members', 'Members', (n.ALIVE + n.SUSPECT).toLocaleString('en'), more.join(', ') || 'nobody is missing');
 }
 
 /** How fast news travels: measured if all members are in this process, else what is to be expected. */
@@ -20,7 +20,7 @@ function news(state) {
   if (s.missing?.length) return figure('figure-change', 'Update reached', `${s.known.length} of ${s.of}`, `${change(s.what)}: not known to ${s.missing.join(', ')}`);
   return s.took === undefined
     ? figure('figure-change', 'Update reached', `${s.known.length} of ${s.of}`, change(s.what))
-    : figure('figure-change', 'Last update took', seconds(s.took), `until everyone knew: ${change(s.what)}; expected: ${usual}`);
+    : figure('figure-change', 'Last change spread in', seconds(s.took), `until everyone knew: ${change(s.what)}; expected: ${usual}`);
 }
 
 function failure(state) {

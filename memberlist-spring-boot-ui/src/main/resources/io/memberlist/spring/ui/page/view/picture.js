@@ -20,7 +20,7 @@ const MESSAGES = [
   ['sync', 'Member list sync', svg`<rect x="-3" y="-6" width="6" height="12" />`],
   ['left', 'App data', svg`<rect x="-4" y="-4" width="8" height="8" />`],
 ];
-const KNOWS = ['gossip', 'Has heard the latest news', svg`<circle r="5" />`];
+const KNOWS = ['gossip', 'Knows of the last change', svg`<circle r="5" />`];
 
 function shape(m, plan) {
   const tone = STATES[m.s]?.tone ?? 'left';
