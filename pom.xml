@@ -266,6 +266,8 @@
             </additionalJOptions>
             <!-- without "missing": a tag that repeats the sentence above it helps nobody -->
             <doclint>all,-missing</doclint>
+            <!-- would start another Maven for each sibling module whose Javadoc is not built yet -->
+            <detectOfflineLinks>false</detectOfflineLinks>
             <failOnWarnings>true</failOnWarnings>
             <quiet>true</quiet>
             <excludePackageNames>io.memberlist.internal.*:io.memberlist.spring.internal</excludePackageNames>

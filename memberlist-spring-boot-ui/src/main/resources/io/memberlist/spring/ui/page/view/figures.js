@@ -20,7 +20,7 @@ function news(state) {
   if (s.missing?.length) return figure('figure-change', 'Update reached', `${s.known.length} of ${s.of}`, `${change(s.what)}: not known to ${s.missing.join(', ')}`);
   return s.took === undefined
     ? figure('figure-change', 'Update reached', `${s.known.length} of ${s.of}`, change(s.what))
-    : figure('figure-change', 'Last change spread in', seconds(s.took), `until everyone knew: ${change(s.what)}; expected: ${usual}`);
+    : figure('figure-change', 'Change spread in', seconds(s.took), `until everyone knew: ${change(s.what)}; expected: ${usual}`);
 }
 
 function failure(state) {
