@@ -253,6 +253,7 @@ class EndpointWriteTest {
     assertThat(alone.status()).isEqualTo(409);
     assertThat(alone.fields("")).containsExactly("error");
     peers.join("peer", application.seed());
+    await().until(() -> node().numMembers() == 2);
 
     var synced = application.post(ROOT + "/sync", "{}");
 
