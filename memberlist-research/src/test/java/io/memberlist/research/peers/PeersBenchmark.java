@@ -43,7 +43,7 @@ class PeersBenchmark {
       // the largest size is only in the chart, and costs more than all others together
       round(round == 0 ? List.of(2, 8, 32, 128) : List.of(2, 8, 32));
     }
-    for (int members : List.of(128, 300, 1000, 2000)) {
+    for (int members : List.of(128, 300, 1000)) {
       simulate(Library.OURS, members);
       simulate(Library.GO, members);
     }
