@@ -10,16 +10,11 @@ final class Convergence {
   private Convergence() {}
 
   static boolean reached(List<SimNode> nodes) {
-    int expected = 0;
-    for (var node : nodes) {
-      expected += present(node) ? 1 : 0;
-    }
-    for (var node : nodes) {
-      if (present(node) && !agrees(node, nodes, expected)) {
-        return false;
-      }
-    }
-    return true;
+    var present = nodes.stream().filter(Convergence::present).toList();
+    // The counts come first: comparing all pairs is quadratic, and callers ask every 10 ms.
+    return present.stream().allMatch(node -> counts(node, present.size()))
+        && present.stream()
+            .allMatch(node -> present.stream().allMatch(other -> knows(node, other)));
   }
 
   /** Whether others should see the node. */
@@ -27,17 +22,9 @@ final class Convergence {
     return node.running() && !node.state().hasLeft();
   }
 
-  private static boolean agrees(SimNode node, List<SimNode> nodes, int expected) {
+  private static boolean counts(SimNode node, int expected) {
     var state = node.state();
-    if (state.count(NodeState.ALIVE) != expected || state.count(NodeState.SUSPECT) != 0) {
-      return false;
-    }
-    for (var other : nodes) {
-      if (present(other) && !knows(node, other)) {
-        return false;
-      }
-    }
-    return true;
+    return state.count(NodeState.ALIVE) == expected && state.count(NodeState.SUSPECT) == 0;
   }
 
   private static boolean knows(SimNode node, SimNode other) {
