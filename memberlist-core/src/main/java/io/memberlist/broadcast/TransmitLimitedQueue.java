@@ -58,6 +58,10 @@ public final class TransmitLimitedQueue {
   private final int retransmitMult;
   private final IntSupplier numNodes;
   private final IntSupplier maxDepth;
+
+  /** Read without the lock, since a node asks with every message and its queue is mostly empty. */
+  private volatile int queued;
+
   private long lastId;
   private long queuedBytes;
   private long dropped;
@@ -106,7 +110,7 @@ public final class TransmitLimitedQueue {
       shrink(maxDepth.getAsInt());
       wake = listener;
     } finally {
-      lock.unlock();
+      unlock();
     }
     if (wake != null) {
       wake.run();
@@ -140,11 +144,14 @@ public final class TransmitLimitedQueue {
    * @param limit the sum of (length + {@code overhead}) does not exceed it
    */
   public List<byte[]> getBroadcasts(int overhead, int limit) {
+    if (queued == 0) {
+      return List.of();
+    }
     lock.lock();
     try {
-      return items.isEmpty() ? List.of() : collect(overhead, limit);
+      return collect(overhead, limit);
     } finally {
-      lock.unlock();
+      unlock();
     }
   }
 
@@ -202,12 +209,7 @@ public final class TransmitLimitedQueue {
 
   /** Number of broadcasts waiting. */
   public int numQueued() {
-    lock.lock();
-    try {
-      return items.size();
-    } finally {
-      lock.unlock();
-    }
+    return lock.isHeldByCurrentThread() ? items.size() : queued;
   }
 
   /** How often the broadcast that was sent most was sent so far; 0 if none waits. */
@@ -246,7 +248,7 @@ public final class TransmitLimitedQueue {
     try {
       finish(named.get(name));
     } finally {
-      lock.unlock();
+      unlock();
     }
   }
 
@@ -258,7 +260,7 @@ public final class TransmitLimitedQueue {
         finish(items.get(items.size() - 1));
       }
     } finally {
-      lock.unlock();
+      unlock();
     }
   }
 
@@ -270,7 +272,7 @@ public final class TransmitLimitedQueue {
         finish(items.get(0));
       }
     } finally {
-      lock.unlock();
+      unlock();
     }
   }
 
@@ -285,6 +287,12 @@ public final class TransmitLimitedQueue {
     } finally {
       lock.unlock();
     }
+  }
+
+  /** Publishes the size only now, so that the queue never looks empty during a replacement. */
+  private void unlock() {
+    queued = items.size();
+    lock.unlock();
   }
 
   private void shrink(int depth) {

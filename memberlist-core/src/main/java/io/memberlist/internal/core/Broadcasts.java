@@ -99,6 +99,9 @@ class Broadcasts {
   /** Sends a probing message with rumours riding along. */
   SendResult send(NodeAddress to, String name, Message message) {
     var first = writer.encode(message);
+    if (queued() == 0 && !hooks.mayHaveUserBroadcasts()) {
+      return send(to, name, List.of(first), false, Metric.MESSAGES_SENT_PROBE);
+    }
     var rumours = collectToRide(budget(false) - first.length - PART_OVERHEAD);
     var messages = new ArrayList<byte[]>(1 + rumours.size());
     messages.add(first);

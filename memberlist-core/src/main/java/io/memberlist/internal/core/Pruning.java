@@ -36,6 +36,9 @@ final class Pruning {
       selfTooOld = tooOld;
       table.changed();
     }
+    if (table.members() == table.size()) {
+      return;
+    }
     remove(
         table.records().stream()
             .filter(record -> expired(record, now) && !self.is(record))

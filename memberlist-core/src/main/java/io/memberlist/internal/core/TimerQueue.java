@@ -36,6 +36,7 @@ final class TimerQueue {
   /** Those that were cancelled leave when they would be next. */
   private final PriorityQueue<Timer> timers = new PriorityQueue<>();
 
+  private long nextDeadline = Long.MAX_VALUE;
   private long created;
   private int waiting;
 
@@ -44,6 +45,7 @@ final class TimerQueue {
     var timer = new Timer(at, created++, action);
     timers.add(timer);
     waiting++;
+    nextDeadline = timers.element().at;
     return timer;
   }
 
@@ -55,13 +57,13 @@ final class TimerQueue {
       while (!timers.isEmpty() && timers.peek().action == null) {
         timers.poll();
       }
+      nextDeadline = timers.isEmpty() ? Long.MAX_VALUE : timers.element().at;
     }
   }
 
   /** {@code Long.MAX_VALUE} if there is none. */
   long nextDeadline() {
-    var next = timers.peek();
-    return next == null ? Long.MAX_VALUE : next.at;
+    return nextDeadline;
   }
 
   /**
@@ -87,5 +89,6 @@ final class TimerQueue {
     timers.forEach(timer -> timer.action = null);
     timers.clear();
     waiting = 0;
+    nextDeadline = Long.MAX_VALUE;
   }
 }

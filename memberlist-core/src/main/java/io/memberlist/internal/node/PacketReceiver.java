@@ -1,5 +1,6 @@
 package io.memberlist.internal.node;
 
+import io.memberlist.internal.codec.CodecPool;
 import io.memberlist.internal.codec.PacketDecoder;
 import io.memberlist.internal.core.LogEvent.Level;
 import io.memberlist.internal.net.IpAddress;
@@ -14,8 +15,6 @@ import io.memberlist.internal.wire.Suspect;
 import io.memberlist.internal.wire.User;
 import io.memberlist.metrics.Metric;
 import java.net.InetSocketAddress;
-import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
 
 /** Decodes packets where they arrive, and gives the core each message by its urgency. */
 final class PacketReceiver {
@@ -27,15 +26,14 @@ final class PacketReceiver {
   private final Place place;
   private final Measurements measurements;
   private final Logs logs;
-
-  /** For whichever thread receives next; more are made when all are taken. */
-  private final AtomicReference<@Nullable PacketDecoder> idle = new AtomicReference<>();
+  private final CodecPool<PacketDecoder> decoders;
 
   PacketReceiver(Member member) {
     this.member = member;
     place = member.place;
     measurements = member.measurements;
     logs = place.logs();
+    decoders = new CodecPool<>(() -> new PacketDecoder(member::settings, place.reader()));
   }
 
   /** Takes a packet; the buffer belongs to the caller again afterwards. */
@@ -44,12 +42,11 @@ final class PacketReceiver {
   }
 
   private void decode(byte[] buffer, int offset, int length, PacketDecoder.Sink sink) {
-    var free = idle.getAndSet(null);
-    var decoder = free == null ? new PacketDecoder(member::settings, place.reader()) : free;
+    var decoder = decoders.borrow();
     try {
       decoder.decode(buffer, offset, length, sink);
     } finally {
-      idle.setRelease(decoder);
+      decoders.release(decoder);
     }
   }
 

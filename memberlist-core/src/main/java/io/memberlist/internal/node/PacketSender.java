@@ -1,5 +1,6 @@
 package io.memberlist.internal.node;
 
+import io.memberlist.internal.codec.CodecPool;
 import io.memberlist.internal.codec.PacketEncoder;
 import io.memberlist.internal.wire.MessageType;
 import io.memberlist.internal.wire.NodeAddress;
@@ -8,9 +9,6 @@ import io.memberlist.transport.Address;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.function.Supplier;
 
 /** Encodes packets on the caller's thread and hands them to the network. */
 final class PacketSender {
@@ -18,21 +16,13 @@ final class PacketSender {
   private final Place place;
   private final boolean requireNodeNames;
   private final Measurements measurements;
-  private final Supplier<PacketEncoder> factory;
-
-  /** For whoever sends next; more are made when all are taken. */
-  private final Queue<PacketEncoder> encoders = new ArrayBlockingQueue<>(8);
+  private final CodecPool<PacketEncoder> encoders;
 
   PacketSender(Member member) {
     place = member.place;
     requireNodeNames = member.config().requireNodeNames();
     measurements = member.measurements;
-    factory = () -> new PacketEncoder(member::settings, place.nonces());
-  }
-
-  private PacketEncoder encoder() {
-    var encoder = encoders.poll();
-    return encoder == null ? factory.get() : encoder;
+    encoders = new CodecPool<>(() -> new PacketEncoder(member::settings, place.nonces()));
   }
 
   /**
@@ -45,13 +35,13 @@ final class PacketSender {
    */
   void send(Address to, List<byte[]> messages, boolean crc, Metric kind) throws IOException {
     requireName(to);
-    var encoder = encoder();
+    var encoder = encoders.borrow();
     try {
       int length = encode(encoder, messages, crc, kind);
       place.send(encoder.buffer(), length, to);
       measurements.packetSent(kind, messages.get(0), to, length);
     } finally {
-      encoders.offer(encoder);
+      encoders.release(encoder);
     }
   }
 
@@ -62,12 +52,12 @@ final class PacketSender {
       send(Addresses.target(to, name), messages, crc, kind);
       return;
     }
-    var encoder = encoder();
+    var encoder = encoders.borrow();
     try {
       int length = encode(encoder, messages, crc, kind);
       place.send(encoder.buffer(), length, to, name);
     } finally {
-      encoders.offer(encoder);
+      encoders.release(encoder);
     }
   }
 
@@ -80,10 +70,11 @@ final class PacketSender {
 
   /** A packet that is not sent, since the first use of a cipher takes its time. */
   byte[] warmUp() {
-    var encoder = encoder();
+    var encoder = encoders.borrow();
     int length = encoder.encode(List.of(new byte[] {MessageType.USER}), true);
-    encoders.offer(encoder);
-    return Arrays.copyOf(encoder.buffer(), length);
+    var packet = Arrays.copyOf(encoder.buffer(), length);
+    encoders.release(encoder);
+    return packet;
   }
 
   /** Whoever requires names sends nothing without one. */
