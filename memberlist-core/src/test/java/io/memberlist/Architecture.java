@@ -36,7 +36,7 @@ final class Architecture {
   private final String root;
   private final String wire;
   private final String codec;
-  private final String core;
+  private final String[] core;
   private final String node;
   private final String driver;
 
@@ -44,7 +44,8 @@ final class Architecture {
     this.root = root;
     wire = root + ".internal.wire";
     codec = root + ".internal.codec";
-    core = root + ".internal.core";
+    core =
+        new String[] {root + ".internal.core", root + ".internal.table", root + ".internal.timing"};
     node = root + ".internal.node";
     driver = root + ".internal.driver";
   }
@@ -102,6 +103,7 @@ final class Architecture {
   private String backEdges(String user) {
     return switch (user) {
       case "" -> driver + ".MemberlistFactory|" + wire + ".TagCodec";
+      case "internal.core" -> root + "\\.internal\\.log\\.LogEvent.*";
       case "transport" -> exceptions();
       default -> "none";
     };
@@ -128,7 +130,7 @@ final class Architecture {
   ArchRule coreIsPure() {
     return noClasses()
         .that()
-        .resideInAPackage(core)
+        .resideInAnyPackage(core)
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(
@@ -144,7 +146,9 @@ final class Architecture {
   ArchRule timeAndChanceComeFromOutside() {
     return noClasses()
         .that()
-        .resideInAnyPackage(core, wire, codec)
+        .resideInAnyPackage(core)
+        .or()
+        .resideInAnyPackage(wire, codec)
         .should()
         .callMethod(System.class, "nanoTime")
         .orShould()

@@ -51,7 +51,15 @@ class ArchitectureTest {
             "forged.internal.codec.Sideways.<init>"),
         rule(
             "core",
-            a -> a.mayUse("internal.core", "", "broadcast", "metrics", "internal.wire"),
+            a ->
+                a.mayUse(
+                    "internal.core",
+                    "",
+                    "broadcast",
+                    "metrics",
+                    "internal.wire",
+                    "internal.table",
+                    "internal.timing"),
             "forged.internal.core.Upwards.<init>"),
         rule("cycles", Architecture::noCycles, "Cycle detected"),
         rule("purity", Architecture::coreIsPure, "forged.internal.core.Clockwork.file"),

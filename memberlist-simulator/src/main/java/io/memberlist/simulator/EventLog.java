@@ -1,7 +1,7 @@
 package io.memberlist.simulator;
 
-import io.memberlist.internal.core.LogEvent;
 import io.memberlist.internal.core.MemberEvent;
+import io.memberlist.internal.log.LogEvent;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.simulator.network.NetworkObserver;
 import io.memberlist.simulator.network.StreamFailure;

@@ -2,7 +2,7 @@ package io.memberlist.simulator;
 
 import io.memberlist.Config;
 import io.memberlist.internal.core.Core;
-import io.memberlist.internal.core.NodeInfo;
+import io.memberlist.internal.table.NodeInfo;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.simulator.network.NetworkObserver;
 import io.memberlist.simulator.network.SimNetwork;

@@ -1,6 +1,7 @@
 package io.memberlist.internal.core;
 
 import io.memberlist.internal.core.Output.StreamResult;
+import io.memberlist.internal.timing.TimerQueue;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

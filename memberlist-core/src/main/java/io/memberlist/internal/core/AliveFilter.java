@@ -1,7 +1,8 @@
 package io.memberlist.internal.core;
 
 import io.memberlist.NodeState;
-import io.memberlist.internal.core.LogEvent.Level;
+import io.memberlist.internal.log.LogEvent.Level;
+import io.memberlist.internal.table.NodeInfo;
 import io.memberlist.internal.wire.Alive;
 import io.memberlist.internal.wire.NodeAddress;
 

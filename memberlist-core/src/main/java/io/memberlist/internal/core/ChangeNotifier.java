@@ -2,8 +2,12 @@ package io.memberlist.internal.core;
 
 import io.memberlist.Node;
 import io.memberlist.NodeState;
-import io.memberlist.internal.core.LogEvent.Level;
 import io.memberlist.internal.core.MemberEvent.Kind;
+import io.memberlist.internal.log.LogEvent;
+import io.memberlist.internal.log.LogEvent.Level;
+import io.memberlist.internal.table.MemberRecord;
+import io.memberlist.internal.table.MemberTable;
+import io.memberlist.internal.table.NodeInfo;
 import io.memberlist.internal.wire.Alive;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.metrics.Metric;
@@ -29,13 +33,13 @@ final class ChangeNotifier {
 
   void joined(MemberRecord record) {
     if (!self.is(record)) {
-      log("Node " + record.name() + " joined at " + record.info.address(), record, "alive");
+      log("Node " + record.name() + " joined at " + record.info().address(), record, "alive");
     }
     change(Kind.JOIN, Metric.NODE_CHANGES_JOINED, record);
   }
 
   void left(MemberRecord record) {
-    boolean goodbye = record.state == NodeState.LEFT;
+    boolean goodbye = record.state() == NodeState.LEFT;
     log(
         self.is(record)
             ? "This node has left"
@@ -84,12 +88,12 @@ final class ChangeNotifier {
 
   /** Somebody claims the name of another node. */
   void conflict(MemberRecord record, Alive claim, long now) {
-    NodeAddress known = record.info.address();
+    NodeAddress known = record.info().address();
     var text =
         claim.address()
             + " claims the name "
             + claim.node()
-            + (record.state == NodeState.DEAD
+            + (record.state() == NodeState.DEAD
                 ? ", which is still reserved for " + known + ", a node that died"
                 : ", which belongs to " + known + ": unless that node has just moved, " + REMEDY);
     conflict(record, claim, Level.WARN, text, now);
@@ -127,7 +131,7 @@ final class ChangeNotifier {
 
   /** A line about a transition. */
   private void log(String text, MemberRecord record, String state) {
-    var address = record.info.address().toString();
+    var address = record.info().address().toString();
     output.log(
         new LogEvent(Level.INFO, "state", text)
             .with(Map.of("node", record.name(), "address", address, "state", state)));

@@ -2,9 +2,14 @@ package io.memberlist.internal.core;
 
 import io.memberlist.Config;
 import io.memberlist.NodeState;
-import io.memberlist.internal.core.LogEvent.Level;
 import io.memberlist.internal.core.Output.SendResult;
 import io.memberlist.internal.core.Output.StreamResult;
+import io.memberlist.internal.log.LogEvent;
+import io.memberlist.internal.log.LogEvent.Level;
+import io.memberlist.internal.table.MembershipView;
+import io.memberlist.internal.table.NodeInfo;
+import io.memberlist.internal.table.PeerAddress;
+import io.memberlist.internal.timing.PeriodicTask;
 import io.memberlist.internal.wire.Ack;
 import io.memberlist.internal.wire.Alive;
 import io.memberlist.internal.wire.Dead;

@@ -1,6 +1,9 @@
 package io.memberlist.internal.core;
 
 import io.memberlist.NodeState;
+import io.memberlist.internal.table.MemberTable;
+import io.memberlist.internal.table.MembershipView;
+import io.memberlist.internal.table.NodeInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,35 +44,35 @@ public final class CoreState {
    * shuffled.
    */
   public NodeInfo info(int place) {
-    return table.records().get(place).info;
+    return table.records().get(place).info();
   }
 
   /** State of the record at a place. */
   public NodeState state(int place) {
-    return table.records().get(place).state;
+    return table.records().get(place).state();
   }
 
   /** Incarnation of the record at a place, u32. */
   public int incarnation(int place) {
-    return table.records().get(place).incarnation;
+    return table.records().get(place).incarnation();
   }
 
   /** State of a node; null if it is unknown. */
   public @Nullable NodeState state(String name) {
     var record = table.find(name);
-    return record == null ? null : record.state;
+    return record == null ? null : record.state();
   }
 
   /** What is known of a node; null if it is unknown. */
   public @Nullable NodeInfo info(String name) {
     var record = table.find(name);
-    return record == null ? null : record.info;
+    return record == null ? null : record.info();
   }
 
   /** Incarnation of a node, u32; 0 if it is unknown. */
   public int incarnation(String name) {
     var record = table.find(name);
-    return record == null ? 0 : record.incarnation;
+    return record == null ? 0 : record.incarnation();
   }
 
   /** Whether the own node has left. */

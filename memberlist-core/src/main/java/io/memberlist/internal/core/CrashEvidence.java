@@ -1,6 +1,7 @@
 package io.memberlist.internal.core;
 
 import io.memberlist.NodeState;
+import io.memberlist.internal.table.MemberRecord;
 import io.memberlist.internal.wire.Dead;
 import java.util.HashSet;
 import java.util.Set;
@@ -49,12 +50,12 @@ final class CrashEvidence {
     if (membership.crashed(name, incarnation, now)) {
       var verdict = new Dead(incarnation, name, self.name);
       for (var member : self.table.random(MOST_TOLD, this::alive)) {
-        broadcasts.bare(member.info.address(), member.name(), false, verdict);
+        broadcasts.bare(member.info().address(), member.name(), false, verdict);
       }
     }
   }
 
   private boolean alive(MemberRecord member) {
-    return member.state == NodeState.ALIVE && !self.is(member);
+    return member.state() == NodeState.ALIVE && !self.is(member);
   }
 }

@@ -1,6 +1,11 @@
 package io.memberlist.internal.core;
 
 import io.memberlist.NodeState;
+import io.memberlist.internal.table.MemberRecord;
+import io.memberlist.internal.table.PeerAddress;
+import io.memberlist.internal.timing.Formulas;
+import io.memberlist.internal.timing.PeriodicTask;
+import io.memberlist.internal.timing.TimerQueue;
 import io.memberlist.metrics.Metric;
 import org.jspecify.annotations.Nullable;
 
@@ -65,12 +70,12 @@ final class Gossip {
       return;
     }
     announcedTo = members;
-    var alive = self.record.info.alive(self.record.incarnation);
+    var alive = self.record.info().alive(self.record.incarnation());
     for (var member : self.table.records()) {
       // the seed has this node's state, and may still be deciding whether to accept it
-      boolean isSeed = members == 2 || member.info.address().sameEndpoint(seed.address());
+      boolean isSeed = members == 2 || member.info().address().sameEndpoint(seed.address());
       if (member.isMember() && !self.is(member) && !isSeed) {
-        broadcasts.bare(member.info.address(), member.name(), member.info.readsCrc(), alive);
+        broadcasts.bare(member.info().address(), member.name(), member.info().readsCrc(), alive);
       }
     }
   }
@@ -84,7 +89,7 @@ final class Gossip {
     timer = null;
     long begin = self.hooks.nanos();
     for (var member : self.table.random(fanOut, candidate -> wanted(candidate, now))) {
-      var info = member.info;
+      var info = member.info();
       if (!broadcasts.gossip(info.address(), info.name(), info.readsCrc())) {
         break;
       }
@@ -98,7 +103,7 @@ final class Gossip {
   /** Alive, suspect and recently dead ones, so that who is wrongly declared dead can object. */
   private boolean wanted(MemberRecord member, long now) {
     return !self.is(member)
-        && member.state != NodeState.LEFT
-        && (member.state != NodeState.DEAD || now - member.since <= deadNanos);
+        && member.state() != NodeState.LEFT
+        && (member.state() != NodeState.DEAD || now - member.since() <= deadNanos);
   }
 }

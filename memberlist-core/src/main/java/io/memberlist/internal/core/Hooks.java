@@ -2,6 +2,7 @@ package io.memberlist.internal.core;
 
 import io.memberlist.Node;
 import io.memberlist.broadcast.NamedBroadcast;
+import io.memberlist.internal.table.NodeInfo;
 import io.memberlist.internal.wire.NodeAddress;
 import java.time.Instant;
 import java.util.List;

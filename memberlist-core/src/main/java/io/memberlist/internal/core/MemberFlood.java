@@ -1,7 +1,11 @@
 package io.memberlist.internal.core;
 
-import io.memberlist.internal.core.LogEvent.Level;
 import io.memberlist.internal.core.Output.StreamResult;
+import io.memberlist.internal.log.LogEvent;
+import io.memberlist.internal.log.LogEvent.Level;
+import io.memberlist.internal.table.MemberRecord;
+import io.memberlist.internal.table.NodeInfo;
+import io.memberlist.internal.timing.TimerQueue;
 import io.memberlist.internal.wire.NodeAddress;
 import java.time.Duration;
 import java.util.List;
@@ -80,7 +84,7 @@ final class MemberFlood {
   }
 
   private boolean unverified(MemberRecord record) {
-    return record.burst == burst && record.isMember() && record.observed.rttNanos() == 0;
+    return record.burst == burst && record.isMember() && record.observed().rttNanos() == 0;
   }
 
   private void pingSample(int round, long now) {
@@ -92,10 +96,10 @@ final class MemberFlood {
     for (var member : sample) {
       var ping = self.ping(self.acks.next(), member.name());
       self.acks.await(ping.seqNo(), deadline, (payload, received, at) -> endBurst());
-      broadcasts.bare(member.info.address(), member.name(), false, ping);
+      broadcasts.bare(member.info().address(), member.name(), false, ping);
     }
-    if (!sample.isEmpty() && self.mayPingByStream(sample.get(0).info)) {
-      pingByStream(sample.get(0).info, deadline); // a real cluster may have UDP blocked
+    if (!sample.isEmpty() && self.mayPingByStream(sample.get(0).info())) {
+      pingByStream(sample.get(0).info(), deadline); // a real cluster may have UDP blocked
     }
   }
 

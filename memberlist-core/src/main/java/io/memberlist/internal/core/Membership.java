@@ -1,8 +1,13 @@
 package io.memberlist.internal.core;
 
 import io.memberlist.NodeState;
-import io.memberlist.internal.core.LogEvent.Level;
 import io.memberlist.internal.core.Suspicions.Suspicion;
+import io.memberlist.internal.log.LogEvent.Level;
+import io.memberlist.internal.table.MemberRecord;
+import io.memberlist.internal.table.MemberTable;
+import io.memberlist.internal.table.MembershipView;
+import io.memberlist.internal.table.NodeInfo;
+import io.memberlist.internal.table.PushPullChecks;
 import io.memberlist.internal.wire.Alive;
 import io.memberlist.internal.wire.Dead;
 import io.memberlist.internal.wire.NodeAddress;
@@ -59,7 +64,7 @@ final class Membership {
     if (self.left || !self.hooks.addressAllowed(self.address)) {
       return false;
     }
-    int incarnation = self.incarnationAbove(self.record.incarnation);
+    int incarnation = self.incarnationAbove(self.record.incarnation());
     var message = new Alive(incarnation, self.name, self.address, meta, self.versions);
     if (!filter.admitted(message, now)) {
       return false;
@@ -78,7 +83,7 @@ final class Membership {
    */
   boolean rename(String name, long now) {
     var before = self.record;
-    byte[] meta = before.info.meta();
+    byte[] meta = before.info().meta();
     if (!filter.admitted(new Alive(1, name, self.address, meta, self.versions), now)) {
       return false;
     }
@@ -127,12 +132,12 @@ final class Membership {
       }
       return;
     }
-    boolean moved = !record.info.address().equals(message.address());
+    boolean moved = !record.info().address().equals(message.address());
     if (moved && !filter.addressAllowed(message)) {
       return;
     }
     boolean newer = record.isOlderThan(message.incarnation());
-    if (record.state == NodeState.LEFT && !newer) {
+    if (record.state() == NodeState.LEFT && !newer) {
       if (packet && mayTellAgain(record, now)) { // it does not know that it has left
         broadcasts.bare(message.address(), record.name(), false, deadMessage(record));
       }
@@ -145,7 +150,7 @@ final class Membership {
       aliveAboutSelf(message);
     } else if (moved || newer) {
       accept(record, message, null, now);
-    } else if (packet && record.state == NodeState.DEAD && mayTellAgain(record, now)) {
+    } else if (packet && record.state() == NodeState.DEAD && mayTellAgain(record, now)) {
       broadcasts.queue(record.name(), deadMessage(record), null);
     }
   }
@@ -160,15 +165,15 @@ final class Membership {
   }
 
   private Dead deadMessage(MemberRecord record) {
-    return new Dead(record.incarnation, record.name(), self.name);
+    return new Dead(record.incarnation(), record.name(), self.name);
   }
 
   /** A known name at another address: whether it may take over the record. */
   private boolean mayMove(MemberRecord record, Alive message, long now) {
     long reclaimNanos = self.config.deadNodeReclaimTime().toNanos();
-    boolean reclaimable = reclaimNanos > 0 && now - record.since > reclaimNanos;
-    if (record.state == NodeState.LEFT || (record.state == NodeState.DEAD && reclaimable)) {
-      var before = record.info.address();
+    boolean reclaimable = reclaimNanos > 0 && now - record.since() > reclaimNanos;
+    if (record.state() == NodeState.LEFT || (record.state() == NodeState.DEAD && reclaimable)) {
+      var before = record.info().address();
       notifier.log(
           Level.INFO, "Node " + AliveFilter.who(message) + " takes over the name from " + before);
       return true;
@@ -183,14 +188,14 @@ final class Membership {
    */
   private void aliveAboutSelf(Alive message) {
     var record = self.record;
-    if (Integer.compareUnsigned(message.incarnation(), record.incarnation) < 0
+    if (Integer.compareUnsigned(message.incarnation(), record.incarnation()) < 0
         || message.incarnation() == LAST_INCARNATION) {
       return;
     }
     boolean echo =
-        message.incarnation() == record.incarnation
-            && record.info.sameMeta(message.meta())
-            && Arrays.equals(record.info.versions(), message.versions());
+        message.incarnation() == record.incarnation()
+            && record.info().sameMeta(message.meta())
+            && Arrays.equals(record.info().versions(), message.versions());
     if (!echo) {
       refute(message.incarnation());
       notifier.log(Level.WARN, "Refuted an alive message about this node: " + message.address());
@@ -200,8 +205,8 @@ final class Membership {
 
   /** Takes an announcement into the table and passes it on, if it is news. */
   private void accept(MemberRecord record, Alive message, @Nullable Runnable done, long now) {
-    var before = record.state;
-    var known = record.info;
+    var before = record.state();
+    var known = record.info();
     boolean changed = !known.says(message);
     suspicions.end(record.name());
     broadcasts.queue(record.name(), message, done);
@@ -231,8 +236,8 @@ final class Membership {
     if (before == NodeState.SUSPECT) {
       notifier.recovered(record);
     }
-    if (!known.sameMeta(record.info.meta())
-        || !Arrays.equals(known.versions(), record.info.versions())) {
+    if (!known.sameMeta(record.info().meta())
+        || !Arrays.equals(known.versions(), record.info().versions())) {
       notifier.updated(record);
     }
   }
@@ -250,7 +255,7 @@ final class Membership {
       }
       return;
     }
-    if (record.state != NodeState.ALIVE) {
+    if (record.state() != NodeState.ALIVE) {
       return;
     }
     if (self.is(record)) {
@@ -270,19 +275,19 @@ final class Membership {
   /** Whom an accusation concerns; null if it is outdated, or could not be refuted. */
   private @Nullable MemberRecord accused(String name, int incarnation) {
     var record = table.find(name);
-    if (record == null || Integer.compareUnsigned(incarnation, record.incarnation) < 0) {
+    if (record == null || Integer.compareUnsigned(incarnation, record.incarnation()) < 0) {
       return null;
     }
     boolean irrefutable =
         incarnation == LAST_INCARNATION
-            && (self.is(record) || record.incarnation != LAST_INCARNATION);
+            && (self.is(record) || record.incarnation() != LAST_INCARNATION);
     return irrefutable ? null : record;
   }
 
   /** A suspicion came to its end. */
   private void suspicionExpired(String name, Suspicion suspicion, long now) {
     var record = table.find(name);
-    if (record == null || record.state != NodeState.SUSPECT) {
+    if (record == null || record.state() != NodeState.SUSPECT) {
       return;
     }
     if (suspicion.unconfirmed()) {
@@ -316,7 +321,7 @@ final class Membership {
     }
     broadcasts.queue(record.name(), message, null);
     markDeadOrLeft(record, message, now);
-    if (record.state == NodeState.DEAD) {
+    if (record.state() == NodeState.DEAD) {
       rejoin.died(record, now);
     } else {
       rejoin.forget(record.name());
@@ -388,10 +393,10 @@ final class Membership {
     table.setIncarnation(self.record, incarnation);
     self.health.apply(1);
     self.output.count(Metric.REFUTATIONS, 1);
-    broadcasts.queue(self.name, self.record.info.alive(incarnation), null);
+    broadcasts.queue(self.name, self.record.info().alive(incarnation), null);
   }
 
-  /** See {@link Pruning#prune}. */
+  /** Removes dead and left records that are too old for gossip. */
   void prune(long now) {
     pruning.prune(now);
   }
@@ -424,7 +429,9 @@ final class Membership {
    */
   boolean crashed(String name, int incarnation, long now) {
     var record = table.find(name);
-    if (record == null || record.state != NodeState.SUSPECT || record.incarnation != incarnation) {
+    if (record == null
+        || record.state() != NodeState.SUSPECT
+        || record.incarnation() != incarnation) {
       return false;
     }
     notifier.log(Level.INFO, "Process of " + name + " is gone: connection refused, no ack");
@@ -435,7 +442,7 @@ final class Membership {
   /** Those who are suspect without anybody waiting for their objection are accused anew. */
   void recoverSuspicions(long now) {
     for (var record : table.records()) {
-      if (record.state == NodeState.SUSPECT && suspicions.of(record.name()) == null) {
+      if (record.state() == NodeState.SUSPECT && suspicions.of(record.name()) == null) {
         suspicions.start(record.name(), self.name, now);
       }
     }
@@ -450,7 +457,7 @@ final class Membership {
   /** The table as it is now. */
   MembershipView view() {
     return new MembershipView(
-        table.records().stream().map(MemberRecord::copy).toList(),
+        table,
         suspicions.snapshot(),
         rejoin.missing(),
         self.name,

@@ -1,6 +1,7 @@
 package io.memberlist.internal.core;
 
 import io.memberlist.NodeState;
+import io.memberlist.internal.table.PushPullChecks;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.internal.wire.Ping;
 import io.memberlist.internal.wire.PushNodeState;
@@ -34,7 +35,9 @@ final class NameConflictCheck {
     timeoutNanos = 2 * self.config.probeTimeout().toNanos(); // a slow node gets twice the time
   }
 
-  /** See {@link Core#join}. */
+  /**
+   * Merges the state of a join unless the name is taken; {@code ending} gets the holder or null.
+   */
   void join(RemoteState remote, boolean own, Consumer<@Nullable NodeAddress> ending, long now) {
     var other = self.knowsOthers() ? null : in(remote);
     if (other == null) {

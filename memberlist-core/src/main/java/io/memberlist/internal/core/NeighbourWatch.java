@@ -1,5 +1,7 @@
 package io.memberlist.internal.core;
 
+import io.memberlist.internal.table.MemberRecord;
+import io.memberlist.internal.table.NodeInfo;
 import io.memberlist.internal.wire.Ping;
 import java.time.Duration;
 import java.util.HashSet;
@@ -61,7 +63,7 @@ final class NeighbourWatch {
       unwilling.removeIf(this::gone);
       var next = unwilling.size() < MAX_UNWILLING ? neighbour() : null;
       if (next != null && !watched.contains(next.name())) {
-        watch(next.info, now);
+        watch(next.info(), now);
       }
     }
   }
@@ -81,7 +83,7 @@ final class NeighbourWatch {
           && member.isMember()
           && !self.is(member)
           && !unwilling.contains(member.name())
-          && self.mayPingByStream(member.info)) {
+          && self.mayPingByStream(member.info())) {
         nearest = member;
         least = distance;
       }

@@ -1,6 +1,7 @@
 package io.memberlist.internal.core;
 
 import io.memberlist.ProbeTrace;
+import io.memberlist.internal.log.LogEvent;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.internal.wire.Ping;
 import io.memberlist.metrics.Metric;

@@ -3,10 +3,14 @@ package io.memberlist.internal.core;
 import io.memberlist.NodeState;
 import io.memberlist.ProbeTrace;
 import io.memberlist.ProbeTrace.Outcome;
-import io.memberlist.internal.core.LogEvent.Level;
-import io.memberlist.internal.core.MemberRecord.Observed;
 import io.memberlist.internal.core.Output.SendResult;
 import io.memberlist.internal.core.Output.StreamResult;
+import io.memberlist.internal.log.LogEvent;
+import io.memberlist.internal.log.LogEvent.Level;
+import io.memberlist.internal.table.MemberRecord;
+import io.memberlist.internal.table.MemberRecord.Observed;
+import io.memberlist.internal.table.NodeInfo;
+import io.memberlist.internal.timing.TimerQueue;
 import io.memberlist.internal.wire.IndirectPing;
 import io.memberlist.internal.wire.Ping;
 import io.memberlist.internal.wire.Suspect;
@@ -63,9 +67,9 @@ final class Probe implements AckHandlers.AckHandler {
   Probe(Prober prober, MemberRecord record, long now) {
     this.prober = prober;
     this.self = prober.self;
-    target = record.info;
-    incarnation = record.incarnation;
-    alive = record.state == NodeState.ALIVE;
+    target = record.info();
+    incarnation = record.incarnation();
+    alive = record.state() == NodeState.ALIVE;
     start = now;
     long interval = prober.intervalNanos;
     long scaled = self.options.awareness() ? self.health.scale(interval) : interval;
@@ -129,7 +133,7 @@ final class Probe implements AckHandlers.AckHandler {
       }
       self.output.sample(Metric.PROBE_RTT, rtt);
     } else if (member != null) {
-      observe(member, member.observed.answered());
+      observe(member, member.observed().answered());
     }
     if (pingsAfterRefusal > 0) {
       prober.crashes.answersThoughRefused(target.name());
@@ -189,7 +193,7 @@ final class Probe implements AckHandlers.AckHandler {
     self.output.ackMissed();
     cancelNextStep();
     for (var helper : self.table.random(self.config.indirectChecks(), this::canHelp)) {
-      sendPingReq(helper.info);
+      sendPingReq(helper.info());
     }
     if (self.mayPingByStream(target)) {
       long latest = Math.max(deadline - now, prober.timeoutNanos) + now;
@@ -203,7 +207,7 @@ final class Probe implements AckHandlers.AckHandler {
   }
 
   private boolean canHelp(MemberRecord member) {
-    return member.state == NodeState.ALIVE
+    return member.state() == NodeState.ALIVE
         && !self.is(member)
         && !member.name().equals(target.name());
   }
@@ -261,7 +265,7 @@ final class Probe implements AckHandlers.AckHandler {
     if (streamAnswered) {
       var member = current();
       if (member != null) {
-        observe(member, member.observed.failed(true));
+        observe(member, member.observed().failed(true));
       }
       log(Level.WARN, "Reached " + target.name() + " over TCP but not over UDP; is UDP blocked?");
       end(Outcome.REACHED_BY_STREAM, now);
@@ -276,7 +280,7 @@ final class Probe implements AckHandlers.AckHandler {
     tell(Outcome.UNANSWERED, now);
     var member = current();
     if (member != null) {
-      observe(member, member.observed.failed(false));
+      observe(member, member.observed().failed(false));
       self.output.log(
           new LogEvent(Level.INFO, "probe", "Suspecting " + target.name() + ": no ack")
               .with(
@@ -322,7 +326,7 @@ final class Probe implements AckHandlers.AckHandler {
   /** The record probed, unless another node has taken its name. */
   private @Nullable MemberRecord current() {
     var member = self.table.find(target.name());
-    return member != null && member.info.address().equals(target.address()) ? member : null;
+    return member != null && member.info().address().equals(target.address()) ? member : null;
   }
 
   private void end(Outcome outcome, long now) {

@@ -1,5 +1,10 @@
 package io.memberlist.internal.core;
 
+import io.memberlist.internal.table.MemberRecord;
+import io.memberlist.internal.table.NodeInfo;
+import io.memberlist.internal.timing.Formulas;
+import io.memberlist.internal.timing.PeriodicTask;
+import io.memberlist.internal.timing.TimerQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,7 +87,7 @@ final class Prober {
 
   private void probeUrgently(NodeInfo member, long now) {
     var record = self.table.find(member.name());
-    if (record != null && probed(record) && record.info.address().equals(member.address())) {
+    if (record != null && probed(record) && record.info().address().equals(member.address())) {
       var probe = new Probe(this, record, now);
       running = probe;
       probe.begin();

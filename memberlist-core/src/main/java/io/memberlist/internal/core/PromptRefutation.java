@@ -1,6 +1,7 @@
 package io.memberlist.internal.core;
 
 import io.memberlist.NodeState;
+import io.memberlist.internal.table.MemberTable;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.internal.wire.Suspect;
 import java.util.HashSet;
@@ -48,13 +49,14 @@ final class PromptRefutation {
       return;
     }
     var sender = table.senderAt(source);
-    if (sender == null || (sender.state != NodeState.SUSPECT && sender.state != NodeState.DEAD)) {
+    if (sender == null
+        || (sender.state() != NodeState.SUSPECT && sender.state() != NodeState.DEAD)) {
       return;
     }
     var name = sender.name();
     if (first(name, name, now)) {
       // not Dead: another node may have the address by now, and would believe it
-      broadcasts.bare(source, name, false, new Suspect(sender.incarnation, name, self.name));
+      broadcasts.bare(source, name, false, new Suspect(sender.incarnation(), name, self.name));
     }
   }
 
@@ -62,8 +64,8 @@ final class PromptRefutation {
   void accused(String name, int incarnation, NodeAddress source, long now) {
     var accused = enabled && !self.left ? table.find(name) : null;
     if (accused == null
-        || accused.state != NodeState.ALIVE
-        || Integer.compareUnsigned(accused.incarnation, incarnation) <= 0) {
+        || accused.state() != NodeState.ALIVE
+        || Integer.compareUnsigned(accused.incarnation(), incarnation) <= 0) {
       return;
     }
     var accuser = table.senderAt(source);
@@ -71,7 +73,7 @@ final class PromptRefutation {
         && accuser.isMember()
         && !self.is(accuser)
         && first(accuser.name(), name, now)) {
-      var refutation = accused.info.alive(accused.incarnation);
+      var refutation = accused.info().alive(accused.incarnation());
       broadcasts.bare(source, accuser.name(), false, refutation);
     }
   }

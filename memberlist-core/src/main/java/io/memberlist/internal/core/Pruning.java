@@ -1,6 +1,9 @@
 package io.memberlist.internal.core;
 
 import io.memberlist.Node;
+import io.memberlist.internal.table.MemberRecord;
+import io.memberlist.internal.table.MemberTable;
+import io.memberlist.internal.timing.TimerQueue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +49,7 @@ final class Pruning {
   }
 
   private boolean expired(MemberRecord record, long now) {
-    return !record.isMember() && now - record.since > ageNanos;
+    return !record.isMember() && now - record.since() > ageNanos;
   }
 
   /** Removes records with their rumours, and tells the application. */
@@ -74,7 +77,7 @@ final class Pruning {
     prune(now);
     table.records().stream()
         .filter(record -> !record.isMember() && !(selfTooOld && self.is(record)))
-        .mapToLong(record -> record.since)
+        .mapToLong(record -> record.since())
         .reduce((one, other) -> one - other < 0 ? one : other)
         .ifPresent(this::arm);
   }

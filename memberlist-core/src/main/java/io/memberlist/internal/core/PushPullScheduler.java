@@ -1,6 +1,11 @@
 package io.memberlist.internal.core;
 
 import io.memberlist.NodeState;
+import io.memberlist.internal.table.MemberRecord;
+import io.memberlist.internal.table.MemberTable;
+import io.memberlist.internal.table.PeerAddress;
+import io.memberlist.internal.timing.Formulas;
+import io.memberlist.internal.timing.TimerQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,6 +113,6 @@ final class PushPullScheduler {
   }
 
   private boolean wanted(MemberRecord member) {
-    return member.state == NodeState.ALIVE && !self.is(member);
+    return member.state() == NodeState.ALIVE && !self.is(member);
   }
 }

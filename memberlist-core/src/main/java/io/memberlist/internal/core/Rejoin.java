@@ -1,6 +1,10 @@
 package io.memberlist.internal.core;
 
 import io.memberlist.Node;
+import io.memberlist.internal.table.MemberRecord;
+import io.memberlist.internal.table.PeerAddress;
+import io.memberlist.internal.timing.Formulas;
+import io.memberlist.internal.timing.TimerQueue;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;

@@ -1,7 +1,9 @@
 package io.memberlist.internal.core;
 
-import io.memberlist.internal.core.LogEvent.Level;
 import io.memberlist.internal.core.Output.SendResult;
+import io.memberlist.internal.log.LogEvent;
+import io.memberlist.internal.log.LogEvent.Level;
+import io.memberlist.internal.timing.TimerQueue;
 import io.memberlist.internal.wire.Ack;
 import io.memberlist.internal.wire.IndirectPing;
 import io.memberlist.internal.wire.Message;

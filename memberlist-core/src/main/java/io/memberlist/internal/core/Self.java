@@ -2,7 +2,13 @@ package io.memberlist.internal.core;
 
 import io.memberlist.Config;
 import io.memberlist.NodeState;
-import io.memberlist.internal.core.LogEvent.Level;
+import io.memberlist.internal.log.LogEvent;
+import io.memberlist.internal.log.LogEvent.Level;
+import io.memberlist.internal.table.MemberRecord;
+import io.memberlist.internal.table.MemberTable;
+import io.memberlist.internal.table.NodeInfo;
+import io.memberlist.internal.table.PushPullChecks;
+import io.memberlist.internal.timing.TimerQueue;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.internal.wire.Ping;
 import java.util.random.RandomGenerator;
@@ -106,7 +112,7 @@ final class Self {
     return incarnation;
   }
 
-  /** See {@link PushPullChecks#withPort}. */
+  /** Old peers announce no port, which means the port of this node. */
   NodeAddress withPort(NodeAddress announced) {
     return PushPullChecks.withPort(announced, protocolVersion, bindPort);
   }

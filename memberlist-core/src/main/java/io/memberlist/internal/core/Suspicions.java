@@ -1,6 +1,10 @@
 package io.memberlist.internal.core;
 
 import io.memberlist.NodeState;
+import io.memberlist.internal.table.MemberTable;
+import io.memberlist.internal.table.MembershipView.Accused;
+import io.memberlist.internal.timing.Formulas;
+import io.memberlist.internal.timing.TimerQueue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -20,14 +24,6 @@ final class Suspicions {
   interface Verdict {
     void expired(String name, Suspicion suspicion, long now);
   }
-
-  /**
-   * What a view shows of a suspicion.
-   *
-   * @param accusers in order of their accusations
-   * @param deadline when the accused will be declared dead
-   */
-  record Accused(List<String> accusers, long deadline) {}
 
   /** Of one member. */
   static final class Suspicion {
@@ -143,7 +139,7 @@ final class Suspicions {
     int possible = table.count(NodeState.ALIVE);
     for (var accuser : suspicion.accusers) {
       var record = table.find(accuser);
-      if (record != null && record.state == NodeState.ALIVE) {
+      if (record != null && record.state() == NodeState.ALIVE) {
         possible--;
       }
     }

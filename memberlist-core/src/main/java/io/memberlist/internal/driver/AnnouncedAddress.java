@@ -1,12 +1,12 @@
 package io.memberlist.internal.driver;
 
 import io.memberlist.Config;
-import io.memberlist.internal.core.LogEvent.Level;
+import io.memberlist.internal.log.LogEvent.Level;
+import io.memberlist.internal.log.Logs;
 import io.memberlist.internal.net.AddressChoice;
 import io.memberlist.internal.net.AllowList;
 import io.memberlist.internal.net.IpAddress;
 import io.memberlist.internal.net.MachineAddress;
-import io.memberlist.internal.node.Logs;
 import io.memberlist.internal.node.StreamFailedException;
 import io.memberlist.transport.Address;
 import io.memberlist.transport.AdvertisedAddress;

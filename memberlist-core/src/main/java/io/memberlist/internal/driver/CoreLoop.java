@@ -1,11 +1,11 @@
 package io.memberlist.internal.driver;
 
 import io.memberlist.MemberlistException;
-import io.memberlist.internal.core.LogEvent.Level;
 import io.memberlist.internal.guard.Guard;
+import io.memberlist.internal.log.LogEvent.Level;
+import io.memberlist.internal.log.RateLimitedLog;
 import io.memberlist.internal.node.CoreRunner;
 import io.memberlist.internal.node.Place.Input;
-import io.memberlist.internal.node.RateLimitedLog;
 import io.memberlist.internal.node.Watchdog.Activity;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,13 +3,13 @@ package io.memberlist.internal.driver;
 import io.memberlist.Config;
 import io.memberlist.Node;
 import io.memberlist.Problem;
-import io.memberlist.internal.core.LogEvent.Level;
 import io.memberlist.internal.guard.Guard;
+import io.memberlist.internal.log.LogEvent.Level;
+import io.memberlist.internal.log.Logs;
 import io.memberlist.internal.node.Addresses;
 import io.memberlist.internal.node.Lane;
 import io.memberlist.internal.node.Life;
 import io.memberlist.internal.node.Life.Failure;
-import io.memberlist.internal.node.Logs;
 import io.memberlist.internal.node.Measurements;
 import io.memberlist.internal.node.Member;
 import io.memberlist.internal.node.Operations;
@@ -58,7 +58,7 @@ final class Engine implements Life {
 
   private volatile boolean closing;
 
-  /** As {@link Life.Source}: binds the transport; no thread runs yet. */
+  /** Binds the transport; no thread runs yet. */
   static Life open(
       Config configured, Measurements measurements, BiConsumer<Life, Throwable> onFailure) {
     var meta = Operations.meta(configured);

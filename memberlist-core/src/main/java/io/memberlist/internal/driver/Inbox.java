@@ -1,6 +1,5 @@
 package io.memberlist.internal.driver;
 
-import io.memberlist.internal.node.Place;
 import io.memberlist.internal.node.Place.Input;
 import io.memberlist.internal.node.Place.Urgency;
 import java.util.ArrayDeque;
@@ -38,7 +37,7 @@ final class Inbox {
     low = new Bounded(depth, limitBytes);
   }
 
-  /** As {@link Place#enter}; ignores interrupts. */
+  /** Queues an input for the core and returns whether there was room. Ignores interrupts. */
   boolean enter(Input input, Urgency urgency, int bytes) {
     var lane = urgency == Urgency.HIGH ? high : urgency == Urgency.LOW ? low : urgent;
     lock.lock();

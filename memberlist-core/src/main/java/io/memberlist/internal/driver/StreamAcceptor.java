@@ -1,7 +1,7 @@
 package io.memberlist.internal.driver;
 
-import io.memberlist.internal.core.LogEvent.Level;
-import io.memberlist.internal.node.LogText;
+import io.memberlist.internal.log.LogEvent.Level;
+import io.memberlist.internal.log.LogText;
 import io.memberlist.internal.node.Member;
 import io.memberlist.metrics.Metric;
 import io.memberlist.transport.StreamConnection;

@@ -2,13 +2,13 @@ package io.memberlist.internal.driver;
 
 import io.memberlist.Config;
 import io.memberlist.internal.codec.NonceSource;
-import io.memberlist.internal.core.LogEvent.Level;
 import io.memberlist.internal.guard.Guard;
+import io.memberlist.internal.log.LogEvent.Level;
+import io.memberlist.internal.log.Logs;
 import io.memberlist.internal.net.MachineAddress;
 import io.memberlist.internal.net.Resolver;
 import io.memberlist.internal.net.SystemResolver;
 import io.memberlist.internal.node.Lane;
-import io.memberlist.internal.node.Logs;
 import io.memberlist.internal.node.Place;
 import io.memberlist.internal.node.Place.Conversation;
 import io.memberlist.internal.node.Place.Input;

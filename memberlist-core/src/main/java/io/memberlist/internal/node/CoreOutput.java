@@ -2,13 +2,15 @@ package io.memberlist.internal.node;
 
 import io.memberlist.ProbeTrace;
 import io.memberlist.internal.core.Core;
-import io.memberlist.internal.core.LogEvent;
-import io.memberlist.internal.core.LogEvent.Level;
 import io.memberlist.internal.core.MemberEvent;
 import io.memberlist.internal.core.Output;
 import io.memberlist.internal.core.Output.SendResult;
 import io.memberlist.internal.core.Output.StreamResult;
 import io.memberlist.internal.guard.Guard;
+import io.memberlist.internal.log.LogEvent;
+import io.memberlist.internal.log.LogEvent.Level;
+import io.memberlist.internal.log.LogText;
+import io.memberlist.internal.log.Logs;
 import io.memberlist.internal.node.Place.Input;
 import io.memberlist.internal.node.Place.TooLongException;
 import io.memberlist.internal.wire.NodeAddress;

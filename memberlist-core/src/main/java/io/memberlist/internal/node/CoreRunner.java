@@ -2,10 +2,10 @@ package io.memberlist.internal.node;
 
 import io.memberlist.internal.core.Core;
 import io.memberlist.internal.core.Core.RumourProgress;
-import io.memberlist.internal.core.MembershipView;
 import io.memberlist.internal.guard.Guard;
 import io.memberlist.internal.node.Place.Input;
 import io.memberlist.internal.node.Place.Urgency;
+import io.memberlist.internal.table.MembershipView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

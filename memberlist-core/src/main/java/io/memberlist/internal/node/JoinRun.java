@@ -6,6 +6,7 @@ import io.memberlist.NameTakenException;
 import io.memberlist.SeedFailure;
 import io.memberlist.TransportException;
 import io.memberlist.internal.guard.Guard;
+import io.memberlist.internal.log.LogText;
 import io.memberlist.transport.Address;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;

@@ -1,7 +1,8 @@
 package io.memberlist.internal.node;
 
-import io.memberlist.internal.core.LogEvent.Level;
 import io.memberlist.internal.guard.Guard;
+import io.memberlist.internal.log.LogEvent.Level;
+import io.memberlist.internal.log.RateLimitedLog;
 import io.memberlist.internal.node.Watchdog.Activity;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;

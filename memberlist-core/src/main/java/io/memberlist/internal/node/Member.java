@@ -6,7 +6,7 @@ import io.memberlist.VetoException;
 import io.memberlist.internal.codec.CodecSettings;
 import io.memberlist.internal.codec.StreamCodec;
 import io.memberlist.internal.core.Core;
-import io.memberlist.internal.core.LogEvent.Level;
+import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.node.Place.IncomingStream;
 import io.memberlist.internal.node.Place.Urgency;
 import io.memberlist.internal.wire.NodeAddress;

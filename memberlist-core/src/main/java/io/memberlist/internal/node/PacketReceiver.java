@@ -1,8 +1,11 @@
 package io.memberlist.internal.node;
 
 import io.memberlist.internal.codec.CodecPool;
+import io.memberlist.internal.codec.ForeignProtocol;
 import io.memberlist.internal.codec.PacketDecoder;
-import io.memberlist.internal.core.LogEvent.Level;
+import io.memberlist.internal.log.LogEvent.Level;
+import io.memberlist.internal.log.LogText;
+import io.memberlist.internal.log.Logs;
 import io.memberlist.internal.net.IpAddress;
 import io.memberlist.internal.node.Place.Urgency;
 import io.memberlist.internal.wire.Alive;

@@ -5,8 +5,10 @@ import io.memberlist.broadcast.NamedBroadcast;
 import io.memberlist.internal.codec.NonceSource;
 import io.memberlist.internal.core.Core;
 import io.memberlist.internal.core.MemberEvent;
-import io.memberlist.internal.core.NodeInfo;
+import io.memberlist.internal.log.LogText;
+import io.memberlist.internal.log.Logs;
 import io.memberlist.internal.net.Resolver;
+import io.memberlist.internal.table.NodeInfo;
 import io.memberlist.internal.wire.MessageReader;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.transport.Address;
@@ -238,12 +240,12 @@ public interface Place extends Executor {
     return Core.Options.DEFAULT;
   }
 
-  /** See {@link io.memberlist.internal.core.Hooks#shared(NodeInfo)}. */
+  /** May return an equal copy that other nodes in this process hold, to save memory. */
   default NodeInfo shared(NodeInfo announced) {
     return announced;
   }
 
-  /** See {@link io.memberlist.internal.core.Hooks#shared(NamedBroadcast)}. */
+  /** The same for a queued rumour. */
   default NamedBroadcast shared(NamedBroadcast rumour) {
     return rumour;
   }

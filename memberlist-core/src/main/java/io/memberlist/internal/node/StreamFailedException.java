@@ -5,6 +5,7 @@ import io.memberlist.RemoteErrorException;
 import io.memberlist.TransportException;
 import io.memberlist.VetoException;
 import io.memberlist.internal.core.Output.StreamResult;
+import io.memberlist.internal.log.LogText;
 import io.memberlist.internal.wire.MalformedMessageException;
 import io.memberlist.internal.wire.MalformedMessageException.Reason;
 import io.memberlist.internal.wire.Refusal;

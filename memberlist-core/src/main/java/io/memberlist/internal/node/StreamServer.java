@@ -1,9 +1,13 @@
 package io.memberlist.internal.node;
 
 import io.memberlist.TrafficObserver.Kind;
+import io.memberlist.internal.codec.ForeignProtocol;
 import io.memberlist.internal.codec.InboundFrame;
 import io.memberlist.internal.codec.StreamCodec;
-import io.memberlist.internal.core.LogEvent.Level;
+import io.memberlist.internal.log.LogEvent.Level;
+import io.memberlist.internal.log.LogText;
+import io.memberlist.internal.log.Logs;
+import io.memberlist.internal.log.RateLimitedLog;
 import io.memberlist.internal.node.Place.IncomingStream;
 import io.memberlist.internal.wire.Ack;
 import io.memberlist.internal.wire.MalformedMessageException;

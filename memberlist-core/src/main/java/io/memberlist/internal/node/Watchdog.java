@@ -2,7 +2,8 @@ package io.memberlist.internal.node;
 
 import io.memberlist.Problem;
 import io.memberlist.Problem.Code;
-import io.memberlist.internal.core.LogEvent.Level;
+import io.memberlist.internal.log.LogEvent.Level;
+import io.memberlist.internal.log.RateLimitedLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -2,6 +2,7 @@ package io.memberlist.internal.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.memberlist.internal.timing.TimerQueue;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -6,7 +6,8 @@ import static io.memberlist.internal.core.MembershipFixture.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.NodeState;
-import io.memberlist.internal.core.LogEvent.Level;
+import io.memberlist.internal.log.LogEvent.Level;
+import io.memberlist.internal.table.MemberRecord;
 import io.memberlist.internal.wire.Dead;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.internal.wire.Suspect;

@@ -6,7 +6,7 @@ import static io.memberlist.internal.core.MembershipFixture.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.NodeState;
-import io.memberlist.internal.core.MemberRecord.Observed;
+import io.memberlist.internal.table.MemberRecord.Observed;
 import io.memberlist.internal.wire.Dead;
 import io.memberlist.internal.wire.Suspect;
 import io.memberlist.metrics.Metric;

@@ -6,6 +6,7 @@ import io.memberlist.Node;
 import io.memberlist.internal.core.MemberEvent.Change;
 import io.memberlist.internal.core.MemberEvent.Kind;
 import io.memberlist.internal.core.Output.StreamResult;
+import io.memberlist.internal.table.PeerAddress;
 import io.memberlist.internal.wire.Alive;
 import io.memberlist.internal.wire.Dead;
 import io.memberlist.internal.wire.NodeAddress;

@@ -3,6 +3,10 @@ package io.memberlist.internal.core;
 import io.memberlist.Config;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
+import io.memberlist.internal.table.MemberRecord;
+import io.memberlist.internal.table.MemberTable;
+import io.memberlist.internal.table.NodeInfo;
+import io.memberlist.internal.timing.TimerQueue;
 import io.memberlist.internal.wire.Alive;
 import io.memberlist.internal.wire.Dead;
 import io.memberlist.internal.wire.NodeAddress;
@@ -168,20 +172,20 @@ final class MembershipFixture {
   }
 
   NodeState state(String name) {
-    return record(name).state;
+    return record(name).state();
   }
 
   int incarnation(String name) {
-    return record(name).incarnation;
+    return record(name).incarnation();
   }
 
   /** How long ago the state changed. */
   Duration age(String name) {
-    return Duration.ofNanos(now - record(name).since);
+    return Duration.ofNanos(now - record(name).since());
   }
 
   NodeInfo info(String name) {
-    return record(name).info;
+    return record(name).info();
   }
 
   /** Who is missed, and tried again. */

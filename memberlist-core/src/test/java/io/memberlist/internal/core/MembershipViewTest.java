@@ -9,7 +9,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.memberlist.Node;
 import io.memberlist.NodeState;
-import io.memberlist.internal.core.MemberRecord.Observed;
+import io.memberlist.internal.table.MemberRecord;
+import io.memberlist.internal.table.MemberRecord.Observed;
+import io.memberlist.internal.table.MembershipView;
+import io.memberlist.internal.table.NodeInfo;
 import io.memberlist.internal.wire.Alive;
 import io.memberlist.internal.wire.Dead;
 import io.memberlist.internal.wire.NodeAddress;

@@ -4,7 +4,7 @@ import static io.memberlist.internal.core.WholeCore.addressOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.NodeState;
-import io.memberlist.internal.core.LogEvent.Level;
+import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.wire.Ping;
 import io.memberlist.internal.wire.PushNodeState;
 import io.memberlist.internal.wire.RemoteState;

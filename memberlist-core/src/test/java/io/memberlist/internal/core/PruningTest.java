@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Node;
 import io.memberlist.NodeState;
+import io.memberlist.internal.table.MemberRecord;
 import io.memberlist.internal.wire.Dead;
 import io.memberlist.internal.wire.PushNodeState;
 import java.time.Duration;

@@ -10,6 +10,10 @@ import io.memberlist.Config;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
 import io.memberlist.ProtocolMismatchException;
+import io.memberlist.internal.table.MemberTable;
+import io.memberlist.internal.table.MembershipView;
+import io.memberlist.internal.table.NodeInfo;
+import io.memberlist.internal.table.PushPullChecks;
 import io.memberlist.internal.wire.Alive;
 import io.memberlist.internal.wire.Dead;
 import io.memberlist.internal.wire.NodeAddress;
@@ -19,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,14 +41,12 @@ class PushPullChecksTest {
 
   /** A view of nodes that have these versions; the first is the own one. */
   private static MembershipView view(byte[]... versions) {
-    var records = new ArrayList<MemberRecord>();
+    var table = new MemberTable(new Random(1));
     for (int i = 0; i < versions.length; i++) {
       var info = new NodeInfo("local" + i, addressOf("local" + i), null, versions[i]);
-      var record = new MemberRecord(info, 0);
-      record.state = NodeState.ALIVE;
-      records.add(record);
+      table.setState(table.add(info, 0), NodeState.ALIVE, 0);
     }
-    return new MembershipView(records, Map.of(), null, "local0", false, 0, Instant::ofEpochMilli);
+    return new MembershipView(table, Map.of(), null, "local0", false, 0, Instant::ofEpochMilli);
   }
 
   private static List<byte[]> vectors(String nodes, boolean delegate) {

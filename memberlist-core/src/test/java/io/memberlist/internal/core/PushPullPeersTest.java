@@ -4,6 +4,7 @@ import static io.memberlist.internal.core.MembershipFixture.alive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Config;
+import io.memberlist.internal.table.PeerAddress;
 import io.memberlist.internal.wire.Dead;
 import io.memberlist.internal.wire.Suspect;
 import java.time.Duration;

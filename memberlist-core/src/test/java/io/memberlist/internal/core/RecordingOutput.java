@@ -3,6 +3,7 @@ package io.memberlist.internal.core;
 import io.memberlist.Node;
 import io.memberlist.ProbeTrace;
 import io.memberlist.internal.core.Output.SendResult;
+import io.memberlist.internal.log.LogEvent;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.internal.wire.Ping;
 import io.memberlist.metrics.Metric;

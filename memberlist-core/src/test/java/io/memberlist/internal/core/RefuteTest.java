@@ -8,7 +8,7 @@ import static io.memberlist.internal.core.MembershipFixture.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.NodeState;
-import io.memberlist.internal.core.LogEvent.Level;
+import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.wire.Alive;
 import io.memberlist.internal.wire.Dead;
 import io.memberlist.internal.wire.PushNodeState;

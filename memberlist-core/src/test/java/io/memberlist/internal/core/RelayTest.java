@@ -7,8 +7,8 @@ import static io.memberlist.internal.core.WholeCore.addressOf;
 import static io.memberlist.internal.core.WholeCore.messages;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.memberlist.internal.core.LogEvent.Level;
 import io.memberlist.internal.core.Output.SendResult;
+import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.wire.Ack;
 import io.memberlist.internal.wire.Alive;
 import io.memberlist.internal.wire.IndirectPing;

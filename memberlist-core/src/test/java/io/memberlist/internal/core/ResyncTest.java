@@ -3,6 +3,7 @@ package io.memberlist.internal.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.internal.core.Output.StreamResult;
+import io.memberlist.internal.table.PeerAddress;
 import io.memberlist.internal.wire.Alive;
 import java.time.Duration;
 import java.util.stream.IntStream;

@@ -4,7 +4,7 @@ import static io.memberlist.internal.core.MembershipFixture.alive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.NodeState;
-import io.memberlist.internal.core.LogEvent.Level;
+import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.wire.Dead;
 import io.memberlist.internal.wire.Suspect;
 import io.memberlist.metrics.Metric;

@@ -3,6 +3,8 @@ package io.memberlist.internal.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.internal.core.Suspicions.Suspicion;
+import io.memberlist.internal.table.MembershipView;
+import io.memberlist.internal.timing.TimerQueue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -180,6 +182,6 @@ class SuspicionTest {
     assertThat(before.get("a").accusers()).containsExactly("me");
     assertThat(self.table.version()).isGreaterThan(version);
     assertThat(suspicions.snapshot().get("a"))
-        .isEqualTo(new Suspicions.Accused(List.of("me", "foo"), START + 1_250_000_000));
+        .isEqualTo(new MembershipView.Accused(List.of("me", "foo"), START + 1_250_000_000));
   }
 }

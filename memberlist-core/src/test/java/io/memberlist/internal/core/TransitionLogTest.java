@@ -3,7 +3,8 @@ package io.memberlist.internal.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.memberlist.internal.core.LogEvent.Level;
+import io.memberlist.internal.log.LogEvent;
+import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.wire.Dead;
 import io.memberlist.internal.wire.Suspect;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.memberlist.internal.node;
 
 import io.memberlist.internal.codec.NonceSource;
+import io.memberlist.internal.log.Logs;
 import io.memberlist.internal.net.Resolver;
 import io.memberlist.internal.node.Place.Conversation;
 import io.memberlist.internal.node.Place.Input;

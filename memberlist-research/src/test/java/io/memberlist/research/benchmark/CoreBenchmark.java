@@ -1,6 +1,6 @@
 package io.memberlist.research.benchmark;
 
-import io.memberlist.internal.core.NodeInfo;
+import io.memberlist.internal.table.NodeInfo;
 import io.memberlist.internal.wire.Alive;
 import io.memberlist.simulator.SimCluster;
 import io.memberlist.simulator.node.SimNode;

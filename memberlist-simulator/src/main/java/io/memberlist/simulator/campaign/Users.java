@@ -1,7 +1,7 @@
 package io.memberlist.simulator.campaign;
 
 import io.memberlist.Node;
-import io.memberlist.internal.core.PeerAddress;
+import io.memberlist.internal.table.PeerAddress;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.metrics.Metric;
 import io.memberlist.simulator.SimCluster;

@@ -1,7 +1,7 @@
 package io.memberlist.simulator.check;
 
 import io.memberlist.NodeState;
-import io.memberlist.internal.core.NodeInfo;
+import io.memberlist.internal.table.NodeInfo;
 
 /**
  * One record of a node's table.

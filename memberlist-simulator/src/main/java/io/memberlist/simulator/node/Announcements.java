@@ -1,7 +1,7 @@
 package io.memberlist.simulator.node;
 
 import io.memberlist.broadcast.NamedBroadcast;
-import io.memberlist.internal.core.NodeInfo;
+import io.memberlist.internal.table.NodeInfo;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.memberlist.simulator.node;
 
-import io.memberlist.internal.core.LogEvent;
 import io.memberlist.internal.core.MemberEvent;
+import io.memberlist.internal.log.LogEvent;
 
 /** Is told what nodes do. Times are nanoseconds of virtual time. */
 public interface NodeObserver {

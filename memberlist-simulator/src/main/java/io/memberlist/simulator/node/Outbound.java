@@ -31,7 +31,7 @@ final class Outbound {
     this.world = world;
   }
 
-  /** As {@link io.memberlist.internal.node.Place#dial}. */
+  /** Opens a virtual stream, and completes with the result of the conversation on it. */
   <T> CompletableFuture<T> dial(NodeAddress to, long deadline, Conversation<T> conversation) {
     var call = new Call<>(conversation);
     Runnable dial = () -> world.network().dial(node, to, place.global(deadline), call);

@@ -1,8 +1,8 @@
 package io.memberlist.simulator.node;
 
-import io.memberlist.internal.core.LogEvent;
-import io.memberlist.internal.core.LogEvent.Level;
-import io.memberlist.internal.node.RateLimitedLog;
+import io.memberlist.internal.log.LogEvent;
+import io.memberlist.internal.log.LogEvent.Level;
+import io.memberlist.internal.log.RateLimitedLog;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

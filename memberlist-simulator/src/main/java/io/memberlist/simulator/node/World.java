@@ -1,8 +1,8 @@
 package io.memberlist.simulator.node;
 
 import io.memberlist.internal.core.Core;
-import io.memberlist.internal.core.LogEvent;
 import io.memberlist.internal.core.MemberEvent;
+import io.memberlist.internal.log.LogEvent;
 import io.memberlist.internal.wire.MessageReader;
 import io.memberlist.simulator.network.SimNetwork;
 import io.memberlist.simulator.time.SimClock;

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.NodeState;
 import io.memberlist.internal.core.Core;
-import io.memberlist.internal.core.LogEvent;
 import io.memberlist.internal.core.MemberEvent.Kind;
+import io.memberlist.internal.log.LogEvent;
 import io.memberlist.internal.wire.Dead;
 import io.memberlist.internal.wire.IndirectPing;
 import io.memberlist.internal.wire.Ping;

@@ -11,7 +11,7 @@ import io.memberlist.Node;
 import io.memberlist.NodeState;
 import io.memberlist.internal.core.MemberEvent;
 import io.memberlist.internal.core.MemberEvent.Kind;
-import io.memberlist.internal.core.NodeInfo;
+import io.memberlist.internal.table.NodeInfo;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.simulator.SimCluster;
 import io.memberlist.simulator.SimulationFailure;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.broadcast.Broadcast;
 import io.memberlist.broadcast.NamedBroadcast;
-import io.memberlist.internal.core.NodeInfo;
+import io.memberlist.internal.table.NodeInfo;
 import io.memberlist.internal.wire.NodeAddress;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

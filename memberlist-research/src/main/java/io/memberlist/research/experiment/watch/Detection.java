@@ -1,9 +1,9 @@
 package io.memberlist.research.experiment.watch;
 
 import io.memberlist.NodeState;
-import io.memberlist.internal.core.LogEvent;
 import io.memberlist.internal.core.MemberEvent;
 import io.memberlist.internal.core.MemberEvent.Kind;
+import io.memberlist.internal.log.LogEvent;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.internal.wire.Ping;
 import io.memberlist.simulator.SimCluster;

@@ -1,4 +1,4 @@
-package io.memberlist.internal.node;
+package io.memberlist.internal.codec;
 
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Tells by how a stream or packet begins who has come to the wrong port: health checks, scrapers
  * and scanners are no fault of the cluster.
  */
-final class ForeignProtocol {
+public final class ForeignProtocol {
 
   private static final int BEGINNING = 16;
 
@@ -42,7 +42,7 @@ final class ForeignProtocol {
   }
 
   /** So that {@link #of(InputStream)} can look at the beginning again. */
-  static InputStream remembering(InputStream stream) {
+  public static InputStream remembering(InputStream stream) {
     var remembering = new BufferedInputStream(stream);
     remembering.mark(BEGINNING);
     return remembering;
@@ -52,7 +52,7 @@ final class ForeignProtocol {
    * What the peer seems to speak instead of memberlist's protocol; null if it may well be that.
    * Does not wait for more than has arrived.
    */
-  static @Nullable String of(InputStream remembering) {
+  public static @Nullable String of(InputStream remembering) {
     try {
       remembering.reset();
       var start = remembering.readNBytes(Math.min(remembering.available(), BEGINNING));
@@ -63,7 +63,7 @@ final class ForeignProtocol {
   }
 
   /** As {@link #of(InputStream)}, for a packet. */
-  static @Nullable String of(byte[] bytes, int offset, int length) {
+  public static @Nullable String of(byte[] bytes, int offset, int length) {
     var start = new String(bytes, offset, Math.min(length, BEGINNING), StandardCharsets.ISO_8859_1);
     for (var protocol : PROTOCOLS.entrySet()) {
       if (protocol.getKey().matcher(start).matches()) {

@@ -1,9 +1,9 @@
-package io.memberlist.internal.core;
+package io.memberlist.internal.timing;
 
 import java.util.random.RandomGenerator;
 
 /** How times and repetitions grow with the cluster; durations in nanoseconds. */
-final class Formulas {
+public final class Formulas {
 
   /** From this size on state is exchanged less often. */
   private static final int PUSH_PULL_SCALE_THRESHOLD = 32;
@@ -16,7 +16,7 @@ final class Formulas {
    *
    * @param nodes estimated cluster size
    */
-  static long suspicionTimeout(int mult, int nodes, long intervalNanos) {
+  public static long suspicionTimeout(int mult, int nodes, long intervalNanos) {
     double scale = Math.max(1.0, Math.log10(Math.max(1.0, nodes)));
     return mult * (long) (scale * 1000) * intervalNanos / 1000;
   }
@@ -28,7 +28,7 @@ final class Formulas {
    * @param confirmations 0 up
    * @param wanted confirmations for the minimum; below 1 the minimum applies at once
    */
-  static long suspicionTime(int confirmations, int wanted, long minNanos, long maxNanos) {
+  public static long suspicionTime(int confirmations, int wanted, long minNanos, long maxNanos) {
     if (wanted < 1) {
       return minNanos;
     }
@@ -45,12 +45,12 @@ final class Formulas {
    * Where in its first interval a periodic task starts, so that nodes are not in step: at random, 0
    * if there is no interval.
    */
-  static long randomOffset(RandomGenerator random, long intervalNanos) {
+  public static long randomOffset(RandomGenerator random, long intervalNanos) {
     return intervalNanos <= 0 ? 0 : random.nextLong(intervalNanos);
   }
 
   /** Interval between periodic push/pulls: stretched by one for each doubling beyond 32 nodes. */
-  static long pushPullInterval(long intervalNanos, int nodes) {
+  public static long pushPullInterval(long intervalNanos, int nodes) {
     if (nodes <= PUSH_PULL_SCALE_THRESHOLD) {
       return intervalNanos;
     }

@@ -1,4 +1,4 @@
-package io.memberlist.internal.core;
+package io.memberlist.internal.table;
 
 import io.memberlist.Node;
 import io.memberlist.NodeState;
@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  */
 public record NodeInfo(String name, NodeAddress address, byte @Nullable [] meta, byte[] versions) {
 
-  static final int VERSIONS = 6;
+  public static final int VERSIONS = 6;
 
   private static final byte[] NO_VERSIONS = new byte[0];
   private static final byte[] NO_META = new byte[0];
 
   /** What an alive message says; a version vector that is too short counts as none. */
-  static NodeInfo of(Alive message) {
+  public static NodeInfo of(Alive message) {
     return new NodeInfo(
         message.node(),
         message.address(),
@@ -34,14 +34,14 @@ public record NodeInfo(String name, NodeAddress address, byte @Nullable [] meta,
   }
 
   /** Whether an alive message says nothing else, apart from versions that it may leave out. */
-  boolean says(Alive message) {
+  public boolean says(Alive message) {
     return address.equals(message.address())
         && Arrays.equals(meta, message.meta())
         && Arrays.equals(versions, versions(message.versions(), versions));
   }
 
   /** What is known after an alive message; what stays the same is kept, so that it stays shared. */
-  NodeInfo updated(Alive message) {
+  public NodeInfo updated(Alive message) {
     var newVersions = versions(message.versions(), versions);
     return new NodeInfo(
         name,
@@ -58,17 +58,18 @@ public record NodeInfo(String name, NodeAddress address, byte @Nullable [] meta,
   }
 
   /** Whether the application would see the same: absent and empty metadata are equal. */
-  boolean sameMeta(byte @Nullable [] other) {
+  public boolean sameMeta(byte @Nullable [] other) {
     return Arrays.equals(meta == null ? NO_META : meta, other == null ? NO_META : other);
   }
 
   /** The announcement with an incarnation. */
-  Alive alive(int incarnation) {
+  public Alive alive(int incarnation) {
     return new Alive(incarnation, name, address, meta, versions);
   }
 
   /** The public record. */
-  Node node(NodeState state, int incarnation, Instant stateChange, @Nullable Duration lastRtt) {
+  public Node node(
+      NodeState state, int incarnation, Instant stateChange, @Nullable Duration lastRtt) {
     return new Node(
         name,
         address.ip(),
@@ -99,15 +100,15 @@ public record NodeInfo(String name, NodeAddress address, byte @Nullable [] meta,
     return versions.length < VERSIONS ? 0 : versions[1] & 255;
   }
 
-  boolean answersStreamPings() {
+  public boolean answersStreamPings() {
     return pMax() >= 3;
   }
 
-  boolean sendsNacks() {
+  public boolean sendsNacks() {
     return pMax() >= 4;
   }
 
-  boolean readsCrc() {
+  public boolean readsCrc() {
     return pMax() >= 5;
   }
 }

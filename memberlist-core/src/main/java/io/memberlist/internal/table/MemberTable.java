@@ -1,7 +1,7 @@
-package io.memberlist.internal.core;
+package io.memberlist.internal.table;
 
 import io.memberlist.NodeState;
-import io.memberlist.internal.core.MemberRecord.Observed;
+import io.memberlist.internal.table.MemberRecord.Observed;
 import io.memberlist.internal.wire.NodeAddress;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** All records, in the order in which members are probed. */
-final class MemberTable {
+public final class MemberTable {
 
   private static final long NEVER = Long.MAX_VALUE / 4;
 
@@ -30,42 +30,42 @@ final class MemberTable {
   private int streamOnly;
   private long version;
 
-  MemberTable(RandomGenerator random) {
+  public MemberTable(RandomGenerator random) {
     this.random = random;
   }
 
   /** Number of records. */
-  int size() {
+  public int size() {
     return order.size();
   }
 
   /** Number of records in a state. */
-  int count(NodeState state) {
+  public int count(NodeState state) {
     return counts[state.ordinal()];
   }
 
   /** Number of Alive and Suspect records. */
-  int members() {
+  public int members() {
     return count(NodeState.ALIVE) + count(NodeState.SUSPECT);
   }
 
   /** Number of members whose last probe only the stream answered. */
-  int streamOnly() {
+  public int streamOnly() {
     return streamOnly;
   }
 
   /** The record of that name, null if it is unknown. */
-  @Nullable MemberRecord find(String name) {
+  public @Nullable MemberRecord find(String name) {
     return byName.get(name);
   }
 
   /** All records; not to be changed. */
-  List<MemberRecord> records() {
+  public List<MemberRecord> records() {
     return order;
   }
 
   /** Adds a Dead record with incarnation 0 at a random position. */
-  MemberRecord add(NodeInfo info, long now) {
+  public MemberRecord add(NodeInfo info, long now) {
     changed();
     var record = new MemberRecord(info, now - NEVER);
     byName.put(info.name(), record);
@@ -81,7 +81,7 @@ final class MemberTable {
     return record;
   }
 
-  void remove(Collection<MemberRecord> records) {
+  public void remove(Collection<MemberRecord> records) {
     if (records.isEmpty()) {
       return;
     }
@@ -96,7 +96,7 @@ final class MemberTable {
   }
 
   /** Replaces what the node announces; of another address nothing was observed yet. */
-  void setInfo(MemberRecord record, NodeInfo info) {
+  public void setInfo(MemberRecord record, NodeInfo info) {
     changed();
     boolean moved = !record.info.address().equals(info.address());
     record.info = info;
@@ -106,13 +106,13 @@ final class MemberTable {
     }
   }
 
-  void setIncarnation(MemberRecord record, int incarnation) {
+  public void setIncarnation(MemberRecord record, int incarnation) {
     changed();
     record.incarnation = incarnation;
   }
 
   /** Sets the state and the instant of its change. */
-  void setState(MemberRecord record, NodeState state, long now) {
+  public void setState(MemberRecord record, NodeState state, long now) {
     changed();
     counts[record.state.ordinal()]--;
     counts[state.ordinal()]++;
@@ -125,7 +125,7 @@ final class MemberTable {
   }
 
   /** Replaces what probes have shown. */
-  void observe(MemberRecord record, Observed observed) {
+  public void observe(MemberRecord record, Observed observed) {
     if (observed != record.observed) {
       changed();
       streamOnly += (observed.streamOnly() ? 1 : 0) - (record.observed.streamOnly() ? 1 : 0);
@@ -134,7 +134,7 @@ final class MemberTable {
   }
 
   /** An Alive or Suspect record with this address under another name; null if there is none. */
-  @Nullable MemberRecord otherMemberAt(NodeAddress address, String name) {
+  public @Nullable MemberRecord otherMemberAt(NodeAddress address, String name) {
     for (var at = firstAt(address); at != null; at = at.sameAddress) {
       if (at.isMember() && !at.name().equals(name)) {
         return at;
@@ -147,7 +147,7 @@ final class MemberTable {
    * Who sends from there, in whichever form it announced an IPv4 address. Of several at one address
    * the one whose state is best; null if there is none.
    */
-  @Nullable MemberRecord senderAt(NodeAddress source) {
+  public @Nullable MemberRecord senderAt(NodeAddress source) {
     var best = best(firstAt(source), null);
     return source.ip().length == 4 ? best(firstAt(source.mapped()), best) : best;
   }
@@ -180,7 +180,7 @@ final class MemberTable {
   }
 
   /** The next of this round that is wanted; null at its end. */
-  @Nullable MemberRecord nextToProbe(Predicate<MemberRecord> wanted) {
+  public @Nullable MemberRecord nextToProbe(Predicate<MemberRecord> wanted) {
     while (nextToProbe < order.size()) {
       var record = order.get(nextToProbe++);
       if (wanted.test(record)) {
@@ -191,7 +191,7 @@ final class MemberTable {
   }
 
   /** A new round, in another order. */
-  void beginRound() {
+  public void beginRound() {
     if (order.size() > 2) {
       shuffle();
     }
@@ -207,7 +207,7 @@ final class MemberTable {
   }
 
   /** Lets a member be probed next, and nobody else be left out or probed twice. */
-  void probeSoon(MemberRecord record) {
+  public void probeSoon(MemberRecord record) {
     changed();
     nextToProbe = Math.min(nextToProbe, order.size());
     int from = order.indexOf(record);
@@ -219,7 +219,7 @@ final class MemberTable {
   }
 
   /** Up to {@code k} distinct records that are wanted, at random. */
-  List<MemberRecord> random(int k, Predicate<MemberRecord> wanted) {
+  public List<MemberRecord> random(int k, Predicate<MemberRecord> wanted) {
     var found = new ArrayList<MemberRecord>();
     if (order.size() < 3L * k) {
       var rest = new ArrayList<>(order);
@@ -242,12 +242,12 @@ final class MemberTable {
   }
 
   /** A view would show something else from now on. */
-  void changed() {
+  public void changed() {
     version++;
   }
 
   /** Grows with every change that a view would show. */
-  long version() {
+  public long version() {
     return version;
   }
 }

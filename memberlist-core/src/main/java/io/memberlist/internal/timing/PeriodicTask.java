@@ -1,4 +1,4 @@
-package io.memberlist.internal.core;
+package io.memberlist.internal.timing;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -8,7 +8,7 @@ import java.util.List;
  * its next steps wait, too, and nothing else does. Here send calls wait in simulations only, from
  * {@link #hold} to {@link #release}.
  */
-final class PeriodicTask {
+public final class PeriodicTask {
 
   private final TimerQueue timers;
   private final List<TimerQueue.Action> late = new ArrayList<>();
@@ -17,19 +17,19 @@ final class PeriodicTask {
   private boolean releasing;
   private long releasedAt;
 
-  PeriodicTask(TimerQueue timers) {
+  public PeriodicTask(TimerQueue timers) {
     this.timers = timers;
   }
 
   /** Sets a deadline for a step. One that has come and waits cannot be cancelled any more. */
-  TimerQueue.Timer schedule(long at, TimerQueue.Action step) {
+  public TimerQueue.Timer schedule(long at, TimerQueue.Action step) {
     // not in the past: that would look as if the process had been stopped
     long from = releasing && releasedAt - at > 0 ? releasedAt : at;
     return timers.schedule(from, now -> step(step, now));
   }
 
   /** Takes a step as soon as no send call waits: now, as a rule. */
-  void step(TimerQueue.Action step, long now) {
+  public void step(TimerQueue.Action step, long now) {
     if (waiting) {
       late.add(step);
     } else {
@@ -38,17 +38,17 @@ final class PeriodicTask {
   }
 
   /** The task has made a send call. */
-  void sent() {
+  public void sent() {
     waiting |= held;
   }
 
   /** Send calls do not return from now on. */
-  void hold() {
+  public void hold() {
     held = true;
   }
 
   /** All send calls return; the steps that waited for them follow in their order. */
-  void release(long now) {
+  public void release(long now) {
     held = false;
     waiting = false;
     releasing = true;

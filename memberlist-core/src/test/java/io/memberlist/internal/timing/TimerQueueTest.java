@@ -1,4 +1,4 @@
-package io.memberlist.internal.core;
+package io.memberlist.internal.timing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,7 +1,6 @@
-package io.memberlist.internal.node;
+package io.memberlist.internal.log;
 
-import io.memberlist.internal.core.LogEvent;
-import io.memberlist.internal.core.LogEvent.Level;
+import io.memberlist.internal.log.LogEvent.Level;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,15 +50,15 @@ public final class Logs {
     return state;
   }
 
-  RateLimitedLog probe() {
+  public RateLimitedLog probe() {
     return probe;
   }
 
-  RateLimitedLog gossip() {
+  public RateLimitedLog gossip() {
     return gossip;
   }
 
-  RateLimitedLog pushPull() {
+  public RateLimitedLog pushPull() {
     return pushPull;
   }
 
@@ -81,13 +80,13 @@ public final class Logs {
    * @param what {@code stream} or {@code packet}
    * @param protocol what it seems to speak
    */
-  void stranger(String host, String what, String protocol) {
+  public void stranger(String host, String what, String protocol) {
     strangers.about(
         host, Level.INFO, "Ignored a " + what + " from " + host + " that looks like " + protocol);
   }
 
   /** Writes what the core wants to say. */
-  void write(LogEvent event) {
+  public void write(LogEvent event) {
     if (state.limited() && MemberLog.takes(event)) {
       members.write(event);
       return;

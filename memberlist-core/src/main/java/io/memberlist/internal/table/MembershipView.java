@@ -1,11 +1,10 @@
-package io.memberlist.internal.core;
+package io.memberlist.internal.table;
 
 import static java.util.stream.Collectors.toUnmodifiableList;
 
 import io.memberlist.Node;
 import io.memberlist.NodeDetails;
 import io.memberlist.NodeState;
-import io.memberlist.internal.core.Suspicions.Accused;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.internal.wire.PushNodeState;
 import java.time.Instant;
@@ -22,6 +21,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MembershipView {
 
+  /**
+   * What a view shows of a suspicion.
+   *
+   * @param accusers in order of their accusations
+   * @param deadline when the accused will be declared dead
+   */
+  public record Accused(List<String> accusers, long deadline) {}
+
   private static final byte[] ZERO_VERSIONS = new byte[NodeInfo.VERSIONS];
 
   private final List<MemberRecord> records;
@@ -35,20 +42,20 @@ public final class MembershipView {
   private volatile @Nullable List<Node> allNodes;
 
   /**
-   * A view of copies that nobody changes.
+   * Copies the records of a table.
    *
    * @param missing members that are remembered beyond their records; null if none can be
    * @param selfTooOld whether the own record is not to be sent any more
    */
-  MembershipView(
-      List<MemberRecord> records,
+  public MembershipView(
+      MemberTable table,
       Map<String, Accused> accused,
       @Nullable List<Node> missing,
       String self,
       boolean selfTooOld,
       int healthScore,
       LongFunction<Instant> clock) {
-    this.records = records;
+    this.records = table.records().stream().map(MemberRecord::copy).toList();
     this.accused = accused;
     this.missing = missing;
     this.self = self;
@@ -59,7 +66,8 @@ public final class MembershipView {
 
   /** A view of nothing. */
   public static MembershipView empty() {
-    return new MembershipView(List.of(), Map.of(), null, "", false, 0, Instant::ofEpochMilli);
+    return new MembershipView(
+        new MemberTable(() -> 0), Map.of(), null, "", false, 0, Instant::ofEpochMilli);
   }
 
   /** Alive and suspect nodes, the own one included, in table order. */

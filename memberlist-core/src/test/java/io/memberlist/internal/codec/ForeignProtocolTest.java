@@ -1,4 +1,4 @@
-package io.memberlist.internal.node;
+package io.memberlist.internal.codec;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;

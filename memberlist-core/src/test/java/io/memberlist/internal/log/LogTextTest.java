@@ -1,4 +1,4 @@
-package io.memberlist.internal.node;
+package io.memberlist.internal.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

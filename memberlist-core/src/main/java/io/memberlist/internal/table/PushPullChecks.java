@@ -1,4 +1,4 @@
-package io.memberlist.internal.core;
+package io.memberlist.internal.table;
 
 import io.memberlist.Config;
 import io.memberlist.Node;
@@ -44,13 +44,13 @@ public final class PushPullChecks {
   }
 
   /** Port fix-up: no port, or a protocol version without ports, means the own one. */
-  static NodeAddress withPort(NodeAddress address, int ownProtocolVersion, int bindPort) {
+  public static NodeAddress withPort(NodeAddress address, int ownProtocolVersion, int bindPort) {
     boolean missing = ownProtocolVersion < FIRST_VERSION_WITH_PORT || address.port() == 0;
     return missing ? address.withPort(bindPort) : address;
   }
 
   /** The state a record claims; null if there is none of that number. */
-  static @Nullable NodeState state(PushNodeState node) {
+  public static @Nullable NodeState state(PushNodeState node) {
     boolean known = node.state() >= 0 && node.state() < STATES.length;
     return known ? STATES[(int) node.state()] : null;
   }

@@ -1,9 +1,9 @@
-package io.memberlist.internal.core;
+package io.memberlist.internal.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.NodeState;
-import io.memberlist.internal.core.MemberRecord.Observed;
+import io.memberlist.internal.table.MemberRecord.Observed;
 import io.memberlist.internal.wire.NodeAddress;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,8 +1,7 @@
-package io.memberlist.internal.node;
+package io.memberlist.internal.log;
 
-import io.memberlist.internal.core.LogEvent;
-import io.memberlist.internal.core.LogEvent.Level;
 import io.memberlist.internal.guard.AsyncLog;
+import io.memberlist.internal.log.LogEvent.Level;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Map;

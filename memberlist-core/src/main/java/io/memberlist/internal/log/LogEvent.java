@@ -1,4 +1,4 @@
-package io.memberlist.internal.core;
+package io.memberlist.internal.log;
 
 import java.util.Map;
 
@@ -28,7 +28,7 @@ public record LogEvent(
   }
 
   /** The same line with facts. */
-  LogEvent with(Map<String, String> facts) {
+  public LogEvent with(Map<String, String> facts) {
     return new LogEvent(level, area, text, subject, facts);
   }
 

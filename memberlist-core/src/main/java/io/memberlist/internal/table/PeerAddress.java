@@ -1,4 +1,4 @@
-package io.memberlist.internal.core;
+package io.memberlist.internal.table;
 
 import io.memberlist.internal.wire.NodeAddress;
 

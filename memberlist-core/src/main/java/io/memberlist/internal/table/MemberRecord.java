@@ -1,4 +1,4 @@
-package io.memberlist.internal.core;
+package io.memberlist.internal.table;
 
 import io.memberlist.Node;
 import io.memberlist.NodeState;
@@ -7,8 +7,11 @@ import java.time.Instant;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** What this node knows of one member, or of itself. Only {@link MemberTable} changes it. */
-final class MemberRecord {
+/**
+ * What this node knows of one member, or of itself. Only {@link MemberTable} changes what a view
+ * shows; the public fields are bookkeeping of the protocol.
+ */
+public final class MemberRecord {
 
   /**
    * What probes of a member have shown.
@@ -18,17 +21,17 @@ final class MemberRecord {
    * @param failedProbes in a row
    * @param streamOnly whether it answered the last one over the stream only
    */
-  record Observed(long rttNanos, long lastAck, int failedProbes, boolean streamOnly) {
+  public record Observed(long rttNanos, long lastAck, int failedProbes, boolean streamOnly) {
 
-    static final Observed NOTHING = new Observed(0, 0, 0, false);
+    public static final Observed NOTHING = new Observed(0, 0, 0, false);
 
     /** An ack came late, or by way of another member. */
-    Observed answered() {
+    public Observed answered() {
       return failedProbes == 0 && !streamOnly ? this : new Observed(rttNanos, lastAck, 0, false);
     }
 
     /** No ack came at all, but perhaps an answer over the stream. */
-    Observed failed(boolean streamAnswered) {
+    public Observed failed(boolean streamAnswered) {
       return new Observed(rttNanos, lastAck, streamAnswered ? 0 : failedProbes + 1, streamAnswered);
     }
   }
@@ -41,12 +44,12 @@ final class MemberRecord {
   long since;
 
   /** When the node was told of this state, since it announced itself all the same. */
-  long toldAt;
+  public long toldAt;
 
   Observed observed = Observed.NOTHING;
 
   /** The burst of new members with which it may be dropped as forged; 0 for none. */
-  int burst;
+  public int burst;
 
   /** Another one with the same address, if there is an index of addresses. */
   @Nullable MemberRecord sameAddress;
@@ -65,27 +68,47 @@ final class MemberRecord {
     return copy;
   }
 
-  String name() {
+  public NodeInfo info() {
+    return info;
+  }
+
+  public NodeState state() {
+    return state;
+  }
+
+  public int incarnation() {
+    return incarnation;
+  }
+
+  public long since() {
+    return since;
+  }
+
+  public Observed observed() {
+    return observed;
+  }
+
+  public String name() {
     return info.name();
   }
 
   /** Where to talk to it. */
-  PeerAddress peer() {
+  public PeerAddress peer() {
     return new PeerAddress(info.name(), info.address());
   }
 
   /** Whether it is Alive or Suspect. */
-  boolean isMember() {
+  public boolean isMember() {
     return !state.deadOrLeft();
   }
 
   /** Whether an incarnation is newer than the record's. */
-  boolean isOlderThan(int other) {
+  public boolean isOlderThan(int other) {
     return Integer.compareUnsigned(incarnation, other) < 0;
   }
 
   /** The public record. */
-  Node node(LongFunction<Instant> clock) {
+  public Node node(LongFunction<Instant> clock) {
     long rtt = observed.rttNanos;
     return info.node(
         state, incarnation, clock.apply(since), rtt == 0 ? null : Duration.ofNanos(rtt));

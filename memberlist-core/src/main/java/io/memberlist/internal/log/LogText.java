@@ -1,4 +1,4 @@
-package io.memberlist.internal.node;
+package io.memberlist.internal.log;
 
 import io.memberlist.transport.Address;
 import java.net.InetSocketAddress;

@@ -1,4 +1,4 @@
-package io.memberlist.internal.node;
+package io.memberlist.internal.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,6 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.memberlist.internal.core.LogEvent;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

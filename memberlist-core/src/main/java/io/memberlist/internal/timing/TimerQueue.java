@@ -1,20 +1,20 @@
-package io.memberlist.internal.core;
+package io.memberlist.internal.timing;
 
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /** All deadlines of a node; ties fire in the order of creation. */
-final class TimerQueue {
+public final class TimerQueue {
 
   /** What happens at a deadline. */
   @FunctionalInterface
-  interface Action {
+  public interface Action {
     void fire(long now);
   }
 
   /** A deadline that was set. */
-  static final class Timer implements Comparable<Timer> {
-    final long at;
+  public static final class Timer implements Comparable<Timer> {
+    public final long at;
     private final long number;
 
     /** Null once it has fired or was cancelled. */
@@ -41,7 +41,7 @@ final class TimerQueue {
   private int waiting;
 
   /** Fires {@code action} once, when {@link #fireDue} is called at or after {@code at}. */
-  Timer schedule(long at, Action action) {
+  public Timer schedule(long at, Action action) {
     var timer = new Timer(at, created++, action);
     timers.add(timer);
     waiting++;
@@ -50,7 +50,7 @@ final class TimerQueue {
   }
 
   /** Nothing happens if it has fired or was cancelled. */
-  void cancel(Timer timer) {
+  public void cancel(Timer timer) {
     if (timer.action != null) {
       timer.action = null;
       waiting--;
@@ -62,7 +62,7 @@ final class TimerQueue {
   }
 
   /** {@code Long.MAX_VALUE} if there is none. */
-  long nextDeadline() {
+  public long nextDeadline() {
     return nextDeadline;
   }
 
@@ -70,7 +70,7 @@ final class TimerQueue {
    * Fires everything due, also what becomes due meanwhile; what an action schedules for {@code now}
    * comes last.
    */
-  void fireDue(long now) {
+  public void fireDue(long now) {
     for (var next = timers.peek(); next != null && now - next.at >= 0; next = timers.peek()) {
       var action = next.action;
       cancel(next);
@@ -81,11 +81,11 @@ final class TimerQueue {
   }
 
   /** Number of deadlines that are still to come. */
-  int size() {
+  public int size() {
     return waiting;
   }
 
-  void clear() {
+  public void clear() {
     timers.forEach(timer -> timer.action = null);
     timers.clear();
     waiting = 0;
