@@ -21,6 +21,7 @@ enum Externals {
   SERF("serf", "on Debian: apt-get install serf"),
   ALERTMANAGER("prometheus-alertmanager", "on Debian: apt-get install prometheus-alertmanager"),
   TSHARK("tshark", "on Debian: apt-get install tshark"),
+  TCPDUMP("tcpdump", "on Debian: apt-get install tcpdump"),
   ZSH("zsh", "on Debian: apt-get install zsh"),
   IP("ip", "on Debian: apt-get install iproute2"),
   NFT("nft", "on Debian: apt-get install nftables"),

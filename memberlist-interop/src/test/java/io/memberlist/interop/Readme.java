@@ -17,7 +17,10 @@ final class Readme {
   private final List<String> languages = new ArrayList<>();
   private final List<String> texts = new ArrayList<>();
 
+  private final String text;
+
   private Readme(String text) {
+    this.text = text;
     var block = BLOCK.matcher(text);
     while (block.find()) {
       languages.add(block.group(1));
@@ -31,6 +34,23 @@ final class Readme {
 
   static Readme read(String page) throws IOException {
     return new Readme(Files.readString(ROOT.resolve(page)));
+  }
+
+  /** All pages for users, as one. */
+  static Readme manual() throws IOException {
+    var all = new StringBuilder(read().text);
+    try (var pages = Files.newDirectoryStream(ROOT.resolve("docs"), "*.md")) {
+      for (var page : pages) {
+        all.append(Files.readString(page));
+      }
+    }
+    return new Readme(all.toString());
+  }
+
+  /** The only command within a sentence or table that begins with the text. */
+  String inline(String start) {
+    var found = Pattern.compile("`(" + Pattern.quote(start) + "[^`]*)`").matcher(text).results();
+    return only(start, found.map(code -> code.group(1).replace("\\|", "|")).toList());
   }
 
   /** The only snippet of the language that contains the text. */
@@ -56,11 +76,18 @@ final class Readme {
         .toList();
   }
 
+  /** The commands that begin with the text; at least one. */
+  List<String> commands(String start) {
+    var found = commands().stream().filter(command -> command.startsWith(start)).toList();
+    if (found.isEmpty()) {
+      throw new AssertionError("the page has no command " + start);
+    }
+    return found;
+  }
+
   /** The only command that begins with the text. */
   String command(String start) {
-    return only(
-        "a command " + start,
-        commands().stream().filter(command -> command.startsWith(start)).toList());
+    return only("command " + start, commands(start));
   }
 
   private static String only(String what, List<String> found) {

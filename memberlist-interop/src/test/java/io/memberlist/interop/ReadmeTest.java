@@ -1,11 +1,11 @@
 package io.memberlist.interop;
 
+import static io.memberlist.interop.Shell.awaitLine;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.memberlist.Config;
-import io.memberlist.Keyring;
 import io.memberlist.Memberlist;
 import java.io.File;
 import java.io.IOException;
@@ -16,16 +16,14 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -39,15 +37,11 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.SAME_THREAD)
 class ReadmeTest {
 
-  private static final Duration LIMIT = Duration.ofMinutes(5);
   private static final Pattern ADDRESS = Pattern.compile("(?m)^Open (http://localhost:\\d+/) .*$");
 
-  /** The one that takes less: what works in zsh works in bash. */
-  private static final String SHELL = Externals.ZSH.isInstalled() ? "zsh" : "bash";
-
+  @RegisterExtension final Shell shell = new Shell();
   @TempDir private Path folder;
 
-  private final List<ExternalProcess> started = new ArrayList<>();
   private Path clone;
   private Readme readme;
 
@@ -55,15 +49,11 @@ class ReadmeTest {
   void cloneTheRepository() throws IOException {
     assumeTrue(Files.exists(Readme.ROOT.resolve(".git")), "this is no clone of the repository");
     readme = Readme.read();
+    shell.export("MAVEN_ARGS", repositories());
     clone = folder.resolve("clone");
     var address = "file://" + Readme.ROOT;
     var cloned = ExternalProcess.run(List.of("git", "clone", "-q", address, clone.toString()));
     assertThat(cloned.output()).isEmpty();
-  }
-
-  @AfterEach
-  void endAll() {
-    started.forEach(ExternalProcess::close);
   }
 
   @Test
@@ -72,13 +62,12 @@ class ReadmeTest {
     assertThat(first).startsWith("./mvnw");
 
     var demo =
-        start(
-            "demo",
+        shell.start(
             clone,
             first,
             Map.of("SERVER_PORT", "0", "MEMBERLIST_BINDPORT", "0", "MAVEN_ARGS", own()));
 
-    awaitLine(demo, ADDRESS);
+    awaitLine(demo, ADDRESS.pattern());
     var console = demo.log();
     var address = ADDRESS.matcher(console);
     assertThat(address.find()).isTrue();
@@ -92,13 +81,13 @@ class ReadmeTest {
 
   @Test
   void anApplicationWithWhatTheReadmeShowsFindsItsSecondInstance() throws Exception {
-    run(clone, readme.command("./mvnw install"));
+    shell.run(clone, readme.command("./mvnw install"));
     write("pom.xml", pom(readme.snippet("xml", "memberlist-spring-boot-starter")));
     write("src/main/resources/application.yml", readme.snippet("yaml", "seeds"));
     write("src/main/java/org/example/Watcher.java", inPackage(readme.snippet("java", "Watcher")));
     write("src/main/java/org/example/Orders.java", APPLICATION);
     write("src/test/java/org/example/OrdersTests.java", TEST);
-    run(folder.resolve("orders"), Readme.ROOT.resolve("mvnw") + " package");
+    shell.run(folder.resolve("orders"), Readme.ROOT.resolve("mvnw") + " package");
 
     var host = Cluster.freshAddress();
     var settings = Map.of("MEMBERLIST_BINDADDR", host, "MEMBERLIST_JOIN_SEEDS", host + ":7946");
@@ -107,61 +96,60 @@ class ReadmeTest {
             .filter(command -> command.startsWith("java -jar target/"))
             .toList();
     assertThat(instances).hasSize(2);
-    var first = start("first", folder.resolve("orders"), instances.get(0), settings);
-    awaitLine(first, Pattern.compile(" joined, members: 1"));
-    var second = start("second", folder.resolve("orders"), instances.get(1), settings);
+    var first = shell.start(folder.resolve("orders"), instances.get(0), settings);
+    awaitLine(first, " joined, members: 1");
+    var second = shell.start(folder.resolve("orders"), instances.get(1), settings);
 
-    awaitLine(first, Pattern.compile(" joined, members: 2"));
-    awaitLine(second, Pattern.compile(" joined, members: 2"));
+    awaitLine(first, " joined, members: 2");
+    awaitLine(second, " joined, members: 2");
     var members =
         readme.command("memberlist-cli/bin/memberlist members").replace("127.0.0.1", host);
-    assertThat(run(Readme.ROOT, members)).contains(host + ":7946").hasLineCount(3);
+    assertThat(shell.run(Readme.ROOT, members)).contains(host + ":7946").hasLineCount(3);
 
     second.close();
 
-    awaitLine(first, Pattern.compile(" is gone: FAILED"));
+    awaitLine(first, " is gone: FAILED");
 
-    awaitLine(startFromArchive(settings), Pattern.compile(" joined, members: 2"));
+    awaitLine(startFromArchive(settings), " joined, members: 2");
   }
 
   private ExternalProcess startFromArchive(Map<String, String> settings) throws Exception {
     var page = Readme.read("docs/deployment.md");
     Files.copy(
         folder.resolve("orders/target/orders-0.0.1-SNAPSHOT.jar"), folder.resolve("orders.jar"));
-    run(folder, page.command("java -Djarmode"));
-    run(folder, page.command("java -XX:ArchiveClassesAtExit"));
+    shell.run(folder, page.command("java -Djarmode"));
+    shell.run(folder, page.command("java -XX:ArchiveClassesAtExit"));
     assertThat(folder.resolve("app/orders.jsa")).isNotEmptyFile();
     var command = page.command("java -XX:SharedArchiveFile") + " --memberlist.bind-port=0";
-    return start("archived", folder, command, settings);
+    return shell.start(folder, command, settings);
   }
 
   @Test
-  void theCommandLineListsAClusterWithTheKeyThatTheManualCreates() throws Exception {
-    var key = run(folder, Readme.read("docs/security.md").command("openssl")).strip();
-    var keyFile = Files.writeString(folder.resolve("key"), key + "\n");
-    var page = Readme.read("docs/cli.md");
-    var config = Config.lan().name("orders-1").bindAddr("127.0.0.1").bindPort(0).label("prod");
+  void theCommandLineIsBuiltAndPutOnThePath() throws Exception {
+    var host = Cluster.freshAddress();
+    var script = Readme.read("docs/cli.md").snippet("shell", "export PATH");
+    shell.export("PATH", System.getenv("PATH"));
 
-    try (var node = Memberlist.create(config.secretKey(Keyring.parseKey(key)).build())) {
-      for (var source : List.of("file:", "env:")) {
-        var command =
-            page.command("memberlist members --join 10.0.0.5 --label prod --key " + source)
-                .replace("10.0.0.5", node.localNode().addressText())
-                .replace("/run/secrets/gossip-key", keyFile.toString());
-        var script = "env GOSSIP_KEY=" + key + " memberlist-cli/bin/" + command;
-        assertThat(run(Readme.ROOT, script)).contains("orders-1");
-      }
+    try (var node = Memberlist.create(Config.lan().name("orders-1").bindAddr(host).build())) {
+      assertThat(shell.run(clone, script.replace("127.0.0.1", host)))
+          .contains(node.localNode().name());
     }
   }
 
+  /**
+   * The measurements take hours, so JUnit only goes through the motions. That still finds a wrong
+   * module, profile or class, with which Maven would succeed without measuring anything.
+   */
   @Test
-  void dockerComposeAcceptsTheExample() throws Exception {
-    var version = run(folder, "sh -c 'docker compose version || true'");
-    assumeTrue(version.contains("Compose version"), "Docker Compose is not installed");
-    write("compose.yaml", Readme.read("docs/deployment.md").snippet("yaml", "services:"));
+  void everyMeasurementBuildsAndFindsItsTests() throws Exception {
+    var measurements =
+        Readme.manual().commands().stream().filter(line -> line.contains(" -am test")).toList();
+    assertThat(measurements).isNotEmpty();
 
-    assertThat(run(folder.resolve("orders"), "env GOSSIP_KEY=secret docker compose config"))
-        .contains("replicas: 3", "MEMBERLIST_SECRETKEY: secret");
+    for (var command : measurements) {
+      var dry = command.replace("sudo ", "") + " -Djunit.platform.execution.dryRun.enabled=true";
+      assertThat(shell.run(clone, dry)).as(command).containsPattern("Running io.memberlist");
+    }
   }
 
   /** Spring Security is on the class path of no module, since it would guard their tests. */
@@ -178,7 +166,7 @@ class ReadmeTest {
     write("src/main/java/org/example/Orders.java", APPLICATION);
     write("pom.xml", pom(starter("webmvc") + starter("actuator") + starter("security")));
     var orders = folder.resolve("orders");
-    run(orders, Readme.ROOT.resolve("mvnw") + " -q compile dependency:copy-dependencies");
+    shell.run(orders, Readme.ROOT.resolve("mvnw") + " -q compile dependency:copy-dependencies");
 
     var settings =
         Map.of(
@@ -190,8 +178,8 @@ class ReadmeTest {
             "SPRING_SECURITY_USER_PASSWORD", "secret",
             "SPRING_SECURITY_USER_ROLES", "OPERATOR");
     var command = "java -cp '" + besideOurs() + "' org.example.Orders";
-    var application = start("guarded", orders, command, settings);
-    awaitLine(application, Pattern.compile("Started Orders"));
+    var application = shell.start(orders, command, settings);
+    awaitLine(application, "Started Orders");
     var port = Pattern.compile("Tomcat started on port (\\d+)").matcher(application.log());
     assertThat(port.find()).isTrue();
 
@@ -200,6 +188,13 @@ class ReadmeTest {
       assertThat(status(address, "user:wrong")).as(path).isEqualTo(401);
       assertThat(status(address, "user:secret")).as(path).isEqualTo(200);
     }
+    shell.export("PASSWORD", "secret");
+    var query =
+        Readme.read("docs/cli.md")
+            .inline("memberlist members --url")
+            .replace("https://orders.example.org", "http://127.0.0.1:" + port.group(1))
+            .replace("admin:", "user:");
+    assertThat(shell.run(orders, query)).containsIgnoringCase("alive");
   }
 
   /** The classes and dependencies of the application, and those of our starter. */
@@ -315,21 +310,6 @@ class ReadmeTest {
     Files.writeString(file, text);
   }
 
-  private ExternalProcess start(
-      String name, Path where, String command, Map<String, String> environment) {
-    var line = List.of(SHELL, "-c", "cd '" + where + "' && exec " + command);
-    var process = new ExternalProcess("readme-" + name, line, environment);
-    started.add(process);
-    return process;
-  }
-
-  private String run(Path where, String command) {
-    var process = start("run", where, command, Map.of("MAVEN_ARGS", repositories()));
-    Await.until(() -> command + " to end:\n" + process.log(), LIMIT, () -> !process.isAlive());
-    assertThat(process.exitCode()).as(process.log()).isZero();
-    return process.log();
-  }
-
   /** An empty one where the network is there for sure, to see what is downloaded. */
   private String own() {
     return "required".equals(System.getProperty("externals"))
@@ -346,18 +326,6 @@ class ReadmeTest {
         + folder.resolve("repository")
         + " -Dmaven.repo.local.tail="
         + users;
-  }
-
-  private static void awaitLine(ExternalProcess process, Pattern line) {
-    Await.until(
-        () -> "\"" + line + "\" in:\n" + process.log(),
-        LIMIT,
-        () -> {
-          if (!process.isAlive()) {
-            throw new AssertionError("it has ended:\n" + process.log());
-          }
-          return line.matcher(process.log()).find();
-        });
   }
 
   private static String get(String address) throws IOException, InterruptedException {

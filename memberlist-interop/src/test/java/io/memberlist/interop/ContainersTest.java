@@ -1,0 +1,168 @@
+package io.memberlist.interop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.memberlist.Config;
+import io.memberlist.Keyring;
+import io.memberlist.Memberlist;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** Gives the examples of the deployment page to Docker and Kubernetes, where they are installed. */
+@Execution(ExecutionMode.SAME_THREAD)
+class ContainersTest {
+
+  private static final Path JAR = Readme.ROOT.resolve("sample-app/target/sample-app.jar");
+  private static final String KEY = "MDEyMzQ1Njc4OWFiY2RlZg==";
+
+  @RegisterExtension final Shell shell = new Shell();
+  @TempDir private Path folder;
+  private final String host = Cluster.freshAddress();
+  private Readme page;
+
+  @BeforeEach
+  void readThePage() throws IOException {
+    page = Readme.read("docs/deployment.md");
+  }
+
+  /** Needs no engine: a plain process gets the container's variables. */
+  @Test
+  void theVariablesOfDockerRunJoinTheSeedAndAdvertiseTheHost() {
+    var seedHost = Cluster.freshAddress();
+    var command =
+        page.command("docker run").replace("10.0.0.5", host).replace("10.0.0.6", seedHost);
+    var variables = new HashMap<>(Map.of("MEMBERLIST_BINDADDR", Cluster.freshAddress()));
+    Pattern.compile("-e (\\w+)=(\\S+)")
+        .matcher(command)
+        .results()
+        .forEach(found -> variables.put(found.group(1), found.group(2)));
+
+    try (var seed = Memberlist.create(Config.lan().name("seed").bindAddr(seedHost).build())) {
+      var options = " --server.port=0 --sample.demo-nodes=0 --memberlist.name=orders";
+      var orders = shell.start(folder, "java -jar '" + JAR + "'" + options, variables);
+      Await.until(orders::log, Shell.LIMIT, () -> seed.node("orders").isPresent());
+
+      var node = seed.node("orders").orElseThrow();
+      assertThat(node.host()).isEqualTo(host);
+      var published = "-p " + node.port() + ":" + node.port();
+      assertThat(command).contains(published + "/tcp", published + "/udp");
+    }
+  }
+
+  @Test
+  void composeAcceptsTheExample() throws IOException {
+    assertThat(shell.run(folder, compose("orders") + " config"))
+        .contains("replicas: 3", "MEMBERLIST_SECRETKEY: " + KEY);
+  }
+
+  @Test
+  void theReplicasOfComposeFindEachOther() throws IOException {
+    assumeTrue(shell.succeeds("docker info"), "No Docker engine is running.");
+    var name = "orders-" + UUID.randomUUID();
+    var compose = compose(name);
+    Files.copy(JAR, folder.resolve("orders.jar"));
+    Files.writeString(
+        folder.resolve("Dockerfile"),
+        """
+        FROM eclipse-temurin:17-jre
+        COPY orders.jar /
+        CMD ["java", "-jar", "/orders.jar", "--sample.demo-nodes=0", "--memberlist.bind-addr=0.0.0.0"]
+        """);
+    shell.run(folder, "docker build -t " + name + " .");
+    try {
+      var replicas = shell.start(folder, compose + " up");
+      // each of the three logs the other two
+      Await.until(
+          replicas::log,
+          Shell.LIMIT,
+          () -> replicas.log().lines().filter(line -> line.contains(" joined at ")).count() >= 6);
+    } finally {
+      shell.run(folder, compose + " down --rmi all");
+    }
+  }
+
+  /** Writes the example with an image of that name, and returns the command that reads it. */
+  private String compose(String name) throws IOException {
+    var program = shell.succeeds("docker compose version") ? "docker compose" : "docker-compose";
+    assumeTrue(shell.succeeds(program + " version"), "Docker Compose is not installed.");
+    Files.writeString(
+        folder.resolve("compose.yaml"),
+        page.snippet("yaml", "services:").replace("example/orders", name));
+    shell.export("GOSSIP_KEY", KEY);
+    return program + " -p " + name;
+  }
+
+  @Test
+  void kubernetesAcceptsTheManifestsAndHasTheKeyThatTheyReferTo() throws IOException {
+    startApiServer();
+
+    shell.run(folder, page.command("kubectl"));
+    for (var kind : List.of("Service", "Deployment", "NetworkPolicy")) {
+      Files.writeString(folder.resolve("manifest.yaml"), page.snippet("yaml", "kind: " + kind));
+      assertThat(shell.run(folder, "kubectl apply --validate=strict -f manifest.yaml"))
+          .contains("created")
+          .doesNotContain("Warning");
+    }
+
+    var secret = get("deployment/orders", "{..secretKeyRef.name}");
+    var entry = get("deployment/orders", "{..secretKeyRef.key}");
+    var key =
+        shell.run(
+            folder, "echo " + get("secret/" + secret, "{.data." + entry + "}") + " | base64 -d");
+    assertThat(Keyring.parseKey(key)).hasSize(32);
+  }
+
+  private String get(String object, String path) {
+    return shell.run(folder, "kubectl get " + object + " -o 'jsonpath=" + path + "'");
+  }
+
+  /** A private one without nodes, so that the developer's own cluster is never touched. */
+  private void startApiServer() throws IOException {
+    for (var program : List.of("etcd", "kube-apiserver", "kubectl")) {
+      assumeTrue(shell.succeeds("command -v " + program), program + " is not installed.");
+    }
+    Files.writeString(folder.resolve("tokens"), "test,admin,1,system:masters\n");
+    Files.writeString(
+        folder.resolve("config"),
+        """
+        clusters: [{name: t, cluster: {server: "https://%s:6443", insecure-skip-tls-verify: true}}]
+        users: [{name: t, user: {token: test}}]
+        contexts: [{name: t, context: {cluster: t, user: t}}]
+        current-context: t
+        """
+            .formatted(host));
+    shell.export("KUBECONFIG", folder.resolve("config").toString());
+    shell.export("KUBECACHEDIR", folder.resolve("cache").toString());
+    shell.export("ADDRESS", host);
+    var server =
+        shell.start(
+            folder,
+            """
+            openssl genrsa -out account.key 2048
+            etcd --listen-client-urls http://$ADDRESS:2379 --listen-peer-urls http://$ADDRESS:2380 \
+              --advertise-client-urls http://$ADDRESS:2379 &
+            kube-apiserver --etcd-servers http://$ADDRESS:2379 --bind-address $ADDRESS \
+              --advertise-address $ADDRESS --endpoint-reconciler-type none --cert-dir . \
+              --token-auth-file tokens --service-account-issuer test \
+              --service-account-key-file account.key --service-account-signing-key-file account.key
+            """);
+    Shell.awaitLine(server, "Serving securely");
+    Await.until(
+        server::log,
+        Shell.LIMIT,
+        () -> shell.succeeds("kubectl get --raw /readyz && kubectl get namespace default"));
+  }
+}
