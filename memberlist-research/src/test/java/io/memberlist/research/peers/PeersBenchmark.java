@@ -43,7 +43,7 @@ class PeersBenchmark {
       // the largest size is only in the chart, and costs more than all others together
       round(round == 0 ? List.of(2, 8, 32, 128) : List.of(2, 8, 32));
     }
-    for (int members : List.of(128, 300, 1000)) {
+    for (int members : List.of(128, 300, 1000, 2000)) {
       simulate(Library.OURS, members);
       simulate(Library.GO, members);
     }
@@ -81,12 +81,22 @@ class PeersBenchmark {
       TimeUnit.SECONDS.sleep(60);
       inTurns(trials, Trial::beginIdle);
       TimeUnit.SECONDS.sleep(90); // the interval of push/pulls among 128 members
-      inTurns(trials, Trial::endIdle, Trial::kill, Trial::addSingle);
-      TimeUnit.SECONDS.sleep(10);
-      inTurns(trials, Trial::freeze, Trial::flood, Trial::stop);
+      inTurns(trials, Trial::endIdle, Trial::kill);
+      freeze(trials);
+      // the wait for SWIM's first ping is random, so its median needs more samples
+      var swim = trials.stream().filter(trial -> trial.library != Library.JGROUPS).toList();
+      freeze(swim);
+      freeze(swim);
+      inTurns(trials, Trial::flood, Trial::stop);
     } finally {
       trials.forEach(Trial::killAll);
     }
+  }
+
+  private static void freeze(List<Trial> trials) throws Exception {
+    inTurns(trials, Trial::addSingle);
+    TimeUnit.SECONDS.sleep(10);
+    inTurns(trials, Trial::freeze);
   }
 
   private static void inTurns(List<Trial> trials, Step... steps) throws Exception {

@@ -15,7 +15,7 @@ final class Trial {
 
   private static final int MESSAGES = 100_000;
 
-  private final Library library;
+  final Library library;
   private final int size;
   private final int firstPort;
   private final PeerFigures figures;
