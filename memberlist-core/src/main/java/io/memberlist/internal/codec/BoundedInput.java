@@ -5,7 +5,7 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Ends the patience with a peer that sends more than a message may have. */
+/** Fails as soon as a peer sends more bytes than a message may have. */
 final class BoundedInput extends FilterInputStream {
 
   private final long limit;

@@ -9,8 +9,6 @@ import java.util.function.Supplier;
  */
 public final class PacketEncoder {
 
-  private static final int USUAL_PACKET = 2048;
-
   private final Supplier<CodecSettings> settings;
   private final NonceSource nonces;
   private final CryptoLayer crypto = new CryptoLayer();
@@ -104,8 +102,6 @@ public final class PacketEncoder {
   }
 
   private static byte[] roomFor(int length, byte[] present) {
-    return present.length >= length
-        ? present
-        : new byte[Math.max(length, Math.max(USUAL_PACKET, 2 * present.length))];
+    return present.length >= length ? present : new byte[Math.max(length, present.length * 5 / 4)];
   }
 }

@@ -112,7 +112,12 @@ final class StreamAcceptor implements StreamListener {
     if (standing.size() >= MAX_STANDING) {
       return false;
     }
-    stream.closeAt(System.nanoTime() + MAX_AGE);
+    place.later(
+        place.nanos() + MAX_AGE,
+        () -> {
+          stream.close();
+          standing.remove(stream);
+        });
     return standing.add(stream);
   }
 }

@@ -14,10 +14,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** Threads for streams, made on demand and ended after 30 s of idleness. */
+/** Threads for streams, made on demand and ended after 5 s of idleness. */
 final class StreamThreads implements Executor {
 
-  private static final int IDLE_SECONDS = 30;
+  private static final int IDLE_SECONDS = 5;
 
   private final ThreadPoolExecutor pool;
   private final Set<Thread> busy = ConcurrentHashMap.newKeySet();

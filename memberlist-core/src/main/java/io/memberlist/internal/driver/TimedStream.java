@@ -105,10 +105,6 @@ final class TimedStream implements IncomingStream, AutoCloseable {
     return staying;
   }
 
-  void closeAt(long nanos) {
-    deadlines.at(nanos, this::close);
-  }
-
   /** Whether the peer has closed it; takes a millisecond or two if not. */
   boolean closeIfEnded() {
     try {

@@ -32,6 +32,7 @@ public final class MessageReader {
   private final MsgpackReader in = new MsgpackReader();
   private final @Nullable Reading[] recent;
   private final CRC32 hash = new CRC32();
+  private int sinceLastRumour;
 
   /** For one node. */
   public MessageReader() {
@@ -63,8 +64,12 @@ public final class MessageReader {
       return new User(Arrays.copyOfRange(array, offset, offset + length));
     }
     if (!isRumour(type) || length > LONGEST) {
+      if (++sinceLastRumour == recent.length / 4) {
+        Arrays.fill(recent, null); // gossip has ended, so none of them will come again
+      }
       return readAnew(type, array, offset, length);
     }
+    sinceLastRumour = 0;
     hash.reset();
     hash.update(array, offset, length);
     int place = (int) hash.getValue() & recent.length - 1;

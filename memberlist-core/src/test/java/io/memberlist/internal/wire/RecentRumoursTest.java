@@ -71,4 +71,15 @@ class RecentRumoursTest {
 
     assertThat(read(message)).isNotSameAs(read(message));
   }
+
+  @Test
+  void anIdleNodeLetsGoOfOldRumours() {
+    var first = read(writer.encode(alive(3, 8)));
+
+    for (int i = 0; i < PLACES; i++) {
+      read(writer.encode(new Ack(i, null)));
+    }
+
+    assertThat(read(writer.encode(alive(3, 8)))).isNotSameAs(first);
+  }
 }
