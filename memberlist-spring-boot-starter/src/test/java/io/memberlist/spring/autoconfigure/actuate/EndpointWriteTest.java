@@ -129,7 +129,7 @@ class EndpointWriteTest {
   @Test
   void leavingLeavesTheApplicationRunningAndCanBeRepeated() {
     application = start();
-    var peer = peers.join("peer", application.seed());
+    var peer = joined("peer");
 
     for (int i = 0; i < 2; i++) {
       var left = application.post(ROOT + "/leave", "{\"timeout\":\"5s\"}");
@@ -202,7 +202,7 @@ class EndpointWriteTest {
   @Test
   void aTagIsSetAndAnnounced() {
     application = start();
-    var peer = peers.join("peer", application.seed());
+    var peer = joined("peer");
 
     var set = application.post(ROOT + "/tags/version", "{\"value\":\"7\"}");
 
@@ -219,7 +219,7 @@ class EndpointWriteTest {
   @Test
   void aTagIsRemovedAndThatAnnounced() {
     application = start();
-    var peer = peers.join("peer", application.seed());
+    var peer = joined("peer");
 
     var removed = application.delete(ROOT + "/tags/colour");
 
@@ -252,8 +252,7 @@ class EndpointWriteTest {
     var alone = application.post(ROOT + "/sync", "{}");
     assertThat(alone.status()).isEqualTo(409);
     assertThat(alone.fields("")).containsExactly("error");
-    peers.join("peer", application.seed());
-    await().until(() -> node().numMembers() == 2);
+    joined("peer");
 
     var synced = application.post(ROOT + "/sync", "{}");
 
@@ -264,7 +263,7 @@ class EndpointWriteTest {
   @Test
   void aMemberThatHasLeftIsForgotten() {
     application = start();
-    var peer = peers.join("a/b", application.seed());
+    var peer = joined("a/b");
     assertThat(application.delete(ROOT + "/members/a/b").status()).isEqualTo(409);
     assertThat(application.delete(ROOT + "/members/nobody").status()).isEqualTo(404);
     peer.leave(Duration.ofSeconds(10));
@@ -291,5 +290,12 @@ class EndpointWriteTest {
     assertThat(application.post(ROOT + "/explode", "{}").status()).isEqualTo(404);
     assertThat(application.post(ROOT + "/members/x", "{}").status()).isEqualTo(404);
     assertThat(application.delete(ROOT + "/config/x").status()).isEqualTo(404);
+  }
+
+  /** A seed answers a join before it merges the state of the new member. */
+  private Memberlist joined(String name) {
+    var peer = peers.join(name, application.seed());
+    await().until(() -> node().node(name).isPresent());
+    return peer;
   }
 }
