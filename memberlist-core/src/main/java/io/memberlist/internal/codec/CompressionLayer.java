@@ -19,10 +19,10 @@ public final class CompressionLayer {
   /** For the header of the wrapper, whose length depends on that of the data. */
   static final int ROOM = CompressBody.LONGEST_HEADER;
 
-  /** What each datagram may become whatever came before it. */
+  /** Every datagram may decompress to this size, even when the budget is used up. */
   static final int ALWAYS = 128 * 1024;
 
-  /** For each byte received so many may be written, now or for a later datagram. */
+  /** Each received byte adds this many bytes to the decompression budget. */
   private static final int RATIO = 16;
 
   /** A stranger's message must not take the whole of a small heap. */

@@ -28,7 +28,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StreamCodec {
 
-  /** Few bytes of many streams may become much at the same time. */
+  /**
+   * Streams decompress one at a time, so that many small messages cannot fill the heap together.
+   */
   private static final Lock ONE_AFTER_THE_OTHER = new ReentrantLock();
 
   /** An encrypted message above 60 % of what is accepted deserves a warning. */

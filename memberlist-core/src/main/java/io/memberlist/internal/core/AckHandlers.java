@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Who waits for what: for the ack of a numbered ping, or for the end of a stream. */
+/** Tracks the pings that await an ack, and the streams that have not ended yet. */
 final class AckHandlers {
 
   /**
@@ -64,7 +64,7 @@ final class AckHandlers {
     }
   }
 
-  /** Nobody waits for it any more; nothing is called. */
+  /** Stops waiting for the ack, without calling its handler. */
   void cancel(int seqNo) {
     take(seqNo);
   }
@@ -103,7 +103,7 @@ final class AckHandlers {
     return lastStream;
   }
 
-  /** Nobody waits for its end any more. */
+  /** Stops waiting for the stream, without calling its handler. */
   void abandonStream(long id) {
     streams.remove(id);
   }

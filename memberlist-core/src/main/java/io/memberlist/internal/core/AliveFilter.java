@@ -6,7 +6,7 @@ import io.memberlist.internal.table.NodeInfo;
 import io.memberlist.internal.wire.Alive;
 import io.memberlist.internal.wire.NodeAddress;
 
-/** Which alive messages may take effect, whatever the table says; refusals are logged. */
+/** Checks alive messages against the allow list, the protocol versions and the alive delegate. */
 final class AliveFilter {
 
   private final Hooks hooks;
@@ -17,7 +17,7 @@ final class AliveFilter {
     this.notifier = notifier;
   }
 
-  /** Allow list for who sent the packet and for what it says. */
+  /** Whether the allow list has both the sender and the announced address. */
   boolean sourceAllowed(Alive message, NodeAddress source) {
     boolean allowed =
         hooks.addressAllowed(source)
@@ -58,7 +58,7 @@ final class AliveFilter {
         && (versions[0] == 0 || versions[1] == 0 || (versions[0] & 255) > (versions[1] & 255));
   }
 
-  /** Says why; false, as the answer. */
+  /** Logs the reason and returns false. */
   private boolean ignore(Alive message, String reason) {
     notifier.log(Level.WARN, "Ignored alive message of " + who(message) + ": " + reason);
     return false;

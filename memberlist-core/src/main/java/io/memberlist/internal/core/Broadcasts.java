@@ -96,7 +96,7 @@ class Broadcasts {
     }
   }
 
-  /** Sends a probing message with rumours riding along. */
+  /** Sends a ping, ping-req or ack with piggybacked rumours. */
   SendResult send(NodeAddress to, String name, Message message) {
     var first = writer.encode(message);
     if (queued() == 0 && !hooks.mayHaveUserBroadcasts()) {
@@ -170,8 +170,8 @@ class Broadcasts {
   }
 
   /**
-   * As {@link #collect}, to ride along with a probing message. A goodbye that rides does not count,
-   * since probing chooses nobody at random: two pings of one member could be all of it.
+   * As {@link #collect}, to piggyback on a ping or ack. A piggybacked leave does not count as
+   * transmitted, because acks to a single member could use up its limit.
    */
   private List<byte[]> collectToRide(int limit) {
     int before = goodbyeTransmits;
@@ -184,7 +184,7 @@ class Broadcasts {
     return messages;
   }
 
-  /** All who were drawn have got what was to be sent: now the goodbye may be finished. */
+  /** Finishes a leave only between gossip rounds, so that every target of the round gets it. */
   void endOfRound() {
     if (goodbye != null && goodbyeTransmits >= queue.transmitLimit()) {
       finishGoodbye(goodbye.name);
@@ -232,7 +232,7 @@ class Broadcasts {
     return cost;
   }
 
-  /** How far the rumours are. */
+  /** How often the queued rumours have been transmitted. */
   Core.RumourProgress progress() {
     int limit = queue.transmitLimit();
     int sent = Math.max(queue.mostSent(), goodbye == null ? 0 : goodbyeTransmits);

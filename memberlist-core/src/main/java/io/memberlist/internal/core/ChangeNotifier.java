@@ -14,7 +14,7 @@ import io.memberlist.metrics.Metric;
 import java.util.List;
 import java.util.Map;
 
-/** What application, metrics and log get to know of changes that {@link Membership} made. */
+/** Turns changes of the member table into events, metrics and log lines. */
 final class ChangeNotifier {
 
   private static final String REMEDY =

@@ -27,9 +27,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The switchboard of the protocol: inputs come in here, in order, and go to the collaborator that
- * owns the matter. Single writer: all methods but {@link #view()}'s result are for one thread.
- * Times are nanoseconds of one monotonic clock.
+ * The entry point of the protocol. It dispatches each input, in order, to the class that handles
+ * it. Single writer: all methods but {@link #view()}'s result are for one thread. Times are
+ * nanoseconds of one monotonic clock.
  */
 public final class Core {
 
@@ -57,9 +57,9 @@ public final class Core {
   }
 
   /**
-   * How far the rumours are that wait to be sent.
+   * How often the queued rumours have been transmitted.
    *
-   * @param sent how often the one that was sent most was sent so far
+   * @param sent the highest transmit count of a queued rumour
    * @param limit how often each is sent
    */
   public record RumourProgress(int sent, int limit) {
@@ -192,9 +192,8 @@ public final class Core {
   }
 
   /**
-   * To be called after an error in the middle of the core's work, for want of memory perhaps: what
-   * was to come next may have been lost with it and is set up anew. May be called again if that
-   * fails as well.
+   * Restarts all periodic work, because an error such as an OutOfMemoryError may have struck before
+   * the next step was scheduled. May be called again if that fails as well.
    */
   public void recover(long now) {
     if (!stopped) {
@@ -213,7 +212,7 @@ public final class Core {
     return self.timers.nextDeadline();
   }
 
-  /** Takes a peer's verified records over. */
+  /** Merges a peer's verified records. */
   public void merge(RemoteState remote, long now) {
     if (!stopped) {
       membership.merge(remote, now);
@@ -372,7 +371,7 @@ public final class Core {
     return self.left;
   }
 
-  /** How far the rumours are. */
+  /** How often the queued rumours have been transmitted. */
   public RumourProgress rumourProgress() {
     return broadcasts.progress();
   }

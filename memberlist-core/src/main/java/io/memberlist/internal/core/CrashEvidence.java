@@ -44,7 +44,8 @@ final class CrashEvidence {
 
   /**
    * A member that was suspected just now is gone. The others are told directly: nobody had the time
-   * to suspect it as well, so who misses the rumour would have to find out alone.
+   * to suspect it as well, so a member that misses the rumour would have to detect the crash
+   * itself.
    */
   void crashed(String name, int incarnation, long now) {
     if (membership.crashed(name, incarnation, now)) {

@@ -100,7 +100,7 @@ final class Gossip {
     arm(now);
   }
 
-  /** Alive, suspect and recently dead ones, so that who is wrongly declared dead can object. */
+  /** Includes recently dead members, so that they can refute a false verdict. */
   private boolean wanted(MemberRecord member, long now) {
     return !self.is(member)
         && member.state() != NodeState.LEFT

@@ -2,7 +2,7 @@ package io.memberlist.internal.core;
 
 import io.memberlist.metrics.Metric;
 
-/** Local health: 0 is healthy, each point stretches probing by its own length. */
+/** Lifeguard's local health score. Zero is healthy, and each point adds one probe interval. */
 final class HealthScore {
 
   private final int worst;

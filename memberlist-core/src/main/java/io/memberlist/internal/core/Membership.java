@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** The rules for alive, suspect, dead, merging and refuting, step by step. */
 final class Membership {
 
-  /** What somebody says with it could not be refuted. */
+  /** The highest u32. An accusation with this incarnation could never be refuted. */
   private static final int LAST_INCARNATION = -1;
 
   private static final long WITHOUT_PROBING_NANOS = 1_000_000_000;
@@ -39,7 +39,9 @@ final class Membership {
   private final long repeatNanos;
   private boolean announced;
 
-  /** Whether another node may have the own name: its acks bring news of others along. */
+  /**
+   * Set while another node may hold this name, so that rumours piggybacked on its acks are ignored.
+   */
   private boolean keptOut;
 
   Membership(Self self, Broadcasts broadcasts, Rejoin rejoin) {
@@ -155,7 +157,7 @@ final class Membership {
     }
   }
 
-  /** Whether a node that announces itself is to be told what it is here; once in an interval. */
+  /** A member that counts as dead or left is told so at most once per probe interval. */
   private boolean mayTellAgain(MemberRecord record, long now) {
     boolean due = now - record.toldAt >= repeatNanos;
     if (due) {
@@ -183,8 +185,8 @@ final class Membership {
   }
 
   /**
-   * An alive message about the own node: somebody else's word about oneself is only ever a reason
-   * to refute.
+   * An alive message about this node is never stored. It is refuted unless it is an echo or
+   * outdated.
    */
   private void aliveAboutSelf(Alive message) {
     var record = self.record;
@@ -367,7 +369,7 @@ final class Membership {
     keptOut = true;
   }
 
-  /** Takes the records of a push/pull over. */
+  /** Merges the records of a push/pull. */
   void merge(RemoteState remote, long now) {
     keptOut = false;
     for (var node : remote.nodes()) {
@@ -378,7 +380,8 @@ final class Membership {
         dead(new Dead(node.incarnation(), node.name(), node.name()), now);
       } else if (state != null) {
         suspect(
-            new Suspect(node.incarnation(), node.name(), self.name), now); // hearsay never kills
+            new Suspect(node.incarnation(), node.name(), self.name),
+            now); // only a suspicion can be refuted in time
       }
     }
   }
@@ -439,7 +442,7 @@ final class Membership {
     return true;
   }
 
-  /** Those who are suspect without anybody waiting for their objection are accused anew. */
+  /** Starts a new suspicion for each suspect whose timer was lost to an error. */
   void recoverSuspicions(long now) {
     for (var record : table.records()) {
       if (record.state() == NodeState.SUSPECT && suspicions.of(record.name()) == null) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NameConflictCheck {
 
-  /** At once, since a packet may be lost. */
+  /** Several pings are sent at once, because a packet may be lost. */
   private static final int PINGS = 3;
 
   private final Self self;

@@ -29,10 +29,12 @@ final class NeighbourWatch {
   /** While the ring changes, the streams to the former neighbours stay a while. */
   private static final int MAX_STREAMS = 3;
 
-  /** After so many that closed the stream, the cluster is taken for one of other programs. */
+  /**
+   * After this many members have closed the stream, the rest are assumed not to support it either.
+   */
   private static final int MAX_UNWILLING = 5;
 
-  /** Odd, so that different hashes stay different: names that are alike are no neighbours. */
+  /** Scatters similar names around the ring. It is odd, so that different hashes stay different. */
   private static final int SPREAD = 0x9E3779B9;
 
   private final Prober prober;

@@ -22,7 +22,7 @@ public interface Output {
 
   /** How a stream that the core asked for ended. */
   enum StreamResult {
-    /** State was exchanged, or the stream ping was answered. */
+    /** The push/pull completed, or the stream ping was answered. */
     SUCCESS,
     FAILURE,
     /** Nobody listens there: the connection was refused, not timed out. */

@@ -30,8 +30,8 @@ final class Probe implements AckHandlers.AckHandler {
   private static final int STUCK_FACTOR = 2;
 
   /**
-   * So often a silent member is pinged again before a refused connection counts, since packets may
-   * be lost and firewalls refuse as well.
+   * How many more pings go unanswered before a refused connection counts, since packets may be lost
+   * and firewalls refuse as well.
    */
   private static final int PINGS_AFTER_REFUSAL = 6;
 

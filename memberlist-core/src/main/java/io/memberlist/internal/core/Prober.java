@@ -49,7 +49,7 @@ final class Prober {
     }
   }
 
-  /** As if it had not been running: {@link Core#recover}. */
+  /** Starts over after an error, which may have struck before the next step was scheduled. */
   void restart(long now) {
     drop();
     if (ticker != null) {

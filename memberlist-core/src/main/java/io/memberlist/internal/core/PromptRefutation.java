@@ -14,7 +14,7 @@ import java.util.Set;
  */
 final class PromptRefutation {
 
-  /** In a probe interval, so that nobody can make this node flood another one. */
+  /** Limit per probe interval, so that nobody can make this node flood another one. */
   private static final int MOST_TOLD = 1024;
 
   private record Told(String name, String about) {}
@@ -41,7 +41,7 @@ final class PromptRefutation {
     intervalNanos = probeNanos == 0 ? WITHOUT_PROBING_NANOS : probeNanos;
   }
 
-  /** Whoever sends is there: if its record says otherwise, it is to refute that. */
+  /** Tells a sender that counts as suspect or dead of the accusation, so that it refutes. */
   void heardFrom(NodeAddress source, long now) {
     if (!enabled
         || table.count(NodeState.SUSPECT) + table.count(NodeState.DEAD) == 0
@@ -60,7 +60,7 @@ final class PromptRefutation {
     }
   }
 
-  /** Whoever accuses with an incarnation that was refuted does not know of the refutation. */
+  /** Sends the refutation to an accuser whose incarnation shows that it has missed it. */
   void accused(String name, int incarnation, NodeAddress source, long now) {
     var accused = enabled && !self.left ? table.find(name) : null;
     if (accused == null

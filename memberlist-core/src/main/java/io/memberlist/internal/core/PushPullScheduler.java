@@ -16,7 +16,7 @@ final class PushPullScheduler {
 
   private static final long SECOND = 1_000_000_000;
 
-  /** Of the time in which peers of a join are asked again. */
+  /** Spreads the second push/pulls of a mass start, so that they do not overload the seed. */
   private static final long SPREAD_NANOS_PER_NODE = SECOND / 400;
 
   private final Self self;
@@ -51,7 +51,7 @@ final class PushPullScheduler {
     }
   }
 
-  /** As if it had not been running: {@link Core#recover}. */
+  /** Starts over after an error, which may have struck before the next step was scheduled. */
   void restart(long now) {
     self.acks.abandonStream(streamId);
     if (timer != null) {

@@ -17,10 +17,10 @@ final class Rejoin {
 
   private static final double JITTER = 0.1;
 
-  /** Of the lost, at a time. */
+  /** How many lost members are pinged at a time. */
   private static final int MOST_CALLED = 128;
 
-  /** So often the others are called when one has come back: a packet may be lost, too. */
+  /** When one lost member returns, the others are pinged twice, in case a packet is dropped. */
   private static final int CALLS = 2;
 
   /** Part of the interval from one call to the next; gossip has the news everywhere by then. */
@@ -66,7 +66,7 @@ final class Rejoin {
     }
   }
 
-  /** As if it had not been running: {@link Core#recover}. */
+  /** Starts over after an error, which may have struck before the next step was scheduled. */
   void restart(long now) {
     self.acks.abandonStream(streamId);
     callsLeft = 0;
@@ -112,8 +112,8 @@ final class Rejoin {
 
   /**
    * A member that gossip has given up pings: it is back, or was never away, and takes this node for
-   * alive. They exchange their states at once, but only once until it is lost anew, as perhaps
-   * nothing gets through to it.
+   * alive. They hold a push/pull at once, but only once until it is lost anew, as perhaps nothing
+   * gets through to it.
    */
   void pingedBy(String name, long now) {
     var entry = lost.get(name);
@@ -123,12 +123,12 @@ final class Rejoin {
     }
   }
 
-  /** Gossip tells the dead that they are, but not for ever. */
+  /** Whether the member has been dead for so long that it gets no more gossip. */
   private boolean givenUp(Lost entry, long now) {
     return now - entry.since > self.config.gossipToTheDeadTime().toNanos();
   }
 
-  /** Nobody wants it back; false if it was not remembered. */
+  /** Stops looking for a lost member; false if it was not remembered. */
   boolean forget(String name) {
     boolean known = lost.remove(name) != null;
     if (known) {

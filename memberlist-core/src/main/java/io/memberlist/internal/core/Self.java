@@ -13,7 +13,7 @@ import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.internal.wire.Ping;
 import java.util.random.RandomGenerator;
 
-/** The own node: who it is, what it knows, whom it waits for, and what it works with. */
+/** The state that all parts of the protocol share: this node's identity, table and timers. */
 final class Self {
 
   /** Lowest and highest protocol version understood. */

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is suspected, by whom, and until when the accused may object. The more members confirm a
+ * Who is suspected, by whom, and until when the suspect may refute. The more members confirm a
  * suspicion, the sooner it ends.
  */
 final class Suspicions {

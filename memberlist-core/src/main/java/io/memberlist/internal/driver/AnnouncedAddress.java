@@ -49,7 +49,10 @@ final class AnnouncedAddress {
       return MachineAddress.all();
     }
 
-    /** From where it would send there; null without a route and for the loopback interface. */
+    /**
+     * The local address that routes to the target; null without a route and for the loopback
+     * interface.
+     */
     @Nullable InetAddress sourceFor(InetAddress target) {
       return MachineAddress.sourceFor(target);
     }
@@ -58,7 +61,7 @@ final class AnnouncedAddress {
       return MachineAddress.isOfThisMachine(address);
     }
 
-    /** Whether the address is that of a bridge, behind which are guests of this machine. */
+    /** Whether the address is that of a bridge for this machine's containers or VMs. */
     boolean hostsNetworkOf(InetAddress address) {
       return MachineAddress.isOfBridge(address);
     }

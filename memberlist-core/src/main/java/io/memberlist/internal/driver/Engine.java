@@ -112,8 +112,8 @@ final class Engine implements Life {
   }
 
   /**
-   * The node cannot go on. From now on it says so, and nobody waits for it any more; a thread that
-   * belongs to nobody ends it, so that the application may start it anew.
+   * The node cannot go on. From now on it says so, and nobody waits for it any more; a separate
+   * thread shuts it down, so that the application may start it anew.
    */
   private void fail(Throwable why) {
     if (closing || !failure.compareAndSet(null, new Failure(why, Instant.now()))) {
@@ -211,7 +211,7 @@ final class Engine implements Life {
     };
   }
 
-  /** The own node among the others. */
+  /** Lets the address check see the members, and announce a new address. */
   private final class Surroundings implements AnnouncedAddress.Cluster {
     @Override
     public boolean alone() {

@@ -18,7 +18,7 @@ import java.util.Map;
 /** The address that a node announces when it starts, and what the log says of it. */
 final class FirstAddress {
 
-  /** Of IPv6 and UDP. */
+  /** Bytes of the IPv6 and UDP headers. */
   private static final int PACKET_HEADERS = 48;
 
   private FirstAddress() {}

@@ -41,15 +41,15 @@ final class StreamThreads implements Executor {
   }
 
   /**
-   * A thread remembers itself and leaves it to the next one to forget it: while it runs, even the
-   * last of its instructions, {@link #close} can wait for it.
+   * A thread stays registered until a later one finds it terminated, so that {@link #close} can
+   * wait for its very end.
    */
   private void live(Runnable body) {
     remember(threads);
     AsyncLog.enableFor(body);
   }
 
-  /** Without memory for that the work is done all the same: somebody waits for its end. */
+  /** The task must run even if registering runs out of memory, because a caller waits for it. */
   private static void remember(Set<Thread> among) {
     try {
       among.removeIf(thread -> thread.getState() == Thread.State.TERMINATED);
@@ -97,8 +97,8 @@ final class StreamThreads implements Executor {
   }
 
   /**
-   * Waits for the threads of streams that are closed, for a limited time; who does not end then is
-   * interrupted. A stream thread that calls this, out of a delegate, does not wait.
+   * Waits for the threads of streams that are closed, for a limited time; those still running then
+   * are interrupted. A stream thread that calls this, out of a delegate, does not wait.
    */
   void close(Duration limit) {
     closed = true;

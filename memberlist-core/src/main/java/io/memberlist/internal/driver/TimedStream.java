@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A stream whose reads and writes end at its deadline. Reads keep it by themselves; plain sockets
- * have no time limit for writing, so the connection is closed under a write that lasts longer. Not
- * under a read: who reads has to account for the failure before the peer sees the stream closed.
+ * have no time limit for writing, so the connection is closed under a write that lasts longer. It
+ * is never closed during a read, because the reader has to count the failure before the peer sees
+ * the stream closed.
  */
 final class TimedStream implements IncomingStream, AutoCloseable {
 

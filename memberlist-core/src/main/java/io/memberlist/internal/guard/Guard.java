@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 /**
  * Runs what must not end a thread of the library, whatever is thrown: a delegate's {@code Error},
  * or an {@code OutOfMemoryError} that another part of the application has caused. A member whose
- * thread has died would be dead for the others and well in its own eyes.
+ * thread has died would look dead to the others while reporting itself healthy.
  */
 public final class Guard {
 

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What log lines and exceptions say of things. */
+/** Formats values for log lines and exception messages. */
 public final class LogText {
 
   private static final int LIMIT = 300;

@@ -22,7 +22,7 @@ public final class Logs {
   private final MemberLog members;
 
   /**
-   * Those of the process.
+   * Creates loggers that write to SLF4J.
    *
    * @param clock monotonic, nanoseconds
    */
@@ -32,7 +32,7 @@ public final class Logs {
         area -> new RateLimitedLog.Process(LoggerFactory.getLogger("io.memberlist." + area)));
   }
 
-  /** With somebody else who takes the lines of an area. */
+  /** Creates loggers that write to the given sink of each area. */
   public Logs(LongSupplier clock, Function<String, RateLimitedLog.Sink> sinks) {
     Function<String, RateLimitedLog> log = area -> new RateLimitedLog(sinks.apply(area), clock);
     state = log.apply("state");

@@ -3,7 +3,7 @@ package io.memberlist.internal.net;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Networks whose addresses are believed; none means all. Immutable. */
+/** The networks from which members are accepted; an empty list allows all. Immutable. */
 public final class AllowList {
 
   private final List<Cidr> networks;
@@ -41,7 +41,7 @@ public final class AllowList {
   }
 
   /**
-   * Whether an address is believed.
+   * Whether an address is allowed.
    *
    * @param ip 4 or 16 bytes; a mapped address counts as IPv4
    */

@@ -51,10 +51,7 @@ interface DnsClient {
     return name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
   }
 
-  /**
-   * The one made of dnsjava, which gets long answers whole, or if that is not on the class path the
-   * JDK's; then nothing of dnsjava is loaded.
-   */
+  /** Prefers dnsjava, which does not truncate long answers, and falls back to the JDK's client. */
   static DnsClient ofClassPath() {
     try {
       Class.forName("org.xbill.DNS.Message", false, DnsClient.class.getClassLoader());

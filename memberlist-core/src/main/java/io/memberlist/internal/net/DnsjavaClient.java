@@ -26,8 +26,8 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 /**
- * Questions and answers by dnsjava, all that knows it. They go over a stream on the caller's
- * thread: dnsjava's own streams leave a selector thread running behind.
+ * The only class that depends on dnsjava. Queries go over a stream on the caller's thread:
+ * dnsjava's own streams leave a selector thread running behind.
  */
 final class DnsjavaClient implements DnsClient {
 

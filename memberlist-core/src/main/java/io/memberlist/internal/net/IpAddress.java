@@ -68,7 +68,7 @@ public final class IpAddress {
     return text.isEmpty() ? -1 : value;
   }
 
-  /** By the JDK, which asks nobody about a text that begins like this and has a colon. */
+  /** The JDK parses such a text as a literal, without a DNS lookup. */
   private static byte @Nullable [] parseV6(String text) {
     int last = text.lastIndexOf(':');
     boolean ipv4 = text.indexOf('.') >= 0;

@@ -98,7 +98,7 @@ public record MachineAddress(
     return address.isAnyLocalAddress() || address.isLoopbackAddress() || owner(address) != null;
   }
 
-  /** Whether the address belongs to a bridge, behind which are guests of this machine (Linux). */
+  /** Whether the address belongs to a bridge for this machine's containers or VMs (Linux). */
   public static boolean isOfBridge(InetAddress address) {
     var owner = owner(address);
     try {

@@ -3,14 +3,14 @@ package io.memberlist.internal.net;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What somebody meant by a text that came out of a file, a variable or a shell. */
+/** Cleans up text that came from a file, an environment variable or a shell. */
 public final class PlainText {
 
   private PlainText() {}
 
   /**
-   * The text without what got around it unseen: blanks, line ends, a byte-order mark, and one pair
-   * of quotes, which {@code docker run --env-file} takes for a part of the value.
+   * Strips surrounding blanks, line ends, a byte-order mark, and one pair of quotes, which {@code
+   * docker run --env-file} takes for a part of the value.
    */
   public static String of(String text) {
     var bare = stripped(text);

@@ -127,7 +127,7 @@ public final class SystemResolver implements Resolver {
     }
   }
 
-  /** Some firewalls let questions pass only in packets, which is how the JDK sends them. */
+  /** Some firewalls allow DNS only over UDP, which the JDK's client uses. */
   private static List<InetSocketAddress> services(
       DnsClient client, @Nullable InetSocketAddress server, String name) throws IOException {
     try {

@@ -24,7 +24,10 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Does what the core says: packets at once, streams beside the protocol, events after its turn. */
+/**
+ * Carries out the core's output. It sends packets at once, runs streams outside the core, and
+ * queues events after the core's turn.
+ */
 final class CoreOutput implements Output {
 
   private final Member member;
@@ -112,8 +115,8 @@ final class CoreOutput implements Output {
   }
 
   /**
-   * What the core has started, and the news of its end, which the core waits for: without memory,
-   * too.
+   * A stream that the core has started. It doubles as the input that reports its end, so that this
+   * needs no allocation when memory is short.
    */
   private final class Running implements Runnable, Input {
     private final long id;

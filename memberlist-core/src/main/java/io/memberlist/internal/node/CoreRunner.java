@@ -56,7 +56,7 @@ public final class CoreRunner {
     core = made;
   }
 
-  /** For whom the core calls, or who may be sure that nobody else uses it. */
+  /** Only for the core's own thread, or for a single-threaded simulation. */
   public Core core() {
     return Objects.requireNonNull(core);
   }
@@ -87,7 +87,7 @@ public final class CoreRunner {
     return published ? queuedBroadcasts : core().queuedBroadcasts();
   }
 
-  /** How far the rumours are. */
+  /** How often the queued rumours have been transmitted. */
   public RumourProgress rumours() {
     return published ? rumours : core().rumourProgress();
   }
@@ -184,7 +184,7 @@ public final class CoreRunner {
     failPending(stopped());
   }
 
-  /** Whoever waits for an answer waits no longer. */
+  /** Fails all commands that have not completed. */
   public void failPending(RuntimeException why) {
     for (var done : pending) {
       done.completeExceptionally(why);

@@ -52,7 +52,7 @@ final class GuardedHooks implements Hooks {
     allowed = AllowList.of(config.cidrsAllowed());
   }
 
-  /** The answer of a delegate, or what it means that it has thrown something. */
+  /** Returns the delegate's answer, or the fallback if it throws. */
   private <T> T ask(String hook, Supplier<T> delegate, Function<Throwable, T> failed) {
     long start = place.nanos();
     try {

@@ -115,7 +115,7 @@ final class JoinRun {
     workersEnded(0, null);
   }
 
-  /** Workers are gone, or have never come. The others take their share, if there are any. */
+  /** Accounts for workers that ended or could not start. The last one completes the run. */
   private void workersEnded(int gone, @Nullable Throwable why) {
     synchronized (this) {
       workers -= gone;

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Joiner {
 
-  /** As long as this is for ever, for which no timer is set. */
+  /** A limit of this length means no limit, and sets no timer. */
   private static final long FOR_EVER = Duration.ofDays(365).toNanos();
 
   private static final long SECOND = Duration.ofSeconds(1).toNanos();
@@ -112,7 +112,9 @@ public final class Joiner {
           .thenApply(Joiner.this::ended);
     }
 
-    /** At one port, and if there is nobody else, at the other one that a seed may mean. */
+    /**
+     * Contacts the seeds. If none answers, those without a port are tried at the other likely port.
+     */
     private CompletableFuture<JoinResult> contact(Collection<String> wanted) {
       return run(wanted, seeds::resolve)
           .thenCompose(
@@ -165,8 +167,8 @@ public final class Joiner {
     }
 
     /**
-     * Whoever is slower than the others by a second, and by as much again as they took, is still
-     * contacted, but no longer waited for.
+     * Waits for further seeds until twice the time of the latest answer plus a second has passed.
+     * Slower ones are still contacted in the background.
      */
     private void waitForMore(
         AtomicInteger answers, long begin, CompletableFuture<Duration> enough) {
@@ -211,7 +213,7 @@ public final class Joiner {
     return true;
   }
 
-  /** Whoever joins is told of all failures; but who has joined may not look at them. */
+  /** Logs the failures, because the caller of a successful join may ignore them. */
   private JoinResult ended(JoinResult result) {
     for (var failure : result.failures()) {
       var level = failure.address() == null && result.others() > 0 ? Level.WARN : Level.DEBUG;
@@ -274,7 +276,7 @@ public final class Joiner {
   /**
    * Contacts up to three random addresses of seeds that are not alive members, and a lost member if
    * there is one; may wait for names. Behind such an address may well be a member, or this node
-   * itself; so only a round that tells either side something new is worth a word.
+   * itself; so a round is only reported if either side learned something new.
    */
   CompletableFuture<Boolean> rejoin(@Nullable Address lost) {
     var addresses = addresses();

@@ -102,8 +102,8 @@ final class Lives {
   }
 
   /**
-   * False if who holds the lock will see that a stop is wanted: it is starting, or stopping and
-   * waits for this thread, or the application holds up the start before there is anything to stop.
+   * Returns false if waiting could hang: the lock's holder waits for this thread, or a delegate
+   * blocks the start. The holder then sees {@code stopWanted} and stops the node itself.
    */
   private boolean lockForShutdown(@Nullable Life life) {
     if (life == null) {
@@ -132,7 +132,7 @@ final class Lives {
     current = null;
   }
 
-  /** One that was found because the first one was taken stays as long as this node is used. */
+  /** A name that was chosen after a conflict is kept across restarts. */
   private void keepName(String name) {
     if (!name.equals(config.name())) {
       config = config.toBuilder().nameUnlessTaken(name).build();

@@ -60,7 +60,7 @@ public final class Measurements {
     statistics.gauge(metric, value);
   }
 
-  /** What was measured of a life that has ended says nothing any more. */
+  /** Resets the gauges, which are meaningless once the node has stopped. */
   public void clearGauges() {
     for (var metric : Metric.values()) {
       if (metric.kind() == Metric.Kind.GAUGE) {
@@ -90,7 +90,7 @@ public final class Measurements {
     observer.set(wanted);
   }
 
-  /** Whether there is an observer, for those who have to make up first what it is told. */
+  /** Whether there is an observer, so that callers can skip preparing its arguments. */
   boolean observed() {
     return observer.get() != null;
   }

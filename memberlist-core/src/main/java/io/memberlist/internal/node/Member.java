@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One life of a node, complete but for threads and sockets: the core, both sides of streams, joins,
- * what is asked of the application and told to it. A {@link Place} lets it live. Its parts know it,
- * and each other through it.
+ * what is asked of the application and told to it. A {@link Place} runs it. Its parts reach each
+ * other through this object.
  */
 public final class Member {
 
@@ -171,7 +171,7 @@ public final class Member {
     settings = CodecSettings.of(config);
   }
 
-  /** With what the node works now. */
+  /** The current configuration, including changes made at run time. */
   public Config config() {
     return config;
   }

@@ -187,7 +187,7 @@ public final class Operations {
     send(address, message, understandsCrc(address));
   }
 
-  /** Without a record at hand the one decides that is named like the destination's IP address. */
+  /** Only an address is known, so the version comes from a member named after that IP, if any. */
   private boolean understandsCrc(Address to) {
     var host = IpAddress.text(to.socketAddress().getAddress());
     return core.view().node(host).map(node -> node.versions().max() >= CRC_VERSION).orElse(false);
@@ -205,7 +205,7 @@ public final class Operations {
     }
   }
 
-  /** Texts of the application are resolved here and nowhere else. */
+  /** Resolves a host name that the application passed in. */
   private static InetSocketAddress resolved(InetSocketAddress address) {
     if (!address.isUnresolved()) {
       return address;

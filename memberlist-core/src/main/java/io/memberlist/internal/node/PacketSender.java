@@ -45,7 +45,7 @@ final class PacketSender {
     }
   }
 
-  /** As the other method; saves simulations the form that addresses have for sockets. */
+  /** Sends without creating a socket address, which simulations do not need. */
   void send(NodeAddress to, String name, List<byte[]> messages, boolean crc, Metric kind)
       throws IOException {
     if (requireNodeNames || measurements.observed()) {
@@ -77,7 +77,7 @@ final class PacketSender {
     return packet;
   }
 
-  /** Whoever requires names sends nothing without one. */
+  /** Rejects an address without a node name if {@code requireNodeNames} is set. */
   void requireName(Address to) {
     if (requireNodeNames && (to.nodeName() == null || to.nodeName().isEmpty())) {
       throw new IllegalArgumentException(

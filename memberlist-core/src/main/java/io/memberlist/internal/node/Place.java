@@ -49,7 +49,7 @@ public interface Place extends Executor {
   enum Urgency {
     /** The caller waits for room. */
     BLOCKING,
-    /** Room is made: for callers that must not wait, of an input that is there once at most. */
+    /** It is queued anyway. Only for inputs that are never queued twice at a time. */
     UNBOUNDED,
     /** It is dropped; taken before {@link #LOW}. */
     HIGH,
@@ -215,7 +215,7 @@ public interface Place extends Executor {
   /** Whether the node is being shut down: what fails from now on is no news. */
   boolean closed();
 
-  /** Decides by chance, for any thread that the member runs on. */
+  /** A random generator that all of the member's threads may use. */
   RandomGenerator random();
 
   /** For encryption. */

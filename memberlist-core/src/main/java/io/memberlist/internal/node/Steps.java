@@ -8,12 +8,12 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
 
-/** What futures lack for work that proceeds in steps. */
+/** Helpers for chaining futures. */
 final class Steps {
 
   private Steps() {}
 
-  /** As the steps go, also if the first one throws. */
+  /** Starts the steps, and turns an exception of the first one into a failed future. */
   static <T> CompletableFuture<T> of(Callable<CompletableFuture<T>> steps) {
     try {
       return steps.call();
@@ -22,7 +22,7 @@ final class Steps {
     }
   }
 
-  /** As the steps go, with another failure. */
+  /** Maps the failure of a future, and leaves its result alone. */
   static <T> CompletableFuture<T> failingAs(
       CompletableFuture<T> steps, UnaryOperator<Throwable> failure) {
     return steps.exceptionallyCompose(e -> CompletableFuture.failedFuture(failure.apply(cause(e))));
@@ -37,7 +37,7 @@ final class Steps {
   /**
    * Begins the steps where they may wait.
    *
-   * @throws java.util.concurrent.RejectedExecutionException if that is nowhere
+   * @throws java.util.concurrent.RejectedExecutionException if the executor refuses
    */
   static <T> CompletableFuture<T> beside(Executor executor, Callable<CompletableFuture<T>> steps) {
     var end = new CompletableFuture<T>();

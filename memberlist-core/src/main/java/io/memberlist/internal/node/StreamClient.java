@@ -186,7 +186,7 @@ final class StreamClient {
       return true;
     }
 
-    /** What the peer says, unless that is what it has against the question. */
+    /** Reads the answer, and throws if it is an error or has the wrong type. */
     final InboundFrame read(InputStream in, int type) throws IOException {
       var answer = codec.readAnswer(in);
       if (answer.type() == MessageType.ERROR) {

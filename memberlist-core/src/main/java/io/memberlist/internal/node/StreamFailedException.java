@@ -19,8 +19,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a stream to a peer came to nothing: in words for {@code SeedFailure}, typed for callers, and
- * as far as the core cares.
+ * Why a stream failed. It carries the reason for a {@code SeedFailure}, the exception for the
+ * application and the result for the core.
  */
 public final class StreamFailedException extends RuntimeException {
   private static final long serialVersionUID = 1L;

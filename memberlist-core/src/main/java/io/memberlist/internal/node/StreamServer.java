@@ -127,7 +127,7 @@ final class StreamServer {
     };
   }
 
-  /** Nothing that could be told to the peer. */
+  /** Logs and counts a failure that cannot be reported to the peer. */
   private void failed(IncomingStream stream, Throwable e) {
     if (place.closed()) {
       return;

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Watchdog {
 
-  /** Shorter ones are usual: a busy machine, or a burst of news. */
+  /** Shorter stalls are normal on a busy machine or during a burst of gossip. */
   private static final Duration STALLED = Duration.ofSeconds(3);
 
   private static final Duration BLOCKED = Duration.ofSeconds(10);

@@ -43,7 +43,7 @@ public final class MemberRecord {
   /** When the state last changed. */
   long since;
 
-  /** When the node was told of this state, since it announced itself all the same. */
+  /** When the member was last told that it counts as dead or left here. */
   public long toldAt;
 
   Observed observed = Observed.NOTHING;

@@ -5,7 +5,7 @@ import java.util.random.RandomGenerator;
 /** How times and repetitions grow with the cluster; durations in nanoseconds. */
 public final class Formulas {
 
-  /** From this size on state is exchanged less often. */
+  /** Above this size, push/pulls become less frequent. */
   private static final int PUSH_PULL_SCALE_THRESHOLD = 32;
 
   private Formulas() {}

@@ -132,8 +132,8 @@ record CampaignPlan(
   /**
    * How long the views may take to agree once there are no faults any more: what was accused last
    * dies or refutes, probes are stretched by bad health, streams time out, records at old addresses
-   * are dropped at the end of a round of probes, and the rest is found by state exchanges with
-   * random members, or by rejoin.
+   * are dropped at the end of a round of probes, and the rest is found by push/pulls with random
+   * members, or by rejoin.
    */
   Duration bound() {
     var dying = suspicion().multipliedBy(6).plusSeconds(9 + 10);

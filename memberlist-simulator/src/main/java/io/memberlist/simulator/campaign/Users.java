@@ -15,9 +15,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * What applications do with their nodes while there are faults: send, exchange state, join and give
- * that up, wait in a callback, end the process out of one. Whatever they have begun has to end, and
- * in the end they must have been told of exactly the members that there are.
+ * What applications do with their nodes while there are faults: send, push/pull, join and give that
+ * up, wait in a callback, end the process out of one. Whatever they have begun has to end, and in
+ * the end they must have been told of exactly the members that there are.
  */
 final class Users {
 
@@ -110,9 +110,9 @@ final class Users {
       return;
     }
     if (random.chance(0.01)) {
-      var exchange = node.sync(anybody(node));
-      remember(node, "a push/pull in a callback", exchange::done);
-      node.await(exchange::done, PATIENCE);
+      var pushPull = node.sync(anybody(node));
+      remember(node, "a push/pull in a callback", pushPull::done);
+      node.await(pushPull::done, PATIENCE);
     } else if (random.chance(0.002)) {
       node.kill();
       var pause = Duration.ofNanos(random.between(1_000_000_000L, 20_000_000_000L));

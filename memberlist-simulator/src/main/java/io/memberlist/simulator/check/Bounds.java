@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 public final class Bounds implements Invariant {
 
   /**
-   * Probe tick, direct timeout, probe made up for, gossip, state exchange, rejoin, pruning, and one
-   * to spare.
+   * Probe tick, direct timeout, probe made up for, gossip, push/pull, rejoin, pruning, and one to
+   * spare.
    */
   private static final int STANDING_TIMERS = 8;
 

@@ -7,7 +7,7 @@ import java.time.Duration;
  *
  * @param processingNanos what each received packet occupies the receiver for
  * @param receiveBuffer packets that may wait for that; more are dropped
- * @param exchangeNanos how long serving a push/pull takes; many may go on at a time
+ * @param pushPullNanos how long serving a push/pull takes; many may go on at a time
  * @param handlerNanos how long the application's message handler takes
  * @param clockStart what the node's monotonic clock reads when it starts; any value is possible
  * @param driftPartsPerBillion how much faster than true time that clock goes
@@ -15,7 +15,7 @@ import java.time.Duration;
 public record Behaviour(
     long processingNanos,
     int receiveBuffer,
-    long exchangeNanos,
+    long pushPullNanos,
     long handlerNanos,
     long clockStart,
     long driftPartsPerBillion) {
@@ -26,11 +26,11 @@ public record Behaviour(
   /** A copy with a slow receiver. */
   public Behaviour withProcessing(Duration perPacket, int buffer) {
     return new Behaviour(
-        perPacket.toNanos(), buffer, exchangeNanos, handlerNanos, clockStart, driftPartsPerBillion);
+        perPacket.toNanos(), buffer, pushPullNanos, handlerNanos, clockStart, driftPartsPerBillion);
   }
 
   /** A copy that needs some time to serve a push/pull. */
-  public Behaviour withExchange(Duration each) {
+  public Behaviour withPushPull(Duration each) {
     return new Behaviour(
         processingNanos,
         receiveBuffer,
@@ -45,7 +45,7 @@ public record Behaviour(
     return new Behaviour(
         processingNanos,
         receiveBuffer,
-        exchangeNanos,
+        pushPullNanos,
         perMessage.toNanos(),
         clockStart,
         driftPartsPerBillion);
@@ -53,6 +53,6 @@ public record Behaviour(
 
   /** A copy with another clock. */
   public Behaviour withClock(long start, long drift) {
-    return new Behaviour(processingNanos, receiveBuffer, exchangeNanos, handlerNanos, start, drift);
+    return new Behaviour(processingNanos, receiveBuffer, pushPullNanos, handlerNanos, start, drift);
   }
 }

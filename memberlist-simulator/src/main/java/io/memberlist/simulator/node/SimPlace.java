@@ -384,7 +384,7 @@ final class SimPlace implements Place {
   /** A peer has dialled and written. */
   void serve(SimStream stream, byte[] request) {
     member.measurements().count(Metric.TCP_ACCEPT);
-    var served = new Served(stream, request, world, behaviour.exchangeNanos());
+    var served = new Served(stream, request, world, behaviour.pushPullNanos());
     member.serve(served).whenComplete((done, e) -> served.close());
   }
 

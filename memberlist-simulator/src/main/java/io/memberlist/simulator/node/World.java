@@ -98,7 +98,7 @@ public final class World {
     busyCores--;
   }
 
-  /** Calls somebody out of a step of a node; what he throws ends the run. */
+  /** Runs a callback during a step of a node; an exception fails the simulation. */
   void call(Runnable action) {
     try {
       action.run();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class BusySeedTest {
 
   private static SimClusterBuilder slowSeed(int nodes) {
-    var slow = Behaviour.DEFAULT.withExchange(ofMillis(500));
+    var slow = Behaviour.DEFAULT.withPushPull(ofMillis(500));
     return SimCluster.of(127).nodes(nodes).behaviour(i -> i == 0 ? slow : Behaviour.DEFAULT);
   }
 
