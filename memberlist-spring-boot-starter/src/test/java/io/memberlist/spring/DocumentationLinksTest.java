@@ -86,6 +86,29 @@ class DocumentationLinksTest {
     }
   }
 
+  /** An ellipsis stands for values. FailureDepthTest provokes the messages of a failed start. */
+  @Test
+  void everyLogLineThatTroubleshootingQuotesIsInTheCode() throws IOException {
+    var code = new StringBuilder();
+    for (var module : List.of("memberlist-core", "memberlist-spring-boot-starter")) {
+      for (var file : sources(ROOT.resolve(module))) {
+        if (file.startsWith(ROOT.resolve(module).resolve("src/main"))) {
+          code.append(Files.readString(file).replaceAll("\"\\s*\\+\\s*\"", ""));
+        }
+      }
+    }
+    var page = Pages.read("troubleshooting.md").split("## The application does not start", 2)[0];
+
+    var quoted =
+        CODE.matcher(page)
+            .results()
+            .map(MatchResult::group)
+            .filter(quote -> quote.matches("`.*[a-z] [a-z…].*`"))
+            .flatMap(quote -> Stream.of(quote.split(" ?[`…] ?")));
+
+    assertThat(quoted).hasSizeGreaterThan(20).allMatch(words -> code.indexOf(words) >= 0);
+  }
+
   private static List<Path> sources(Path module) throws IOException {
     var sources = module.resolve("src");
     if (!Files.exists(sources)) {
