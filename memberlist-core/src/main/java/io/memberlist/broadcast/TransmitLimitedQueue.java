@@ -144,7 +144,7 @@ public final class TransmitLimitedQueue {
    * @param limit the sum of (length + {@code overhead}) does not exceed it
    */
   public List<byte[]> getBroadcasts(int overhead, int limit) {
-    if (queued == 0) {
+    if (numQueued() == 0) {
       return List.of();
     }
     lock.lock();
@@ -209,7 +209,16 @@ public final class TransmitLimitedQueue {
 
   /** Number of broadcasts waiting. */
   public int numQueued() {
-    return lock.isHeldByCurrentThread() ? items.size() : queued;
+    if (!lock.isLocked()) {
+      return queued;
+    }
+    // a caller that was just woken by finished() must not see the size from before
+    lock.lock();
+    try {
+      return items.size();
+    } finally {
+      lock.unlock();
+    }
   }
 
   /** How often the broadcast that was sent most was sent so far; 0 if none waits. */
@@ -289,7 +298,7 @@ public final class TransmitLimitedQueue {
     }
   }
 
-  /** Publishes the size only now, so that the queue never looks empty during a replacement. */
+  /** Ends a change, and publishes the new size for readers that take no lock. */
   private void unlock() {
     queued = items.size();
     lock.unlock();
