@@ -87,14 +87,24 @@ public class DecodeFuzzTest {
     return packed.toByteArray();
   }
 
+  /** Jazzer instruments classes as they load, which must not count as an input's allocation. */
+  public static void fuzzerInitialize() throws IOException {
+    for (var example : examples()) {
+      decode(example);
+    }
+  }
+
+  private static Cli.Result decode(byte[] capture) {
+    var in = new ByteArrayInputStream(capture);
+    return Cli.run(in, new ByteArrayOutputStream(), "decode", "--pcap", "-");
+  }
+
   /** Called by Jazzer with each input. */
   public static void fuzzerTestOneInput(byte[] input) {
-    var out = new ByteArrayOutputStream();
-
     var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     long before = threads.getCurrentThreadAllocatedBytes();
 
-    var result = Cli.run(new ByteArrayInputStream(input), out, "decode", "--pcap", "-");
+    var result = decode(input);
 
     assertThat(threads.getCurrentThreadAllocatedBytes() - before)
         .as("bytes allocated")
