@@ -103,10 +103,14 @@ final class Architecture {
   private String backEdges(String user) {
     return switch (user) {
       case "" -> driver + ".MemberlistFactory|" + wire + ".TagCodec";
-      case "internal.core" -> root + "\\.internal\\.log\\.LogEvent.*";
+      case "internal.core" -> logEvent();
       case "transport" -> exceptions();
       default -> "none";
     };
+  }
+
+  private String logEvent() {
+    return root + "\\.internal\\.log\\.LogEvent.*";
   }
 
   private String exceptions() {
@@ -131,6 +135,7 @@ final class Architecture {
     return noClasses()
         .that()
         .resideInAnyPackage(core)
+        .or(nameMatching(logEvent()))
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(
@@ -147,6 +152,7 @@ final class Architecture {
     return noClasses()
         .that()
         .resideInAnyPackage(core)
+        .or(nameMatching(logEvent()))
         .or()
         .resideInAnyPackage(wire, codec)
         .should()

@@ -61,6 +61,15 @@ class ArchitectureTest {
                     "internal.table",
                     "internal.timing"),
             "forged.internal.core.Upwards.<init>"),
+        rule(
+            "table",
+            a -> a.mayUse("internal.table", "", "internal.wire"),
+            "forged.internal.table.Roster.<init>"),
+        rule("timing", a -> a.mayUse("internal.timing"), "forged.internal.timing.Alarm.<init>"),
+        rule(
+            "log",
+            a -> a.mayUse("internal.log", "internal.guard", "transport"),
+            "forged.internal.log.Journal.<init>"),
         rule("cycles", Architecture::noCycles, "Cycle detected"),
         rule("purity", Architecture::coreIsPure, "forged.internal.core.Clockwork.file"),
         rule(

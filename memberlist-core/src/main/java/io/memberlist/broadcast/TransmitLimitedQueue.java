@@ -110,7 +110,7 @@ public final class TransmitLimitedQueue {
       shrink(maxDepth.getAsInt());
       wake = listener;
     } finally {
-      unlock();
+      publishSizeAndUnlock();
     }
     if (wake != null) {
       wake.run();
@@ -151,7 +151,7 @@ public final class TransmitLimitedQueue {
     try {
       return collect(overhead, limit);
     } finally {
-      unlock();
+      publishSizeAndUnlock();
     }
   }
 
@@ -257,7 +257,7 @@ public final class TransmitLimitedQueue {
     try {
       finish(named.get(name));
     } finally {
-      unlock();
+      publishSizeAndUnlock();
     }
   }
 
@@ -269,7 +269,7 @@ public final class TransmitLimitedQueue {
         finish(items.get(items.size() - 1));
       }
     } finally {
-      unlock();
+      publishSizeAndUnlock();
     }
   }
 
@@ -281,7 +281,7 @@ public final class TransmitLimitedQueue {
         finish(items.get(0));
       }
     } finally {
-      unlock();
+      publishSizeAndUnlock();
     }
   }
 
@@ -298,8 +298,7 @@ public final class TransmitLimitedQueue {
     }
   }
 
-  /** Ends a change, and publishes the new size for readers that take no lock. */
-  private void unlock() {
+  private void publishSizeAndUnlock() {
     queued = items.size();
     lock.unlock();
   }

@@ -12,7 +12,7 @@ final class Convergence {
   static boolean reached(List<SimNode> nodes) {
     var present = nodes.stream().filter(Convergence::present).toList();
     // The counts come first: comparing all pairs is quadratic, and callers ask every 10 ms.
-    return present.stream().allMatch(node -> counts(node, present.size()))
+    return present.stream().allMatch(node -> countsMatch(node, present.size()))
         && present.stream()
             .allMatch(node -> present.stream().allMatch(other -> knows(node, other)));
   }
@@ -22,7 +22,7 @@ final class Convergence {
     return node.running() && !node.state().hasLeft();
   }
 
-  private static boolean counts(SimNode node, int expected) {
+  private static boolean countsMatch(SimNode node, int expected) {
     var state = node.state();
     return state.count(NodeState.ALIVE) == expected && state.count(NodeState.SUSPECT) == 0;
   }

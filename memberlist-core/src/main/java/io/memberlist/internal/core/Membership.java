@@ -379,9 +379,8 @@ final class Membership {
       } else if (state == NodeState.LEFT) {
         dead(new Dead(node.incarnation(), node.name(), node.name()), now);
       } else if (state != null) {
-        suspect(
-            new Suspect(node.incarnation(), node.name(), self.name),
-            now); // only a suspicion can be refuted in time
+        // even a dead record only starts a suspicion, since the peer may be wrong
+        suspect(new Suspect(node.incarnation(), node.name(), self.name), now);
       }
     }
   }
