@@ -6,33 +6,23 @@ import io.memberlist.internal.node.Member;
 import io.memberlist.metrics.Metric;
 import io.memberlist.transport.StreamConnection;
 import io.memberlist.transport.StreamListener;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Gives each stream that a peer opens a thread of its own, as long as there are not too many. */
 final class StreamAcceptor implements StreamListener {
 
-  /** Streams of peers that watch this process: one as a rule, more while many start. */
-  private static final int MAX_STANDING = 32;
-
-  /** Peers close them after a minute. What is older belongs to a machine that has vanished. */
-  private static final long MAX_AGE = TimeUnit.MINUTES.toNanos(2);
-
   private final Member member;
   private final ThreadedPlace place;
   private final int limit;
-  private final Set<TimedStream> standing = ConcurrentHashMap.newKeySet();
-  private final AtomicBoolean lookingForRoom = new AtomicBoolean();
+  private final StandingStreams standing;
   private final AtomicInteger accepted = new AtomicInteger();
 
   StreamAcceptor(Member member, ThreadedPlace place) {
     this.member = member;
     this.place = place;
     this.limit = member.config().limits().streams();
+    this.standing = new StandingStreams(place.deadlines, StandingStreams.MAX_AGE);
   }
 
   @Override
@@ -82,42 +72,10 @@ final class StreamAcceptor implements StreamListener {
               Level.ERROR,
               "Stream from " + LogText.of(from) + " failed: " + e);
     } finally {
-      if (!stream.staying() || !keep(stream)) {
+      if (!stream.staying() || !standing.keep(stream)) {
         stream.close();
       }
       accepted.decrementAndGet();
     }
-  }
-
-  /**
-   * Needs no thread: the system closes it with the process. False if there are enough of them. Only
-   * one thread at a time looks for room, so that a rush of peers does not queue up here.
-   */
-  private boolean keep(TimedStream stream) {
-    if (add(stream)) {
-      return true;
-    }
-    if (!lookingForRoom.compareAndSet(false, true)) {
-      return false;
-    }
-    try {
-      standing.removeIf(TimedStream::closeIfEnded);
-    } finally {
-      lookingForRoom.set(false);
-    }
-    return add(stream);
-  }
-
-  private synchronized boolean add(TimedStream stream) {
-    if (standing.size() >= MAX_STANDING) {
-      return false;
-    }
-    place.later(
-        place.nanos() + MAX_AGE,
-        () -> {
-          stream.close();
-          standing.remove(stream);
-        });
-    return standing.add(stream);
   }
 }

@@ -107,19 +107,13 @@ final class TimedStream implements IncomingStream, AutoCloseable {
   }
 
   /** Whether the peer has closed it; takes a millisecond or two if not. */
-  boolean closeIfEnded() {
+  boolean ended() {
     try {
       deadline(System.nanoTime() + 1_000_000);
-      if (connection.input().read() >= 0) {
-        return false;
-      }
-    } catch (SocketTimeoutException e) {
-      return false;
+      return connection.input().read() < 0;
     } catch (IOException e) {
-      // that is an end as well
+      return !(e instanceof SocketTimeoutException);
     }
-    close();
-    return true;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.memberlist.internal.driver;
 
+import static io.memberlist.internal.driver.StandingStreams.MOST;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Memberlist;
@@ -14,9 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Streams that stay open, so that a peer notices when the process ends. */
-class StandingStreamTest {
-
-  private static final int MOST = 32;
+class StandingStreamSocketsTest {
 
   @RegisterExtension final Nodes nodes = new Nodes();
 
@@ -55,16 +54,13 @@ class StandingStreamTest {
   }
 
   @Test
-  void onlyAFewStayAndThoseThatPeersHaveClosedMakeRoom() throws IOException {
+  void onlyAFewStay() throws IOException {
     var standing = new ArrayList<Socket>();
     for (int i = 0; i <= MOST; i++) {
       standing.add(pinged(Ping.STAY));
     }
-    Nodes.eventually(() -> standing.removeIf(StandingStreamTest::ended));
+    Nodes.eventually(() -> standing.removeIf(StandingStreamSocketsTest::ended));
     assertThat(standing).hasSize(MOST);
-
-    standing.remove(0).close();
-    standing.add(pinged(Ping.STAY));
 
     for (var socket : standing) {
       assertThat(stands(socket)).isTrue();
