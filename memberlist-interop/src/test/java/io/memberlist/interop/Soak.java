@@ -95,7 +95,7 @@ final class Soak implements AutoCloseable {
     var end = System.nanoTime() + duration.toNanos();
     for (int number = 1; System.nanoTime() - end < 0 && failures.size() < MOST_FAILURES; number++) {
       perform(number, plan.next());
-      report.sample(members.subList(0, LASTING));
+      members.subList(0, LASTING).forEach(each -> report.sample(each.name, each.usage()));
     }
     failures.addAll(report.growth());
     say(report.toString() + messages() + " user messages have reached those agents");

@@ -8,6 +8,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongUnaryOperator;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
@@ -31,22 +32,29 @@ final class SoakReport {
     whole.computeIfAbsent(fault, each -> new ArrayList<>()).add(untilWhole);
   }
 
-  void sample(List<SoakMember> members) {
-    for (var member : members) {
-      usages.computeIfAbsent(member.name, each -> new ArrayList<>()).add(member.usage());
-    }
+  void sample(String member, Usage usage) {
+    usages.computeIfAbsent(member, each -> new ArrayList<>()).add(usage);
   }
 
   /** Who holds more at the end than when it had warmed up. */
   List<String> growth() {
+    return Stream.of(
+            growth("heap", Usage::heap, early -> early + early / 10 + HEAP_SLACK),
+            growth("threads", Usage::threads, early -> early + COUNT_SLACK),
+            growth("files", Usage::descriptors, early -> early + COUNT_SLACK))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /** A leak raises every late sample. The streams and threads of the last fault raise only some. */
+  private List<String> growth(String name, ToLongFunction<Usage> what, LongUnaryOperator allowed) {
     var grown = new ArrayList<String>();
     usages.forEach(
         (member, samples) -> {
-          if (late(samples, Usage::heap) > early(samples, Usage::heap) * 1.1 + HEAP_SLACK
-              || late(samples, Usage::threads) > early(samples, Usage::threads) + COUNT_SLACK
-              || late(samples, Usage::descriptors)
-                  > early(samples, Usage::descriptors) + COUNT_SLACK) {
-            grown.add(member + " holds more and more: " + samples);
+          long limit = allowed.applyAsLong(early(samples, what));
+          if (lastQuarter(samples, what).allMatch(value -> value > limit)) {
+            var values = samples.stream().map(what::applyAsLong).toList();
+            grown.add(member + " holds more and more " + name + ": " + values);
           }
         });
     return grown;
@@ -58,8 +66,11 @@ final class SoakReport {
   }
 
   private static long late(List<Usage> samples, ToLongFunction<Usage> what) {
-    int size = samples.size();
-    return median(samples.subList(size * 3 / 4, size).stream().map(what::applyAsLong));
+    return median(lastQuarter(samples, what));
+  }
+
+  private static Stream<Long> lastQuarter(List<Usage> samples, ToLongFunction<Usage> what) {
+    return samples.stream().skip(samples.size() * 3L / 4).map(what::applyAsLong);
   }
 
   private static <T extends Comparable<T>> T median(Stream<T> values) {
