@@ -110,7 +110,10 @@ public interface Memberlist extends AutoCloseable {
    */
   void updateNode(Duration timeout);
 
-  /** Returns all nodes that are alive or suspected, including the local node. */
+  /**
+   * Returns all nodes that are alive or suspected, including the local node. The list is immutable
+   * and in no particular order.
+   */
   List<Node> members();
 
   /** Returns all known nodes, including those that failed or left and are not yet pruned. */

@@ -29,6 +29,7 @@ public final class MemberTable {
   private int nextToProbe;
   private int streamOnly;
   private long version;
+  private @Nullable Object edition;
 
   public MemberTable(RandomGenerator random) {
     this.random = random;
@@ -127,7 +128,7 @@ public final class MemberTable {
   /** Replaces what probes have shown. */
   public void observe(MemberRecord record, Observed observed) {
     if (observed != record.observed) {
-      changed();
+      version++;
       streamOnly += (observed.streamOnly() ? 1 : 0) - (record.observed.streamOnly() ? 1 : 0);
       record.observed = observed;
     }
@@ -244,6 +245,15 @@ public final class MemberTable {
   /** A view would show something else from now on. */
   public void changed() {
     version++;
+    edition = null;
+  }
+
+  /** The same object for as long as only the results of probes change. */
+  Object edition() {
+    if (edition == null) {
+      edition = new Object();
+    }
+    return edition;
   }
 
   /** Grows with every change that a view would show. */

@@ -38,7 +38,7 @@ public final class MembershipView {
   private final boolean selfTooOld;
   private final int healthScore;
   private final LongFunction<Instant> clock;
-  private volatile @Nullable List<Node> members;
+  private final List<Node> members;
   private volatile @Nullable List<Node> allNodes;
 
   /**
@@ -62,6 +62,7 @@ public final class MembershipView {
     this.selfTooOld = selfTooOld;
     this.healthScore = healthScore;
     this.clock = clock;
+    this.members = new MemberList(table.edition(), () -> nodes(MemberRecord::isMember));
   }
 
   /** A view of nothing. */
@@ -72,12 +73,7 @@ public final class MembershipView {
 
   /** Alive and suspect nodes, the own one included, in table order. */
   public List<Node> members() {
-    var list = members;
-    if (list == null) {
-      list = nodes(MemberRecord::isMember);
-      members = list;
-    }
-    return list;
+    return members;
   }
 
   /** All records, in table order. */

@@ -19,6 +19,7 @@ import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.internal.wire.PushNodeState;
 import io.memberlist.internal.wire.Suspect;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -191,5 +192,29 @@ class MembershipViewTest {
     assertThat(warm.output.takeEvents()).isEmpty();
     assertThat(warm.core.queuedBroadcasts()).isEqualTo(rumours);
     assertThat(warm.core.state().info("n7")).isSameAs(infos.get(7));
+  }
+
+  @Test
+  void listsOfMembersAreEqualUntilMoreThanAProbeResultChanges() {
+    var record = node.table.find("alive");
+    var first = node.membership.view().members();
+    node.table.observe(record, new MemberRecord.Observed(7, node.now, 0, false));
+    assertThat(node.membership.view().members())
+        .isEqualTo(first)
+        .hasSameHashCodeAs(List.copyOf(first));
+
+    List<Runnable> changes =
+        List.of(
+            () -> node.table.setIncarnation(record, 9),
+            () ->
+                node.table.setInfo(
+                    record, new NodeInfo("alive", addressOf("alive"), bytes("new"), new byte[0])),
+            () -> node.table.setState(record, NodeState.SUSPECT, node.now),
+            () -> node.table.remove(List.of(record)));
+    for (var change : changes) {
+      var before = node.membership.view().members();
+      change.run();
+      assertThat(node.membership.view().members()).isNotEqualTo(before);
+    }
   }
 }

@@ -9,8 +9,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Spliterator;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The service instances among the current members. Queries read a snapshot and never block. */
 public final class Instances {
@@ -61,8 +62,8 @@ public final class Instances {
   }
 
   /**
-   * The load balancer asks on every request. The node returns the same list until something
-   * changes, so comparing references is enough, and the index is never stale.
+   * The load balancer asks on every request, so the index is never stale. The node's lists compare
+   * in constant time unless more than a round-trip time has changed.
    */
   private Index index() {
     var members = memberlist.members();
@@ -70,39 +71,66 @@ public final class Instances {
     if (last.members == members) {
       return last;
     }
-    var byNode = new HashMap<Node, Optional<MemberlistServiceInstance>>();
-    var byService = new HashMap<String, List<MemberlistServiceInstance>>();
-    for (var node : members.stream().sorted(Comparator.comparing(Node::name)).toList()) {
-      // usually only a round-trip time has changed, and the tags need not be parsed again
-      var known = last.byNode.get(node);
-      var instance = known == null ? callable(node, node.tags()) : known.map(same -> same.at(node));
-      byNode.put(node, instance);
-      if (instance.isPresent()) {
-        var service = instance.get().getServiceId().toLowerCase(Locale.ROOT);
-        byService.computeIfAbsent(service, name -> new ArrayList<>()).add(instance.get());
-      }
+    if (!members.spliterator().hasCharacteristics(Spliterator.IMMUTABLE)) {
+      members = List.copyOf(members); // a test double may change its list
     }
-    byService.replaceAll((service, instances) -> List.copyOf(chosen(instances)));
-    // copyOf keeps an immutable list, and never matches one that a test double may change
-    var next = new Index(List.copyOf(members), byNode, byService);
+    var next =
+        members.equals(last.members)
+            ? new Index(members, last.byNode, last.byService)
+            : index(members, last);
     index = next;
     return next;
   }
 
+  private Index index(List<Node> members, Index last) {
+    var byNode = new HashMap<Node, Entry>();
+    var byService = new HashMap<String, List<MemberlistServiceInstance>>();
+    for (int position = 0; position < members.size(); position++) {
+      var node = members.get(position);
+      var known = last.byNode.get(node);
+      var instance = known == null ? callable(node) : known.instance;
+      byNode.put(node, new Entry(position, instance));
+      if (instance != null) {
+        var service = instance.getServiceId().toLowerCase(Locale.ROOT);
+        byService.computeIfAbsent(service, name -> new ArrayList<>()).add(instance);
+      }
+    }
+    var byName = Comparator.comparing(MemberlistServiceInstance::getInstanceId);
+    byService.replaceAll((service, all) -> chosen(all).stream().sorted(byName).toList());
+    return new Index(members, byNode, byService);
+  }
+
   private record Index(
       List<Node> members,
-      Map<Node, Optional<MemberlistServiceInstance>> byNode,
+      Map<Node, Entry> byNode,
       Map<String, List<MemberlistServiceInstance>> byService) {}
+
+  private record Entry(int position, @Nullable MemberlistServiceInstance instance) {}
+
+  /** An equal node with the round-trip time of the latest lookup. */
+  private Node remeasured(Node node) {
+    var last = index;
+    var entry = last.byNode.get(node);
+    return entry == null ? node : last.members.get(entry.position);
+  }
+
+  /** The same object until a lookup finds any change, even of a round-trip time. */
+  Object measurement() {
+    return index;
+  }
 
   /** Whether the node takes part in a cluster at all. */
   public boolean available() {
     return memberlist.status() != Memberlist.Status.STOPPED;
   }
 
-  private static Optional<MemberlistServiceInstance> callable(Node node, Map<String, String> tags) {
+  private @Nullable MemberlistServiceInstance callable(Node node) {
+    var tags = node.tags();
     return "0".equals(tags.get(ServiceTags.UP))
-        ? Optional.empty()
-        : MemberlistServiceInstance.of(node, tags);
+        ? null
+        : MemberlistServiceInstance.of(node, tags)
+            .map(found -> found.with(this::remeasured))
+            .orElse(null);
   }
 
   private List<MemberlistServiceInstance> chosen(List<MemberlistServiceInstance> instances) {

@@ -6,10 +6,11 @@ import java.net.URISyntaxException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 
-/** A member that offers a service. Immutable. */
+/** A member that offers a service. Safe to keep and to share. */
 public final class MemberlistServiceInstance implements ServiceInstance {
 
   private static final int LAST_PORT = 65_535;
@@ -21,13 +22,19 @@ public final class MemberlistServiceInstance implements ServiceInstance {
           ServiceTags.MANAGEMENT_PATH, "management.context-path");
 
   private final Node node;
+  private final UnaryOperator<Node> remeasured;
   private final String serviceId;
   private final URI uri;
   private final Map<String, String> metadata;
 
   private MemberlistServiceInstance(
-      Node node, String serviceId, URI uri, Map<String, String> metadata) {
+      Node node,
+      UnaryOperator<Node> remeasured,
+      String serviceId,
+      URI uri,
+      Map<String, String> metadata) {
     this.node = node;
+    this.remeasured = remeasured;
     this.serviceId = serviceId;
     this.uri = uri;
     this.metadata = metadata;
@@ -50,15 +57,17 @@ public final class MemberlistServiceInstance implements ServiceInstance {
       var scheme = "1".equals(tags.get(ServiceTags.SECURE)) ? "https" : "http";
       var host = tags.getOrDefault(ServiceTags.HOST, node.host());
       var uri = new URI(scheme, null, host, number, null, null, null);
-      return Optional.of(new MemberlistServiceInstance(node, serviceId, uri, metadata(tags)));
+      return Optional.of(
+          new MemberlistServiceInstance(
+              node, UnaryOperator.identity(), serviceId, uri, metadata(tags)));
     } catch (NumberFormatException | URISyntaxException e) {
       return Optional.empty(); // whoever announced this cannot be called
     }
   }
 
-  /** The same instance with a newer snapshot of its member. */
-  MemberlistServiceInstance at(Node newer) {
-    return new MemberlistServiceInstance(newer, serviceId, uri, metadata);
+  /** The same instance with a source of newer round-trip times. */
+  MemberlistServiceInstance with(UnaryOperator<Node> newer) {
+    return new MemberlistServiceInstance(node, newer, serviceId, uri, metadata);
   }
 
   private static Map<String, String> metadata(Map<String, String> tags) {
@@ -73,9 +82,12 @@ public final class MemberlistServiceInstance implements ServiceInstance {
     return Map.copyOf(metadata);
   }
 
-  /** Returns a snapshot of the member at the time of the lookup. */
+  /**
+   * Returns a snapshot of the member at the time of the lookup. Only its round-trip time may be
+   * from another lookup.
+   */
   public Node getNode() {
-    return node;
+    return remeasured.apply(node);
   }
 
   /** Returns the name of the node. */

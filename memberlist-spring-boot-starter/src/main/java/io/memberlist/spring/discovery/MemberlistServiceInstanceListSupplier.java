@@ -21,7 +21,7 @@ public final class MemberlistServiceInstanceListSupplier implements ServiceInsta
   private final @Nullable String zone;
   private final @Nullable String local;
   private final @Nullable ServiceInstanceListSupplier others;
-  private volatile Choice choice = new Choice(List.of(), List.of());
+  private volatile Choice choice = new Choice(List.of(), null, List.of());
 
   /**
    * Supplies instances of one service.
@@ -64,15 +64,21 @@ public final class MemberlistServiceInstanceListSupplier implements ServiceInsta
 
   private List<ServiceInstance> preferred(List<MemberlistServiceInstance> offered) {
     var last = choice;
-    if (last.offered != offered) {
+    var measurement = local == null ? null : instances.measurement();
+    if (last.offered != offered || last.measurement != measurement) {
       var near = zone == null ? offered : inZone(offered, zone);
-      last = new Choice(offered, List.copyOf(local == null ? near : nearest(near, local)));
+      last =
+          new Choice(
+              offered, measurement, List.copyOf(local == null ? near : nearest(near, local)));
       choice = last;
     }
     return last.preferred;
   }
 
-  private record Choice(List<MemberlistServiceInstance> offered, List<ServiceInstance> preferred) {}
+  private record Choice(
+      List<MemberlistServiceInstance> offered,
+      @Nullable Object measurement,
+      List<ServiceInstance> preferred) {}
 
   /** What others keep in a cache may be a member that has left since. */
   private static List<ServiceInstance> withoutMembers(List<ServiceInstance> found) {

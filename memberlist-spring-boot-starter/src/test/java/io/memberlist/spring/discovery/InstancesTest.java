@@ -10,10 +10,20 @@ import io.memberlist.Config;
 import io.memberlist.Delegate;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
+import io.memberlist.internal.table.MemberRecord.Observed;
+import io.memberlist.internal.table.MemberTable;
+import io.memberlist.internal.table.MembershipView;
+import io.memberlist.internal.table.NodeInfo;
+import io.memberlist.internal.wire.NodeAddress;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
@@ -58,15 +68,8 @@ class InstancesTest {
   }
 
   private long allocatedByARequest(int count) {
-    var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     assertThat(ports(Offers.nodes(count))).hasSize(count);
-    long least = Long.MAX_VALUE;
-    for (int i = 0; i < 10; i++) {
-      long before = threads.getCurrentThreadAllocatedBytes();
-      supplier.get().blockFirst();
-      least = Math.min(least, threads.getCurrentThreadAllocatedBytes() - before);
-    }
-    return least;
+    return LongStream.generate(() -> allocated(supplier)).limit(10).min().orElseThrow();
   }
 
   @Test
@@ -84,5 +87,38 @@ class InstancesTest {
 
       assertThat(instances.of("stock")).hasSize(1).isSameAs(instances.of("stock"));
     }
+  }
+
+  @Test
+  void aRequestAfterAProbeAllocatesNoMoreAmongAThousandMembersThanAmongThree() {
+    long few = allocatedAfterAProbe(3);
+    assertThat(allocatedAfterAProbe(1000)).isLessThan(few + few / 10);
+  }
+
+  private static long allocatedAfterAProbe(int count) {
+    var table = new MemberTable(new Random(1));
+    for (var node : Offers.nodes(count)) {
+      var address = new NodeAddress(node.addressBytes(), node.port());
+      table.setState(
+          table.add(new NodeInfo(node.name(), address, node.meta(), new byte[0]), 0), ALIVE, 0);
+    }
+    var view = new AtomicReference<MembershipView>();
+    var instances = Offers.instances(() -> view.get().members());
+    var inZone = new MemberlistServiceInstanceListSupplier("stock", instances, "a", null, null);
+    long least = Long.MAX_VALUE;
+    for (int rtt = 1; rtt <= 10; rtt++) {
+      table.observe(table.find("n0"), new Observed(rtt, 0, 0, false));
+      view.set(new MembershipView(table, Map.of(), null, "", false, 0, Instant::ofEpochMilli));
+      least = Math.min(least, allocated(inZone));
+      assertThat(instances.of("stock").get(0).getNode().lastRtt()).hasNanos(rtt);
+    }
+    return least;
+  }
+
+  private static long allocated(ServiceInstanceListSupplier asked) {
+    var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    long before = threads.getCurrentThreadAllocatedBytes();
+    asked.get().blockFirst();
+    return threads.getCurrentThreadAllocatedBytes() - before;
   }
 }

@@ -38,15 +38,20 @@ final class Offers {
         IntStream.range(0, count).mapToObj(i -> node("n" + i, 81, NodeState.ALIVE, 1)).toList());
   }
 
-  /** Prefers the zone and the nearest. A mock would cost more than the calls that are measured. */
+  /** Prefers the zone and the nearest. */
   static ServiceInstanceListSupplier supplier(Supplier<List<Node>> members) {
+    return new MemberlistServiceInstanceListSupplier(
+        "stock", instances(members), "a", "local", null);
+  }
+
+  /** A mock would cost more than the calls that are measured. */
+  static Instances instances(Supplier<List<Node>> members) {
     var memberlist =
         (Memberlist)
             Proxy.newProxyInstance(
                 Memberlist.class.getClassLoader(),
                 new Class<?>[] {Memberlist.class},
                 (proxy, method, arguments) -> members.get());
-    var instances = new Instances(memberlist, Instances.Suspects.FALLBACK);
-    return new MemberlistServiceInstanceListSupplier("stock", instances, "a", "local", null);
+    return new Instances(memberlist, Instances.Suspects.FALLBACK);
   }
 }
