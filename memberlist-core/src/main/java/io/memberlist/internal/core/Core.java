@@ -135,7 +135,7 @@ public final class Core {
     gossip.start(now);
     pushPulls.start(now);
     rejoin.start(now);
-    gossip.arm(now);
+    armTimers(now);
     return true;
   }
 
@@ -167,6 +167,12 @@ public final class Core {
     }
     refutation.heardFrom(source, now);
     membership.flood.heardFrom(source);
+    armTimers(now);
+  }
+
+  /** Probing and gossip rest while they have no work, and any input may bring some. */
+  private void armTimers(long now) {
+    prober.arm(now);
     gossip.arm(now);
   }
 
@@ -180,7 +186,7 @@ public final class Core {
       resumeAfterPause(now);
     }
     self.timers.fireDue(now);
-    gossip.arm(now);
+    armTimers(now);
   }
 
   /** Nobody could answer in time while the process was stopped. */
@@ -201,7 +207,7 @@ public final class Core {
       pushPulls.restart(now);
       rejoin.restart(now);
       membership.recoverSuspicions(now);
-      gossip.arm(now);
+      armTimers(now);
     }
   }
 
@@ -216,7 +222,7 @@ public final class Core {
   public void merge(RemoteState remote, long now) {
     if (!stopped) {
       membership.merge(remote, now);
-      gossip.arm(now);
+      armTimers(now);
     }
   }
 
@@ -233,7 +239,7 @@ public final class Core {
       RemoteState remote, boolean own, Consumer<@Nullable NodeAddress> ending, long now) {
     if (!stopped) {
       nameConflict.join(remote, own, ending, now);
-      gossip.arm(now);
+      armTimers(now);
     }
   }
 
@@ -246,7 +252,7 @@ public final class Core {
       return true;
     }
     boolean renamed = !self.knowsOthers() && !self.left && membership.rename(name, now);
-    gossip.arm(now);
+    armTimers(now);
     return renamed;
   }
 
@@ -265,7 +271,7 @@ public final class Core {
   public void onStreamEnded(long streamId, StreamResult result, long now) {
     if (!stopped) {
       self.acks.streamEnded(streamId, result, now);
-      gossip.arm(now);
+      armTimers(now);
     }
   }
 
@@ -287,7 +293,7 @@ public final class Core {
     if (alone) {
       done.run();
     }
-    gossip.arm(now);
+    armTimers(now);
   }
 
   /**
@@ -300,7 +306,7 @@ public final class Core {
     if (accepted && alone) {
       done.run();
     }
-    gossip.arm(now);
+    armTimers(now);
     return accepted;
   }
 
@@ -310,7 +316,7 @@ public final class Core {
    */
   public boolean announceAnew(byte @Nullable [] newMeta, long now) {
     boolean accepted = membership.announceAnew(newMeta, now);
-    gossip.arm(now);
+    armTimers(now);
     return accepted;
   }
 
@@ -332,7 +338,7 @@ public final class Core {
     } else {
       membership.announce(newMeta, null, now);
       done.run();
-      gossip.arm(now);
+      armTimers(now);
     }
   }
 
@@ -363,7 +369,7 @@ public final class Core {
 
   /** Tells the core that an application broadcast was queued, so that the gossip timer is armed. */
   public void onUserBroadcastQueued(long now) {
-    gossip.arm(now);
+    armTimers(now);
   }
 
   /** Whether the own node has left and was not announced anew. */
@@ -424,7 +430,7 @@ public final class Core {
     if (!stopped) {
       probing.release(now);
       gossiping.release(now);
-      gossip.arm(now);
+      armTimers(now);
     }
   }
 

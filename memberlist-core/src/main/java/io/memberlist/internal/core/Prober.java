@@ -23,6 +23,7 @@ final class Prober {
   private @Nullable Probe running;
   private @Nullable NodeInfo urgent;
   private boolean tickPending;
+  private boolean resting;
   private long nextTick;
   private TimerQueue.@Nullable Timer ticker;
 
@@ -43,6 +44,7 @@ final class Prober {
   }
 
   private void start(long offset, long now) {
+    resting = false;
     if (intervalNanos > 0) {
       nextTick = now + offset;
       ticker = task.schedule(nextTick, this::tick);
@@ -58,11 +60,32 @@ final class Prober {
     start(intervalNanos, now);
   }
 
-  private void tick(long now) {
-    long due = nextTick;
-    long missed = (now - due) / intervalNanos;
-    nextTick = due + (missed + 1) * intervalNanos;
+  /** Resumes in the old rhythm once there is work again. */
+  void arm(long now) {
+    if (resting && hasWork()) {
+      scheduleTickAfter(now);
+      resting = false;
+    }
+  }
+
+  /** Ticks also prune old records, including that of a node that has left. */
+  private boolean hasWork() {
+    return self.table.size() > 1 || self.left || running != null;
+  }
+
+  private void scheduleTickAfter(long now) {
+    nextTick += ((now - nextTick) / intervalNanos + 1) * intervalNanos;
     ticker = task.schedule(nextTick, this::tick);
+  }
+
+  private void tick(long now) {
+    if (!hasWork()) {
+      probeNext(now); // finds nobody, but completes the round
+      resting = true;
+      return;
+    }
+    long due = nextTick;
+    scheduleTickAfter(now);
     if (running != null && running.overdue(due)) {
       drop();
     }

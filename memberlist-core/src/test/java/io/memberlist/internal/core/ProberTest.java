@@ -130,4 +130,15 @@ class ProberTest {
 
     assertThat(node.output.missedAcks).isOne();
   }
+
+  @Test
+  void aLoneNodeSleepsUntilItMeetsAnotherAndThenKeepsItsRhythm() {
+    var node = WholeCore.probing(c -> c.probeInterval(Duration.ofSeconds(1)));
+    node.passMillis(10_300);
+    assertThat(node.core.nextDeadline()).isEqualTo(Long.MAX_VALUE);
+
+    node.knowing("m2").awaitPing("m2");
+
+    assertThat(Duration.ofNanos(node.now - node.start)).hasSeconds(11);
+  }
 }
