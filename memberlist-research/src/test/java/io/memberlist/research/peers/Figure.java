@@ -18,8 +18,10 @@ enum Figure {
   SMALL_ARRIVED("of these messages arrived, %%", 2),
   LARGE_CPU("CPU for a message of 1,200 bytes, both sides, µs", 2),
   LARGE_ARRIVED("of these messages arrived, %%", 2),
-  SIMULATED_CONVERGED("%d simulated members know each other, s"),
-  SIMULATED_TRAFFIC("bytes a second that one of %d simulated members sends");
+  CROWD_CPU("idle CPU of a process with one of %d members, %% of a core", 500),
+  CROWD_HEAP("heap of that member, KiB", 500),
+  CROWD_TRAFFIC("bytes a second that it sends", 500),
+  SIMULATED_CONVERGED("%d simulated members know each other, s");
 
   final String title;
   final List<Integer> rows;

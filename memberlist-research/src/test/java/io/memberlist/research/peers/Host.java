@@ -35,6 +35,9 @@ final class Host {
     void stop();
   }
 
+  /** How many ports a cluster may use. */
+  static final int PORTS = 200;
+
   private final List<Peer> peers = new ArrayList<>();
   private final AtomicLong received = new AtomicLong();
   private final Library library;
@@ -75,12 +78,15 @@ final class Host {
 
   private long start(int from, int to) throws Exception {
     for (int port = firstPort + from; port < firstPort + to; port++) {
-      peers.add(
-          library == Library.JGROUPS
-              ? JGroupsPeer.start(port, firstPort, received)
-              : MemberlistPeer.start(port, firstPort, received));
+      peers.add(peer(port, firstPort));
     }
     return peers.size();
+  }
+
+  private Peer peer(int port, int seedPort) throws Exception {
+    return library == Library.JGROUPS
+        ? JGroupsPeer.start(port, seedPort, received)
+        : MemberlistPeer.start(port, seedPort, received);
   }
 
   private long await(int members) throws InterruptedException {
@@ -103,7 +109,10 @@ final class Host {
     return received.get();
   }
 
-  private long stop() throws InterruptedException {
+  private long stop() throws Exception {
+    // the first stop and the first reading load classes, which would hide some of what is freed
+    peer(firstPort + PORTS - 1, firstPort + PORTS - 1).stop();
+    heap();
     long before = heap();
     while (!peers.isEmpty()) {
       peers.remove(peers.size() - 1).stop();

@@ -39,7 +39,10 @@ final class PeerFigures {
       for (int members : figure.rows) {
         table.append("\n| ").append(figure.title.formatted(members)).append(" |");
         for (var library : Library.values()) {
-          table.append(' ').append(cell(bySize(figure, library).get(members))).append(" |");
+          table
+              .append(' ')
+              .append(cell(bySize(figure, library).getOrDefault(members, List.of())))
+              .append(" |");
         }
       }
     }
@@ -47,6 +50,9 @@ final class PeerFigures {
   }
 
   private static String cell(List<Double> sorted) {
+    if (sorted.isEmpty()) {
+      return "not measured";
+    }
     var least = rounded(sorted.get(0));
     var most = rounded(sorted.get(sorted.size() - 1));
     return rounded(median(sorted)) + (least.equals(most) ? "" : " (" + least + "–" + most + ")");
@@ -65,14 +71,14 @@ final class PeerFigures {
   String chart() {
     return Svg.grid(
         List.of(
-            plot("Idle CPU of a member", "% of a core", false, Figure.CPU),
-            plot("Heap of a member", "KiB", false, Figure.HEAP),
+            plot("Idle CPU of a member", "% of a core", false, Figure.CPU, Figure.CROWD_CPU),
+            plot("Heap of a member", "KiB", false, Figure.HEAP, Figure.CROWD_HEAP),
             plot(
                 "Idle traffic of a member",
                 "bytes a second",
                 false,
                 Figure.TRAFFIC,
-                Figure.SIMULATED_TRAFFIC),
+                Figure.CROWD_TRAFFIC),
             plot(
                 "Until all know all",
                 "seconds",
@@ -89,10 +95,19 @@ final class PeerFigures {
         var points = new ArrayList<double[]>();
         bySize(figure, library)
             .forEach((size, all) -> points.add(new double[] {size, median(all)}));
-        var name = simulated && library == Library.GO ? "Go's protocol" : library.title;
-        lines.add(new Plot.Line(name + (simulated ? ", simulated" : ""), simulated, points));
+        lines.add(new Plot.Line(legend(figure, library), simulated, points));
       }
     }
     return new Plot(title, title, "members", unit, true, logarithmic, lines);
+  }
+
+  private static String legend(Figure figure, Library library) {
+    return switch (figure) {
+      case CROWD_CPU, CROWD_HEAP, CROWD_TRAFFIC ->
+          (library == Library.GO ? "Go" : library.title) + ", simulated peers";
+      case SIMULATED_CONVERGED ->
+          (library == Library.GO ? "Go's protocol" : library.title) + ", simulated";
+      default -> library.title;
+    };
   }
 }

@@ -3,16 +3,17 @@ package io.memberlist.research.peers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Config;
-import io.memberlist.metrics.Metric;
 import io.memberlist.research.measure.Gains;
-import io.memberlist.simulator.SimCluster;
 import java.io.File;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -28,7 +29,7 @@ class PeersBenchmark {
 
   private static final int ROUNDS = Integer.getInteger("peers.rounds", 3);
   private static final int FIRST_PORT = Integer.getInteger("peers.port", 20_000);
-  private static final int PORTS_OF_A_TRIAL = 200;
+  private static final List<Integer> SIMULATED = List.of(128, 500, 1000, 2000);
 
   private final PeerFigures figures = new PeerFigures();
 
@@ -43,7 +44,8 @@ class PeersBenchmark {
       // the largest size is only in the chart, and costs more than all others together
       round(round == 0 ? List.of(2, 8, 32, 128) : List.of(2, 8, 32));
     }
-    for (int members : List.of(128, 300, 1000, 2000)) {
+    amongCrowds();
+    for (int members : SIMULATED) {
       simulate(Library.OURS, members);
       simulate(Library.GO, members);
     }
@@ -71,8 +73,7 @@ class PeersBenchmark {
     for (int members : sizes) {
       for (var library : Library.values()) {
         if (members <= library.largest) {
-          trials.add(
-              new Trial(library, members, FIRST_PORT + PORTS_OF_A_TRIAL * trials.size(), figures));
+          trials.add(new Trial(library, members, FIRST_PORT + Host.PORTS * trials.size(), figures));
         }
       }
     }
@@ -107,25 +108,49 @@ class PeersBenchmark {
     }
   }
 
-  /** Go's library cannot run in virtual time; this one without its additions stands in for it. */
-  private void simulate(Library library, int members) {
-    boolean additions = library == Library.OURS;
-    var took = new Gains(additions).bootstrap(1, members, Config::lan, Duration.ofSeconds(1));
-    figures.add(Figure.SIMULATED_CONVERGED, library, members, took.toMillis() / 1e3);
-
-    var builder = SimCluster.of(1).nodes(members).withoutHash();
-    var cluster = (additions ? builder.improved() : builder).warm();
-    cluster.run(Duration.ofSeconds(10));
-    long before = bytesSent(cluster);
-    cluster.run(Duration.ofSeconds(60));
-    figures.add(
-        Figure.SIMULATED_TRAFFIC, library, members, (bytesSent(cluster) - before) / 60.0 / members);
+  private void amongCrowds() throws Exception {
+    var threads = Executors.newCachedThreadPool();
+    var runs = new ArrayList<Callable<Void>>();
+    for (int members : SIMULATED) {
+      for (var library : List.of(Library.OURS, Library.GO)) {
+        int port = FIRST_PORT + Host.PORTS * runs.size();
+        runs.add(() -> amongCrowd(library, members, port));
+      }
+    }
+    var ended = threads.invokeAll(runs);
+    threads.shutdown();
+    for (var run : ended) {
+      run.get();
+    }
   }
 
-  private static long bytesSent(SimCluster cluster) {
-    return cluster.nodes().stream()
-        .mapToLong(node -> node.count(Metric.UDP_SENT) + node.count(Metric.TCP_SENT))
-        .sum();
+  private Void amongCrowd(Library library, int members, int port) throws Exception {
+    var crowd = new Crowd(members - 1, port);
+    var host = new HostProcess(library, port);
+    try {
+      host.ask("start 1 2");
+      TimeUnit.SECONDS.sleep(180); // until it has gossiped about all the members that it has learnt
+      var before = host.usage();
+      // exactly one interval of push/pulls, which grows by 30 seconds with each doubling beyond 32
+      TimeUnit.SECONDS.sleep(30L * (BigInteger.valueOf(members - 1L).bitLength() - 4));
+      var usage = host.usage();
+      host.ask("await " + members);
+      figures.add(Figure.CROWD_CPU, library, members, usage.cpuPercentSince(before));
+      figures.add(Figure.CROWD_TRAFFIC, library, members, usage.bytesPerSecondSince(before));
+      figures.add(Figure.CROWD_HEAP, library, members, host.ask("stop") / 1024.0);
+      crowd.stop();
+      return null;
+    } finally {
+      host.kill();
+    }
+  }
+
+  /** Go's library cannot run in virtual time; this one without its additions stands in for it. */
+  private void simulate(Library library, int members) {
+    var took =
+        new Gains(library == Library.OURS)
+            .bootstrap(1, members, Config::lan, Duration.ofSeconds(1));
+    figures.add(Figure.SIMULATED_CONVERGED, library, members, took.toMillis() / 1e3);
   }
 
   private void report() throws IOException {

@@ -1,34 +1,49 @@
 package io.memberlist.spring.discovery;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.memberlist.spring.test.TestApplication;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.BooleanSupplier;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
+import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClient;
 import org.springframework.cloud.loadbalancer.core.RoundRobinLoadBalancer;
+import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.support.ServiceInstanceListSuppliers;
 import org.springframework.cloud.loadbalancer.support.SimpleObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.mock.http.client.MockClientHttpRequest;
 import org.springframework.mock.http.client.MockClientHttpResponse;
 import org.springframework.web.client.RestClient;
 
-/** CPU time that Spring Cloud's load balancer needs to choose a member. */
+/**
+ * CPU time of a load-balanced call, without the network. With {@code -Ddocs=write} the results
+ * replace their table in {@code docs/figures.md}.
+ */
 class LoadBalancerBenchmark {
 
-  @Test
-  void choosingTakesAsLongAmongAThousandMembersAsAmongThree() {
-    long few = nanos(3);
-    long many = nanos(1000);
+  private static final int WARM_UPS = 8;
+  private static final int ROUNDS = 9;
 
-    System.out.println("Choosing among 3: " + few + " ns, among 1,000: " + many + " ns");
-    assertThat(many).isLessThan(3 * few);
+  static class FixedList {
+    @Bean
+    ServiceInstanceListSupplier fixedList() {
+      return ServiceInstanceListSuppliers.from(
+          "fixed", new DefaultServiceInstance("a", "fixed", "127.0.0.1", 81, false));
+    }
   }
 
+  @LoadBalancerClient(name = "fixed", configuration = FixedList.class)
   static class Clients {
     @Bean
     @LoadBalanced
@@ -48,42 +63,79 @@ class LoadBalancerBenchmark {
   }
 
   @Test
-  void choosingIsASmallPartOfWhatLoadBalancingAddsToACall() {
+  void compare() throws IOException {
     try (var application =
         TestApplication.start(List.of(Clients.class), "spring.application.name=stock")) {
       var instances = application.context().getBean(Instances.class);
       await().until(() -> !instances.of("stock").isEmpty());
+      var balanced = application.context().getBean(RestClient.Builder.class).build();
+      var plain = new Row("a plain `RestClient` call", call(withoutNetwork().build(), "stock"));
+      var fixed = new Row("the call balanced over a fixed list", call(balanced, "fixed"));
+      var ours = new Row("the call balanced over the members", call(balanced, "stock"));
+      var few = new Row("only choosing among 3 members", choice(3));
+      var many = new Row("only choosing among 1,000 members", choice(1000));
+      var rows = List.of(plain, fixed, ours, few, many);
 
-      long plain = nanos(withoutNetwork().build());
-      long balanced = nanos(application.context().getBean(RestClient.Builder.class).build());
+      for (int round = 0; round < WARM_UPS + ROUNDS; round++) {
+        rows.forEach(Row::measure);
+      }
 
-      System.out.println("A plain call: " + plain + " ns, a balanced one: " + balanced + " ns");
-      assertThat(nanos(3)).isLessThan((balanced - plain) / 2);
+      report(rows);
+      assertThat(many.median()).isLessThan(3 * few.median());
+      assertThat(few.median()).isLessThan((ours.median() - plain.median()) / 2);
     }
   }
 
-  private static long nanos(RestClient client) {
-    return best(
-        () ->
-            client
-                .get()
-                .uri("http://stock/")
-                .retrieve()
-                .toBodilessEntity()
-                .getStatusCode()
-                .is2xxSuccessful());
+  private record Row(String title, BooleanSupplier call, List<Double> micros) {
+    Row(String title, BooleanSupplier call) {
+      this(title, call, new ArrayList<>());
+    }
+
+    void measure() {
+      micros.add(mean(call) / 1e3);
+    }
+
+    double ranked(int rank) {
+      return micros.stream().skip(WARM_UPS).sorted().toList().get(rank);
+    }
+
+    double median() {
+      return ranked(ROUNDS / 2);
+    }
+
+    String markdown() {
+      return String.format(
+          Locale.ROOT,
+          "| %s | %.2g (%.2g–%.2g) |\n",
+          title,
+          median(),
+          ranked(0),
+          ranked(ROUNDS - 1));
+    }
   }
 
-  private static long nanos(int count) {
+  private static void report(List<Row> rows) throws IOException {
+    var table =
+        rows.stream().map(Row::markdown).collect(joining("", "\n| | CPU, µs |\n|---|---|\n", "\n"));
+    System.out.print(table);
+    if ("write".equals(System.getProperty("docs"))) {
+      var page = Path.of("../docs/figures.md");
+      var marked = "(?s)(?<=<!-- balancer -->\n).*(?=<!-- /balancer -->)";
+      Files.writeString(page, Files.readString(page).replaceFirst(marked, table));
+    }
+  }
+
+  private static BooleanSupplier call(RestClient client, String service) {
+    var uri = "http://" + service + "/";
+    return () ->
+        client.get().uri(uri).retrieve().toBodilessEntity().getStatusCode().is2xxSuccessful();
+  }
+
+  private static BooleanSupplier choice(int count) {
     var members = Offers.nodes(count);
     var suppliers = new SimpleObjectProvider<>(Offers.supplier(() -> members));
     var balancer = new RoundRobinLoadBalancer(suppliers, "stock");
-    return best(() -> balancer.choose().block().hasServer());
-  }
-
-  /** The best mean of eight seconds, of which the first ones warm up. */
-  private static long best(BooleanSupplier call) {
-    return LongStream.generate(() -> mean(call)).limit(8).min().orElseThrow();
+    return () -> balancer.choose().block().hasServer();
   }
 
   private static long mean(BooleanSupplier call) {
