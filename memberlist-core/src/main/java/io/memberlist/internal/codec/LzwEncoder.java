@@ -21,6 +21,7 @@ final class LzwEncoder {
 
   private static final int LAST_CODE = 4095;
   private static final int LARGEST_TABLE = 16384;
+  private static final int WORDS_FOR_ALL_PAIRS = 65_536 / Integer.SIZE;
   private static final byte[] NOTHING = {};
 
   private int[] table = {};
@@ -45,17 +46,48 @@ final class LzwEncoder {
    *     not suffice
    */
   int encode(Buf in, byte[] target, int offset, int limit) {
-    this.out = target;
     this.position = offset;
     this.limit = limit;
     this.bits = 0;
     this.bitCount = 0;
     chooseTable(in.length());
+    if (needsMoreCodesThan((int) (8L * (limit - offset) / FIRST_WIDTH), in)) {
+      return TOO_LONG;
+    }
+    this.out = target;
     restart();
-    width = FIRST_WIDTH;
     boolean fits = emit(CLEAR) && data(in) && emit(EOF) && flush();
     out = NOTHING;
     return fits ? position : TOO_LONG;
+  }
+
+  /**
+   * Recognises encrypted or already compressed payloads for a fraction of what compressing them
+   * costs. A pair of bytes that has not occurred before is in no dictionary entry, so a code ends
+   * between the two. Pairs that share a bit of the table count as repeated, so true is certain.
+   */
+  private boolean needsMoreCodesThan(int codes, Buf in) {
+    if (in.length() <= codes) {
+      return false;
+    }
+    int[] seen = table;
+    int mask = Math.min(used, WORDS_FOR_ALL_PAIRS) - 1;
+    Arrays.fill(seen, 0, mask + 1, 0);
+    byte[] bytes = in.array();
+    int end = in.offset() + in.length();
+    int repeatsToFit = in.length() - codes;
+    int pair = bytes[in.offset()] & 0xff;
+    for (int i = in.offset() + 1; i < end; i++) {
+      pair = pair << 8 | bytes[i] & 0xff;
+      int word = pair >>> 5 & mask;
+      int before = seen[word];
+      int after = before | 1 << pair; // a shift takes the lowest five bits
+      if (after == before && --repeatsToFit == 0) {
+        return false;
+      }
+      seen[word] = after;
+    }
+    return true;
   }
 
   private boolean data(Buf in) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 class LzwTest {
@@ -197,6 +198,31 @@ class LzwTest {
 
     assertThat(encoder.encode(Buf.of(lcg(16)), target, 0, 21)).isEqualTo(21);
     assertThat(encoder.encode(Buf.of(lcg(16)), target, 0, 20)).isEqualTo(LzwEncoder.TOO_LONG);
+  }
+
+  @Test
+  void whatFitsExactlyIsNeverGivenUp() {
+    var random = new Random(2);
+    for (int round = 0; round < 2000; round++) {
+      byte[] input = randomInput(random);
+      byte[] expected = encode(input);
+      byte[] target = new byte[expected.length];
+
+      int end = encoder.encode(Buf.of(input), target, 0, target.length);
+
+      assertThat(end).as("round %d", round).isEqualTo(expected.length);
+      assertThat(target).isEqualTo(expected);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {100, 1200, 8000})
+  void randomBytesAreGivenUpBeforeAnyIsCompressed(int length) {
+    byte[] target = new byte[length];
+
+    assertThat(encoder.encode(Buf.of(lcg(length)), target, 0, length))
+        .isEqualTo(LzwEncoder.TOO_LONG);
+    assertThat(target).containsOnly(0);
   }
 
   private byte[] encode(byte[] input) {
