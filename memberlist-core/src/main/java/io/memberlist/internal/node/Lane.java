@@ -5,11 +5,14 @@ import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.log.RateLimitedLog;
 import io.memberlist.internal.node.Watchdog.Activity;
 import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /** Calls of the application, one at a time and in order, outside the protocol. */
 public abstract class Lane implements Runnable {
+
+  private static final long COLLECT_NANOS = 100_000;
 
   final ReentrantLock lock = new ReentrantLock();
   private final Condition arrived = lock.newCondition();
@@ -18,6 +21,7 @@ public abstract class Lane implements Runnable {
   private final String failure;
   private final Activity activity = new Activity();
   private boolean closed;
+  private boolean burst;
 
   Lane(Place place, RateLimitedLog log, String failure) {
     this.place = place;
@@ -112,12 +116,31 @@ public abstract class Lane implements Runnable {
   private @Nullable Runnable next(boolean wait) {
     lock.lock();
     try {
-      while (wait && !closed && waiting() == 0) {
-        arrived.awaitUninterruptibly();
+      if (wait && waiting() == 0) {
+        awaitCalls();
       }
       return poll();
     } finally {
       lock.unlock();
     }
+  }
+
+  /**
+   * Waking this thread for every message slows the thread that reads the socket, which then loses
+   * packets under a flood. So after a burst it sleeps briefly and lets the next calls queue up.
+   */
+  private void awaitCalls() {
+    if (burst && !closed) {
+      lock.unlock();
+      try {
+        LockSupport.parkNanos(COLLECT_NANOS);
+      } finally {
+        lock.lock();
+      }
+    }
+    while (!closed && waiting() == 0) {
+      arrived.awaitUninterruptibly();
+    }
+    burst = waiting() > 1;
   }
 }

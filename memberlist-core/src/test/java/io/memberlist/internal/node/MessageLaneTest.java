@@ -65,6 +65,27 @@ class MessageLaneTest {
   }
 
   @Test
+  void burstsArriveWholeAndTheThreadSleepsAfterEach() throws Exception {
+    var thread = new Thread(lane);
+    thread.start();
+
+    for (int burst = 1; burst <= 3; burst++) {
+      lane.lock.lock(); // so that the thread finds both messages when it wakes
+      try {
+        lane.offer(new byte[burst]);
+        lane.offer(new byte[10 + burst]);
+      } finally {
+        lane.lock.unlock();
+      }
+      await().until(() -> lane.size() == 0 && thread.getState() == Thread.State.WAITING);
+    }
+
+    lane.close();
+    thread.join(60_000);
+    assertThat(received).containsExactly(1, 11, 2, 12, 3, 13);
+  }
+
+  @Test
   void aMessageOfAStreamIsGivenUpAtItsDeadline() throws Exception {
     lane.offer(new byte[100]);
 
