@@ -43,7 +43,7 @@ func (h *host) run(command string, first, second int) int64 {
 		for i := first; i < second; i++ {
 			h.start(h.firstPort + i)
 		}
-	case "await":
+	case "await", "alive": // the library does not report suspicions
 		for _, member := range h.members {
 			for member.NumMembers() != first {
 				time.Sleep(2 * time.Millisecond)

@@ -5,10 +5,13 @@ import java.util.List;
 /** What is measured, and for which numbers of members the table shows it. */
 enum Figure {
   KILLED("a killed process is known to %d others, s", 8, 32),
-  FROZEN("a frozen process is known to %d others, s", 8, 32),
+  AVOIDED("a frozen process no longer counts as alive for %d others, s", 8, 32),
+  FROZEN("a frozen process is declared dead by %d others, s", 8, 32),
   CONVERGED("%d members know each other after the first is up, s", 8, 32),
+  START_JIT("share of the JIT compilers in the CPU time of that start, %%", 32),
   CPU("idle CPU of one of %d members in a process, %% of a core", 8, 32),
   OWN_CPU("idle CPU of a process with one member, %% of a core", 8),
+  OWN_JIT("of that in the JIT compilers, %% of a core", 8),
   EMPTY_CPU("idle CPU of that process without a member, %% of a core", 8),
   OWN_WAKE_UPS("wake-ups a second of a process with one member", 8),
   EMPTY_WAKE_UPS("wake-ups a second of that process without a member", 8),

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ToIntFunction;
 
 /**
  * A process with members of one library. It reads one command a line and answers each with a
@@ -17,6 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * <pre>
  * start FROM TO     starts the members with these numbers, one by one; each joins member 0
  * await N           waits until each of its members lists N members
+ * alive N           the same for the members that it does not report as suspected
  * sent              bytes sent so far
  * flood SIZE COUNT  the first member sends random bytes to the second; answers how many arrived
  * stop              stops all members; answers the bytes of heap that this has freed
@@ -27,6 +29,11 @@ final class Host {
   /** What the commands need of a member. */
   interface Peer {
     int members();
+
+    /** Only this library tells the application of a suspicion. */
+    default int aliveMembers() {
+      return members();
+    }
 
     long bytesSent();
 
@@ -68,7 +75,8 @@ final class Host {
   private long run(String command, int first, int second) throws Exception {
     return switch (command) {
       case "start" -> start(first, second);
-      case "await" -> await(first);
+      case "await" -> await(first, Peer::members);
+      case "alive" -> await(first, Peer::aliveMembers);
       case "sent" -> peers.stream().mapToLong(Peer::bytesSent).sum();
       case "flood" -> flood(first, second);
       case "stop" -> stop();
@@ -89,9 +97,9 @@ final class Host {
         : MemberlistPeer.start(port, seedPort, received);
   }
 
-  private long await(int members) throws InterruptedException {
+  private long await(int members, ToIntFunction<Peer> count) throws InterruptedException {
     for (var peer : peers) {
-      while (peer.members() != members) {
+      while (count.applyAsInt(peer) != members) {
         Thread.sleep(2);
       }
     }

@@ -44,11 +44,21 @@ final class HostProcess {
     return process.info().totalCpuDuration().orElseThrow().toNanos() / 1e9;
   }
 
-  /** Counters of the process at one moment; wake-ups are those of each thread. */
-  record Usage(long nanos, double cpuSeconds, long bytesSent, Map<Path, Long> wakeUps) {
+  /**
+   * Counters of the process at one moment.
+   *
+   * @param jitSeconds the part of {@code cpuSeconds} that the JIT compilers took
+   * @param wakeUps of each thread
+   */
+  record Usage(
+      long nanos, double cpuSeconds, double jitSeconds, long bytesSent, Map<Path, Long> wakeUps) {
 
     double cpuPercentSince(Usage before) {
       return rate(100 * (cpuSeconds - before.cpuSeconds), before);
+    }
+
+    double jitPercentSince(Usage before) {
+      return rate(100 * (jitSeconds - before.jitSeconds), before);
     }
 
     double bytesPerSecondSince(Usage before) {
@@ -71,17 +81,21 @@ final class HostProcess {
   Usage usage() throws IOException {
     long sent = ask("sent");
     var wakeUps = new HashMap<Path, Long>();
+    long jitNanos = 0;
     try (var threads = Files.list(Path.of("/proc/" + process.pid() + "/task"))) {
       for (var thread : threads.toList()) {
         try {
           var rest = Files.readString(thread.resolve("status")).split("\nvoluntary_ctxt_switches:");
           wakeUps.put(thread, Long.valueOf(rest[1].strip().split("\n")[0]));
+          if (rest[0].contains("CompilerThre")) { // Linux cuts names at 15 characters
+            jitNanos += Long.parseLong(Files.readString(thread.resolve("schedstat")).split(" ")[0]);
+          }
         } catch (IOException e) {
           // the thread has just ended
         }
       }
     }
-    return new Usage(System.nanoTime(), cpuSeconds(), sent, wakeUps);
+    return new Usage(System.nanoTime(), cpuSeconds(), jitNanos / 1e9, sent, wakeUps);
   }
 
   void freeze() throws IOException, InterruptedException {

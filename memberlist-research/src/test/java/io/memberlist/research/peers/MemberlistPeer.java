@@ -3,6 +3,7 @@ package io.memberlist.research.peers;
 import io.memberlist.Config;
 import io.memberlist.Delegate;
 import io.memberlist.Memberlist;
+import io.memberlist.NodeState;
 import io.memberlist.broadcast.TransmitLimitedQueue;
 import io.memberlist.metrics.Metric;
 import java.util.List;
@@ -36,6 +37,11 @@ record MemberlistPeer(Memberlist node) implements Host.Peer {
   @Override
   public int members() {
     return node.numMembers();
+  }
+
+  @Override
+  public int aliveMembers() {
+    return (int) node.members().stream().filter(each -> each.state() == NodeState.ALIVE).count();
   }
 
   @Override

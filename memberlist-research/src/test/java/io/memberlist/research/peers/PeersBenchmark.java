@@ -40,11 +40,11 @@ class PeersBenchmark {
   @Test
   void compare() throws Exception {
     buildGoProgram();
+    amongCrowds();
     for (int round = 0; round < ROUNDS; round++) {
       // the largest size is only in the chart, and costs more than all others together
       round(round == 0 ? List.of(2, 8, 32, 128) : List.of(2, 8, 32));
     }
-    amongCrowds();
     for (int members : SIMULATED) {
       simulate(Library.OURS, members);
       simulate(Library.GO, members);

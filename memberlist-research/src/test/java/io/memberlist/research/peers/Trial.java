@@ -35,9 +35,13 @@ final class Trial {
   void start() throws IOException {
     shared = launch();
     shared.ask("start 0 1");
-    long begin = System.nanoTime();
+    var first = shared.usage();
     shared.ask("start 1 " + size);
-    awaitSize(Figure.CONVERGED, begin);
+    awaitSize(Figure.CONVERGED, first.nanos());
+    if (wanted(Figure.START_JIT)) {
+      var all = shared.usage();
+      add(Figure.START_JIT, 100 * all.jitPercentSince(first) / all.cpuPercentSince(first));
+    }
     if (wanted(Figure.EMPTY_CPU)) {
       empty = launch();
     }
@@ -63,6 +67,7 @@ final class Trial {
     add(Figure.CPU, usage.cpuPercentSince(before.get(shared)) / size);
     add(Figure.TRAFFIC, usage.bytesPerSecondSince(before.get(shared)) / size);
     if (wanted(Figure.EMPTY_CPU)) {
+      add(Figure.OWN_JIT, single.usage().jitPercentSince(before.get(single)));
       endIdle(single, Figure.OWN_CPU, Figure.OWN_WAKE_UPS);
       endIdle(empty, Figure.EMPTY_CPU, Figure.EMPTY_WAKE_UPS);
     }
@@ -86,6 +91,8 @@ final class Trial {
     if (wanted(Figure.FROZEN)) {
       long begin = System.nanoTime();
       single.freeze();
+      shared.ask("alive " + size);
+      add(Figure.AVOIDED, (System.nanoTime() - begin) / 1e9);
       awaitSize(Figure.FROZEN, begin);
       single.kill();
     }
@@ -102,6 +109,8 @@ final class Trial {
     // Go needs no warm-up, and its figures are steady after far fewer of its slower messages
     int count = library == Library.GO ? MESSAGES / 5 : MESSAGES;
     var command = "flood " + bytes + " " + count;
+    // twice, because on two cores the JIT compiler is still busy after the first time
+    shared.ask(command);
     shared.ask(command);
     double begin = shared.cpuSeconds();
     add(arrived, 100.0 * shared.ask(command) / count);

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.management.ThreadMXBean;
 import io.memberlist.spring.test.TestApplication;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -27,8 +28,8 @@ import org.springframework.mock.http.client.MockClientHttpResponse;
 import org.springframework.web.client.RestClient;
 
 /**
- * CPU time of a load-balanced call, without the network. With {@code -Ddocs=write} the results
- * replace their table in {@code docs/figures.md}.
+ * CPU time and allocation of a load-balanced call, without the network. With {@code -Ddocs=write}
+ * the results replace their table in {@code docs/figures.md}.
  */
 class LoadBalancerBenchmark {
 
@@ -82,17 +83,34 @@ class LoadBalancerBenchmark {
 
       report(rows);
       assertThat(many.median()).isLessThan(3 * few.median());
+      assertThat(many.bytes).isLessThan(2 * few.bytes);
       assertThat(few.median()).isLessThan((ours.median() - plain.median()) / 2);
     }
   }
 
-  private record Row(String title, BooleanSupplier call, List<Double> micros) {
+  private static final class Row {
+    private final String title;
+    private final BooleanSupplier call;
+    private final List<Double> micros = new ArrayList<>();
+    private long bytes;
+
     Row(String title, BooleanSupplier call) {
-      this(title, call, new ArrayList<>());
+      this.title = title;
+      this.call = call;
     }
 
     void measure() {
-      micros.add(mean(call) / 1e3);
+      var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+      long allocated = threads.getCurrentThreadAllocatedBytes();
+      long begin = threads.getCurrentThreadCpuTime();
+      long calls = 0;
+      while (threads.getCurrentThreadCpuTime() - begin < 1_000_000_000) {
+        for (int i = 0; i < 100; i++) {
+          calls += call.getAsBoolean() ? 1 : 0;
+        }
+      }
+      micros.add((threads.getCurrentThreadCpuTime() - begin) / 1e3 / calls);
+      bytes = (threads.getCurrentThreadAllocatedBytes() - allocated) / calls;
     }
 
     double ranked(int rank) {
@@ -106,17 +124,20 @@ class LoadBalancerBenchmark {
     String markdown() {
       return String.format(
           Locale.ROOT,
-          "| %s | %.2g (%.2g–%.2g) |\n",
+          "| %s | %.2g (%.2g–%.2g) | %,d |\n",
           title,
           median(),
           ranked(0),
-          ranked(ROUNDS - 1));
+          ranked(ROUNDS - 1),
+          bytes);
     }
   }
 
   private static void report(List<Row> rows) throws IOException {
     var table =
-        rows.stream().map(Row::markdown).collect(joining("", "\n| | CPU, µs |\n|---|---|\n", "\n"));
+        rows.stream()
+            .map(Row::markdown)
+            .collect(joining("", "\n| | CPU, µs | allocated bytes |\n|---|---|---|\n", "\n"));
     System.out.print(table);
     if ("write".equals(System.getProperty("docs"))) {
       var page = Path.of("../docs/figures.md");
@@ -136,17 +157,5 @@ class LoadBalancerBenchmark {
     var suppliers = new SimpleObjectProvider<>(Offers.supplier(() -> members));
     var balancer = new RoundRobinLoadBalancer(suppliers, "stock");
     return () -> balancer.choose().block().hasServer();
-  }
-
-  private static long mean(BooleanSupplier call) {
-    var threads = ManagementFactory.getThreadMXBean();
-    long begin = threads.getCurrentThreadCpuTime();
-    long calls = 0;
-    while (threads.getCurrentThreadCpuTime() - begin < 1_000_000_000) {
-      for (int i = 0; i < 100; i++) {
-        calls += call.getAsBoolean() ? 1 : 0;
-      }
-    }
-    return (threads.getCurrentThreadCpuTime() - begin) / calls;
   }
 }
