@@ -42,8 +42,10 @@ final class Host {
     void stop();
   }
 
-  /** How many ports a cluster may use. */
-  static final int PORTS = 200;
+  /** How many ports a cluster may use. JGroups also binds the one 100 above each member's. */
+  static final int PORTS = 400;
+
+  private static final int SPARE_MEMBER = 200;
 
   private final List<Peer> peers = new ArrayList<>();
   private final AtomicLong received = new AtomicLong();
@@ -119,7 +121,7 @@ final class Host {
 
   private long stop() throws Exception {
     // the first stop and the first reading load classes, which would hide some of what is freed
-    peer(firstPort + PORTS - 1, firstPort + PORTS - 1).stop();
+    peer(firstPort + SPARE_MEMBER, firstPort + SPARE_MEMBER).stop();
     heap();
     long before = heap();
     while (!peers.isEmpty()) {
