@@ -93,6 +93,7 @@ class DocumentationTest {
       }
     }
     assertThat(sources).hasSizeGreaterThan(8);
+    sources.add(new Source("Readme", source("Readme", "{" + statementsOfTheReadme() + "}")));
 
     var problems = new DiagnosticCollector<JavaFileObject>();
     var options = List.of("-d", folder.toString(), "-parameters", "-proc:none", "-Xlint:-options");
@@ -103,6 +104,11 @@ class DocumentationTest {
     assertThat(problems.getDiagnostics())
         .filteredOn(problem -> problem.getKind() == javax.tools.Diagnostic.Kind.ERROR)
         .isEmpty();
+  }
+
+  private static String statementsOfTheReadme() {
+    var section = Pages.read("../README.md").split("## Without Spring\\s+```java", -1)[1];
+    return section.substring(0, section.indexOf("```"));
   }
 
   private static String source(String name, String text) {
