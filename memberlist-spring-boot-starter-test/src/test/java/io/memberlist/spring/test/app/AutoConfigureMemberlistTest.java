@@ -131,7 +131,11 @@ class AutoConfigureMemberlistTest {
     cluster.awaitConverged();
 
     assertThat(memberlist.numMembers()).isEqualTo(3);
-    assertThat(events).ofType(NodeJoinedEvent.class).hasSize(1);
+    // it joins twice if peer-2 declared a newer incarnation dead than the application knew of
+    assertThat(events)
+        .ofType(NodeJoinedEvent.class)
+        .extracting(event -> event.getNode().name())
+        .containsOnly("peer-1");
   }
 
   @Test
