@@ -123,6 +123,8 @@ class AutoConfigureMemberlistTest {
 
   @Test
   void aPartitionSplitsAndHeals() {
+    // a refutation from the previous test must reach everybody first, or peer-1 may join twice
+    cluster.advance(ofSeconds(2));
     cluster.partition("peer-1");
     cluster.advance(ofSeconds(20));
     assertThat(memberlist.members()).extracting(Node::name).doesNotContain("peer-1");
@@ -131,11 +133,10 @@ class AutoConfigureMemberlistTest {
     cluster.awaitConverged();
 
     assertThat(memberlist.numMembers()).isEqualTo(3);
-    // it joins twice if peer-2 declared a newer incarnation dead than the application knew of
     assertThat(events)
         .ofType(NodeJoinedEvent.class)
         .extracting(event -> event.getNode().name())
-        .containsOnly("peer-1");
+        .containsExactly("peer-1");
   }
 
   @Test
