@@ -16,17 +16,15 @@ final class CrashEvidence {
   private static final int FIREWALL = 3;
 
   /** Members told of a crash directly; beyond that, gossip is as good. */
-  private static final int MOST_TOLD = 128;
+  static final int MOST_TOLD = 128;
 
+  private final Prober prober;
   private final Self self;
-  private final Membership membership;
-  private final Broadcasts broadcasts;
   private final Set<String> misleading = new HashSet<>();
 
-  CrashEvidence(Self self, Membership membership, Broadcasts broadcasts) {
-    this.self = self;
-    this.membership = membership;
-    this.broadcasts = broadcasts;
+  CrashEvidence(Prober prober) {
+    this.prober = prober;
+    self = prober.self;
   }
 
   /** Whether a refused connection says that the process is gone. */
@@ -43,15 +41,15 @@ final class CrashEvidence {
   }
 
   /**
-   * A member that was suspected just now is gone. The others are told directly: nobody had the time
-   * to suspect it as well, so a member that misses the rumour would have to detect the crash
-   * itself.
+   * A suspect is gone. The others are told directly, since a member that misses the rumour would
+   * have to detect the failure itself.
    */
-  void crashed(String name, int incarnation, long now) {
-    if (membership.crashed(name, incarnation, now)) {
+  void crashed(String name, int incarnation, String evidence, long now) {
+    prober.task.sent();
+    if (prober.membership.crashed(name, incarnation, evidence, now)) {
       var verdict = new Dead(incarnation, name, self.name);
       for (var member : self.table.random(MOST_TOLD, this::alive)) {
-        broadcasts.bare(member.info().address(), member.name(), false, verdict);
+        prober.broadcasts.bare(member.info().address(), member.name(), false, verdict);
       }
     }
   }

@@ -429,14 +429,14 @@ final class Membership {
    * A member that is accused with that incarnation is gone for certain; false if it is not accused
    * any more.
    */
-  boolean crashed(String name, int incarnation, long now) {
+  boolean crashed(String name, int incarnation, String evidence, long now) {
     var record = table.find(name);
     if (record == null
         || record.state() != NodeState.SUSPECT
         || record.incarnation() != incarnation) {
       return false;
     }
-    notifier.log(Level.INFO, "Process of " + name + " is gone: connection refused, no ack");
+    notifier.log(Level.INFO, "Process of " + name + " is gone: " + evidence);
     dead(deadMessage(record), now);
     return true;
   }

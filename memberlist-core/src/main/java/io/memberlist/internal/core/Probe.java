@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,11 +44,12 @@ final class Probe implements AckHandlers.AckHandler {
   private final Prober prober;
   private final Self self;
   private final NodeInfo target;
-  private final int incarnation;
+  final int incarnation;
   private final boolean alive;
-  private final long start;
+  final long start;
   private final long deadline;
   private final Ping ping;
+  private final LongConsumer onEnd;
   private TimerQueue.@Nullable Timer nextStep;
   private int delta;
   private boolean direct = true;
@@ -63,9 +65,14 @@ final class Probe implements AckHandlers.AckHandler {
   private int pingsAfterRefusal;
   private boolean evident;
 
-  /** A probe that has not begun. */
-  Probe(Prober prober, MemberRecord record, long now) {
+  /**
+   * A probe that has not begun.
+   *
+   * @param onEnd is told the time at which it ends, unless it is dropped
+   */
+  Probe(Prober prober, MemberRecord record, LongConsumer onEnd, long now) {
     this.prober = prober;
+    this.onEnd = onEnd;
     this.self = prober.self;
     target = record.info();
     incarnation = record.incarnation();
@@ -295,8 +302,9 @@ final class Probe implements AckHandlers.AckHandler {
                       "no ack")));
       prober.membership.suspect(new Suspect(incarnation, target.name(), self.name), now);
       if (evident) {
-        prober.task.sent();
-        prober.crashes.crashed(target.name(), incarnation, now);
+        prober.crashes.crashed(target.name(), incarnation, "connection refused, no ack", now);
+      } else {
+        prober.freezes.unanswered(this, member, now);
       }
     }
     end(now);
@@ -323,6 +331,11 @@ final class Probe implements AckHandlers.AckHandler {
     return expectedNacks > 0 ? Math.max(0, expectedNacks - nacks) : 1;
   }
 
+  /** Whether at least that many helpers were asked, and all of them sent a nack. */
+  boolean witnessedBy(int witnesses) {
+    return expectedNacks >= witnesses && nacks >= expectedNacks;
+  }
+
   /** The record probed, unless another node has taken its name. */
   private @Nullable MemberRecord current() {
     var member = self.table.find(target.name());
@@ -340,7 +353,7 @@ final class Probe implements AckHandlers.AckHandler {
       self.health.apply(delta);
     }
     self.output.sample(Metric.PROBE_NODE, now - start);
-    prober.ended(now);
+    onEnd.accept(now);
   }
 
   /** Whether it should have ended long ago, and only an error can have kept it from that. */

@@ -17,6 +17,7 @@ final class Prober {
   final Broadcasts broadcasts;
   final PeriodicTask task;
   final CrashEvidence crashes;
+  final FreezeEvidence freezes;
   final long intervalNanos;
   final long timeoutNanos;
   private final NeighbourWatch neighbours;
@@ -32,7 +33,8 @@ final class Prober {
     this.membership = membership;
     this.broadcasts = broadcasts;
     this.task = task;
-    crashes = new CrashEvidence(self, membership, broadcasts);
+    crashes = new CrashEvidence(this);
+    freezes = new FreezeEvidence(this);
     neighbours = new NeighbourWatch(this);
     intervalNanos = self.config.probeInterval().toNanos();
     timeoutNanos = self.config.probeTimeout().toNanos();
@@ -111,7 +113,7 @@ final class Prober {
   private void probeUrgently(NodeInfo member, long now) {
     var record = self.table.find(member.name());
     if (record != null && probed(record) && record.info().address().equals(member.address())) {
-      var probe = new Probe(this, record, now);
+      var probe = new Probe(this, record, this::ended, now);
       running = probe;
       probe.begin();
       probe.hurry(now);
@@ -121,7 +123,7 @@ final class Prober {
   private void probeNext(long now) {
     var member = next(now);
     if (member != null) {
-      running = new Probe(this, member, now);
+      running = new Probe(this, member, this::ended, now);
       running.begin();
     }
   }
@@ -144,7 +146,7 @@ final class Prober {
   }
 
   /** The probe has come to its end. */
-  void ended(long now) {
+  private void ended(long now) {
     running = null;
     var next = urgent;
     urgent = null;
@@ -163,8 +165,9 @@ final class Prober {
     }
   }
 
-  /** The probe in flight ends without verdict or health change. */
+  /** The probes in flight end without verdict or health change. */
   void drop() {
+    freezes.drop();
     var probe = running;
     if (probe != null) {
       running = null;

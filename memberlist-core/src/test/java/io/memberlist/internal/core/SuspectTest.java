@@ -224,11 +224,13 @@ class SuspectTest {
     node.knowing("b", "c", "d");
     node.learns(new Suspect(1, "test", "me"));
 
-    assertThat(node.membership.crashed("nobody", 1, node.now)).isFalse();
-    assertThat(node.membership.crashed("b", 1, node.now)).as("not accused").isFalse();
-    assertThat(node.membership.crashed("test", 0, node.now)).as("has objected since").isFalse();
+    assertThat(node.membership.crashed("nobody", 1, "refused", node.now)).isFalse();
+    assertThat(node.membership.crashed("b", 1, "refused", node.now)).as("not accused").isFalse();
+    assertThat(node.membership.crashed("test", 0, "refused", node.now))
+        .as("has objected since")
+        .isFalse();
     assertThat(node.state("test")).isEqualTo(NodeState.SUSPECT);
-    assertThat(node.membership.crashed("test", 1, node.now)).isTrue();
+    assertThat(node.membership.crashed("test", 1, "refused", node.now)).isTrue();
 
     assertThat(node.state("test")).isEqualTo(NodeState.DEAD);
   }

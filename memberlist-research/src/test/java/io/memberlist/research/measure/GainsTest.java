@@ -70,11 +70,13 @@ class GainsTest {
     assertThat(times.max()).isLessThanOrEqualTo(ofMillis(500));
   }
 
-  @Test
-  void aMachineThatVanishesIsTreatedAsBefore() {
-    var times = SortedTimes.of(20, seed -> IMPROVED.powerOff(seed, 32));
+  @ParameterizedTest
+  @ValueSource(ints = {8, 32})
+  void aMachineThatVanishesIsNoticedByAllInFiveSeconds(int nodes) {
+    var times = SortedTimes.of(100, seed -> IMPROVED.powerOff(seed, nodes));
 
-    assertThat(times.sorted().get(0)).as("the shortest suspicion").isGreaterThan(ofSeconds(6));
+    assertThat(times.median()).isLessThanOrEqualTo(ofSeconds(5));
+    assertThat(times.sorted().get(0)).as("the pause that is survived").isGreaterThan(ofSeconds(4));
   }
 
   @Tag("long")

@@ -374,8 +374,8 @@ public class MemberlistProperties extends MemberlistConfigProperties {
   public static class Detection {
 
     /**
-     * Whether a member counts as dead without a long suspicion if its machine refuses the
-     * connection and it answers no further ping.
+     * Whether a silent member counts as dead without a long suspicion: at once if its machine
+     * refuses the connection, and after four seconds if other members cannot reach it either.
      */
     private boolean crashEvidence = true;
 
