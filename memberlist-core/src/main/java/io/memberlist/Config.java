@@ -333,7 +333,12 @@ public final class Config {
     return get(Setting.METRIC_LABELS);
   }
 
-  /** Time between samples of the broadcast queue's length; more than 0. */
+  /**
+   * Has no effect; more than 0.
+   *
+   * @deprecated the gauge of the broadcast queue is always current
+   */
+  @Deprecated
   public Duration queueCheckInterval() {
     return get(Setting.QUEUE_CHECK_INTERVAL);
   }

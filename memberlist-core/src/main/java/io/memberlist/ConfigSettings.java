@@ -283,7 +283,12 @@ abstract class ConfigSettings<B extends ConfigSettings<B>> {
     return set(Setting.METRIC_LABELS, metricLabels);
   }
 
-  /** Sets {@link Config#queueCheckInterval()}. */
+  /**
+   * Has no effect.
+   *
+   * @deprecated the gauge of the broadcast queue is always current
+   */
+  @Deprecated
   public B queueCheckInterval(Duration queueCheckInterval) {
     return set(Setting.QUEUE_CHECK_INTERVAL, queueCheckInterval);
   }

@@ -170,10 +170,12 @@ public final class Core {
     armTimers(now);
   }
 
-  /** Probing and gossip rest while they have no work, and any input may bring some. */
+  /** Periodic tasks rest while they have no work, and any input may bring some. */
   private void armTimers(long now) {
     prober.arm(now);
     gossip.arm(now);
+    pushPulls.arm(now);
+    rejoin.arm(now);
   }
 
   /** Fires everything due. */
@@ -367,8 +369,8 @@ public final class Core {
     return remembered ? Forgotten.DONE : forgotten;
   }
 
-  /** Tells the core that an application broadcast was queued, so that the gossip timer is armed. */
-  public void onUserBroadcastQueued(long now) {
+  /** Tells the core that its hooks have a new broadcast or seed, so that resting timers resume. */
+  public void wake(long now) {
     armTimers(now);
   }
 

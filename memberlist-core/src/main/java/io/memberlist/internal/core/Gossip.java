@@ -54,7 +54,7 @@ final class Gossip {
         && timer == null
         && self.table.size() > 1
         && (broadcasts.queued() > 0 || self.hooks.mayHaveUserBroadcasts())) {
-      timer = task.schedule(nextPoint(now), this::round);
+      timer = task.schedule(Formulas.nextTick(grid, intervalNanos, now), this::round);
     }
   }
 
@@ -78,11 +78,6 @@ final class Gossip {
         broadcasts.bare(member.info().address(), member.name(), member.info().readsCrc(), alive);
       }
     }
-  }
-
-  private long nextPoint(long now) {
-    long since = now - grid;
-    return since < 0 ? grid : grid + (since / intervalNanos + 1) * intervalNanos;
   }
 
   private void round(long now) {

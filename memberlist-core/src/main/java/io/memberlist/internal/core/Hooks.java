@@ -29,6 +29,9 @@ public interface Hooks {
    */
   boolean mayHaveUserBroadcasts();
 
+  /** Whether a rejoin round may find a seed to contact. False only if that is certain. */
+  boolean mayHaveSeeds();
+
   /** Payload for acks; null without a ping delegate. */
   byte @Nullable [] ackPayload();
 

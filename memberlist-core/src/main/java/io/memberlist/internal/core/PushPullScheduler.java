@@ -24,6 +24,8 @@ final class PushPullScheduler {
   private final long intervalNanos;
   private TimerQueue.@Nullable Timer timer;
   private long streamId;
+  private boolean resting;
+  private long restingSince;
 
   PushPullScheduler(Self self) {
     this.self = self;
@@ -54,9 +56,17 @@ final class PushPullScheduler {
   /** Starts over after an error, which may have struck before the next step was scheduled. */
   void restart(long now) {
     self.acks.abandonStream(streamId);
-    if (timer != null) {
+    if (timer != null && !resting) {
       self.timers.cancel(timer);
       schedule(now);
+    }
+  }
+
+  /** Resumes in the old rhythm once the node is no longer alone. */
+  void arm(long now) {
+    if (resting && table.size() > 1) {
+      timer = self.timers.schedule(Formulas.nextTick(restingSince, intervalNanos, now), this::run);
+      resting = false;
     }
   }
 
@@ -77,7 +87,10 @@ final class PushPullScheduler {
 
   private void run(long now) {
     var peer = randomPeer();
-    if (peer == null) {
+    if (table.size() <= 1) {
+      resting = true;
+      restingSince = now;
+    } else if (peer == null) {
       schedule(now);
     } else {
       streamId = pushPull(peer, (result, end) -> schedule(end));

@@ -49,6 +49,8 @@ final class Rejoin {
   private int lastAnswered;
   private TimerQueue.@Nullable Timer timer;
   private long streamId;
+  private boolean resting;
+  private long restingSince;
 
   Rejoin(Self self, Broadcasts broadcasts, PushPullScheduler pushPulls) {
     this.self = self;
@@ -70,10 +72,23 @@ final class Rejoin {
   void restart(long now) {
     self.acks.abandonStream(streamId);
     callsLeft = 0;
-    if (timer != null) {
+    if (timer != null && !resting) {
       self.timers.cancel(timer);
       start(now);
     }
+  }
+
+  /** Resumes the rounds once there is somebody to look for. */
+  void arm(long now) {
+    if (resting && hasWork()) {
+      timer =
+          self.timers.schedule(Formulas.nextTick(restingSince, intervalNanos, now), this::round);
+      resting = false;
+    }
+  }
+
+  private boolean hasWork() {
+    return !self.left && (!lost.isEmpty() || self.hooks.mayHaveSeeds());
   }
 
   private long interval() {
@@ -144,8 +159,9 @@ final class Rejoin {
 
   private void round(long now) {
     long next = now + interval(); // however long the peers take
-    if (self.left) {
-      timer = self.timers.schedule(next, this::round);
+    if (!hasWork()) {
+      resting = true;
+      restingSince = now;
       return;
     }
     long forgetNanos = self.config.rejoin().forgetAfter().toNanos();

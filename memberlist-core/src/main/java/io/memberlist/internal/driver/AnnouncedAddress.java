@@ -181,6 +181,15 @@ final class AnnouncedAddress {
     return derived && (!proven || missing.get() > 0 || !usable());
   }
 
+  /**
+   * Whether only a timer would notice that another address is needed. Once others know the address,
+   * its loss shows as missed acks.
+   */
+  boolean needsPolling() {
+    boolean guessed = !proven && config.advertiseNetwork().isEmpty();
+    return derived && (guessed || missing.get() > 0 || cluster.alone());
+  }
+
   /** Looks whether the machine still has the address. */
   void check() {
     if (lock.tryLock()) { // else the address is being changed

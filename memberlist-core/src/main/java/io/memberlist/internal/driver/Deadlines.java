@@ -41,12 +41,6 @@ final class Deadlines {
     }
   }
 
-  /** Runs the action periodically, first after one period; one that fails is run again as well. */
-  void every(long periodNanos, Runnable action) {
-    executor.scheduleWithFixedDelay(
-        () -> Guard.run(action, e -> {}), periodNanos, periodNanos, TimeUnit.NANOSECONDS);
-  }
-
   /** Cancels everything and waits for the thread, for at most a second. */
   void close() {
     executor.shutdownNow();

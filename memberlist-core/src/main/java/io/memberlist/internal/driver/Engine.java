@@ -15,7 +15,6 @@ import io.memberlist.internal.node.Member;
 import io.memberlist.internal.node.Operations;
 import io.memberlist.internal.node.Watchdog;
 import io.memberlist.internal.wire.NodeAddress;
-import io.memberlist.metrics.Metric;
 import io.memberlist.transport.AdvertisedAddress;
 import io.memberlist.transport.PacketListener;
 import io.memberlist.transport.Transport;
@@ -36,7 +35,6 @@ import org.jspecify.annotations.Nullable;
 /** One life of a node on threads and a transport. Nothing of it outlives {@link #shutdown()}. */
 final class Engine implements Life {
 
-  private static final Duration HOUSEKEEPING = Duration.ofSeconds(5);
   private static final Duration GOODBYE = Duration.ofSeconds(5);
   private static final Duration STREAMS_END = Duration.ofSeconds(1);
   private static final Duration CORE_END = Duration.ofSeconds(1);
@@ -89,7 +87,8 @@ final class Engine implements Life {
       BiConsumer<Life, Throwable> onFailure) {
     this.transport = transport;
     this.onFailure = onFailure;
-    place = new ThreadedPlace(config, configuredPort, transport, new Surroundings());
+    place =
+        new ThreadedPlace(config, configuredPort, transport, new Surroundings(), this::keepHouse);
     logs = place.logs();
     member = new Member(place, config, meta, measurements);
     coreThread = vital("core", () -> place.loop.run(member.core()));
@@ -160,7 +159,7 @@ final class Engine implements Life {
   @Override
   public void start() {
     try {
-      place.deadlines.every(HOUSEKEEPING.toNanos(), this::keepHouse);
+      place.checkSoon();
       member.warmUp();
       coreThread.start();
       callbackThread.start();
@@ -170,12 +169,6 @@ final class Engine implements Life {
       var started = member.start();
       Futures.await(CompletableFuture.anyOf(started, ending), "start");
       transport.start(packets(), new StreamAcceptor(member, place));
-      place.deadlines.every(
-          member.config().queueCheckInterval().toNanos(),
-          () ->
-              member
-                  .measurements()
-                  .gauge(Metric.QUEUE_BROADCASTS, member.core().queuedBroadcasts()));
       FirstAddress.log(member.config(), place.advertised(), logs);
     } catch (RuntimeException | Error e) {
       shutdown();
@@ -183,12 +176,13 @@ final class Engine implements Life {
     }
   }
 
-  /** One timer for all of it: waking a thread costs an idle node more than the work does. */
-  private void keepHouse() {
+  /** Returns whether something is unsettled, and has to be checked again. */
+  private boolean keepHouse() {
     logs.members().flush();
-    watch.tick();
     watch.lookAtSocket();
+    watch.tick();
     place.checkAddress();
+    return !watch.allIdle() || place.announced.needsPolling();
   }
 
   @Override
@@ -201,6 +195,10 @@ final class Engine implements Life {
       @Override
       public void onPacket(
           byte[] buffer, int offset, int length, InetSocketAddress from, long receivedNanos) {
+        place.housekeeping.packetArrived(receivedNanos);
+        if (watch.coreStalled(receivedNanos)) {
+          place.housekeeping.checkNow();
+        }
         member.receive(buffer, offset, length, Addresses.of(from), receivedNanos);
       }
 

@@ -31,6 +31,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +57,8 @@ final class ThreadedPlace implements Place {
   final CoreLoop loop;
   final Deadlines deadlines;
   final StreamThreads streams;
+  final Housekeeping housekeeping;
+  private final AnnouncedAddress.Cluster cluster;
   private final Semaphore outbound = new Semaphore(OUTBOUND);
   private @Nullable Future<?> addressCheck;
 
@@ -63,9 +66,15 @@ final class ThreadedPlace implements Place {
    * No thread runs yet.
    *
    * @param seedPort as configured, before the transport chose one
+   * @param check of the node itself; returns whether it has to be repeated
    */
   ThreadedPlace(
-      Config config, int seedPort, Transport transport, AnnouncedAddress.Cluster cluster) {
+      Config config,
+      int seedPort,
+      Transport transport,
+      AnnouncedAddress.Cluster cluster,
+      BooleanSupplier check) {
+    this.cluster = cluster;
     this.transport = transport;
     this.seedPort = seedPort;
     names = new SystemResolver(config.dnsConfigPath());
@@ -77,6 +86,8 @@ final class ThreadedPlace implements Place {
     loop = new CoreLoop(inbox, logs.state());
     deadlines = new Deadlines(config.name());
     streams = new StreamThreads(config.name(), config.streamThreads());
+    housekeeping =
+        new Housekeeping((delay, action) -> deadlines.at(nanos() + delay.toNanos(), action), check);
   }
 
   @Override
@@ -91,6 +102,9 @@ final class ThreadedPlace implements Place {
 
   @Override
   public boolean enter(Input input, Urgency urgency, int bytes) {
+    if (cluster.alone()) {
+      checkSoon(); // no packet will come to show that this input has stalled the core
+    }
     return inbox.enter(input, urgency, bytes);
   }
 
@@ -141,9 +155,16 @@ final class ThreadedPlace implements Place {
         : Futures.await(end, limitNanos, what);
   }
 
-  /** The lane has a thread that waits for it. */
+  /** The lane has a thread that waits for it, but the application may not return. */
   @Override
-  public void deliver(Lane lane) {}
+  public void deliver(Lane lane) {
+    checkSoon();
+  }
+
+  @Override
+  public void checkSoon() {
+    housekeeping.checkSoon();
+  }
 
   @Override
   public void send(byte[] packet, int length, Address to) throws IOException {

@@ -223,5 +223,6 @@ final class CoreOutput implements Output {
   @Override
   public void log(LogEvent event) {
     logs.write(event);
+    place.checkSoon(); // which also logs the summary of lines that were held back
   }
 }

@@ -6,6 +6,7 @@ import io.memberlist.internal.guard.Guard;
 import io.memberlist.internal.node.Place.Input;
 import io.memberlist.internal.node.Place.Urgency;
 import io.memberlist.internal.table.MembershipView;
+import io.memberlist.metrics.Metric;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -35,6 +36,7 @@ public final class CoreRunner {
   }
 
   private final Place place;
+  private final Measurements measurements;
   private final boolean published;
   private final Set<CompletableFuture<?>> pending = ConcurrentHashMap.newKeySet();
   private @Nullable Core core;
@@ -47,8 +49,9 @@ public final class CoreRunner {
   private volatile int queuedBroadcasts;
   private volatile RumourProgress rumours = RumourProgress.NONE;
 
-  CoreRunner(Place place) {
+  CoreRunner(Place place, Measurements measurements) {
     this.place = place;
+    this.measurements = measurements;
     this.published = place.threaded();
   }
 
@@ -166,6 +169,7 @@ public final class CoreRunner {
         int queued = core().queuedBroadcasts();
         rumours = queued == 0 ? RumourProgress.NONE : core().rumourProgress();
         queuedBroadcasts = queued;
+        measurements.gauge(Metric.QUEUE_BROADCASTS, queued);
       }
       running.clear();
       var actions = afterwards;

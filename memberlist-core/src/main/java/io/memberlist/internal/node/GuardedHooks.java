@@ -118,6 +118,11 @@ final class GuardedHooks implements Hooks {
   }
 
   @Override
+  public boolean mayHaveSeeds() {
+    return !member.seeds.isEmpty() || member.config().rejoinSeeds() != null;
+  }
+
+  @Override
   public boolean mayHaveUserBroadcasts() {
     return queue == null ? delegate != null : queue.numQueued() > 0;
   }

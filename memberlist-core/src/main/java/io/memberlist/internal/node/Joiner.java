@@ -107,6 +107,7 @@ public final class Joiner {
         return CompletableFuture.completedFuture(new JoinResult(0, 0, List.of()));
       }
       seeds.add(wanted);
+      member.wake();
       return contact(wanted)
           .thenCompose(first -> underAnotherName(wanted, first))
           .thenApply(Joiner.this::ended);

@@ -51,6 +51,10 @@ final class KnownSeeds {
     seeds.addAll(more);
   }
 
+  synchronized boolean isEmpty() {
+    return seeds.isEmpty();
+  }
+
   synchronized List<String> all() {
     return new ArrayList<>(seeds);
   }

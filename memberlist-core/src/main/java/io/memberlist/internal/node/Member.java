@@ -54,7 +54,7 @@ public final class Member {
     this.config = config;
     this.measurements = measurements;
     settings = CodecSettings.of(config);
-    core = new CoreRunner(place);
+    core = new CoreRunner(place, measurements);
     callbacks = new CallbackLane(place, config, measurements);
     var delegate = config.delegate();
     messages =
@@ -127,15 +127,16 @@ public final class Member {
   }
 
   /**
-   * An application broadcast was queued: gossip may be resting. One wake-up at a time is enough. It
-   * does not wait, since the application may hold a lock that one of its hooks needs.
+   * An application broadcast was queued or a seed was named, and the timer for that may be resting.
+   * One wake-up at a time is enough. It does not wait, since the application may hold a lock that
+   * one of its hooks needs.
    */
-  private void wake() {
+  void wake() {
     if (!place.inCore() && waking.compareAndSet(false, true)) {
       place.enter(
           (woken, now) -> {
             waking.set(false);
-            woken.onUserBroadcastQueued(now);
+            woken.wake(now);
           },
           Urgency.UNBOUNDED,
           0);

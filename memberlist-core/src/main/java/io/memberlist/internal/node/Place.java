@@ -209,6 +209,9 @@ public interface Place extends Executor {
   /** Begins to check whether the machine still has the announced address; does not wait. */
   default void checkAddress() {}
 
+  /** Something other than routine probing has happened, so the node should check on itself. */
+  default void checkSoon() {}
+
   /** What the node announces as its address. */
   AdvertisedAddress advertised();
 

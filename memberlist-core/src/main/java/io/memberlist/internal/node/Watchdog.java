@@ -84,6 +84,24 @@ public final class Watchdog {
     return news;
   }
 
+  /** Whether the core has been at its present turn for too long; cheap. */
+  public boolean coreStalled(long now) {
+    return core.nanos(now) > STALLED.toNanos();
+  }
+
+  /** Whether the last {@link #tick} found nothing, and no work is going on that might get stuck. */
+  public synchronized boolean allIdle() {
+    return logged.isEmpty()
+        && filling.isEmpty()
+        && !core.goesOn()
+        && isIdle(callbacks)
+        && (messages == null || isIdle(messages));
+  }
+
+  private static boolean isIdle(Lane lane) {
+    return lane.size() == 0 && !lane.activity().goesOn();
+  }
+
   /** Everything that is wrong at that moment. */
   public synchronized List<Problem> problems(long now) {
     var found = new ArrayList<Problem>();
@@ -195,6 +213,10 @@ public final class Watchdog {
     /** The work is over. */
     public void end() {
       thread = null;
+    }
+
+    private boolean goesOn() {
+      return thread != null;
     }
 
     /** How long it has lasted at that moment; 0 if nothing goes on. */

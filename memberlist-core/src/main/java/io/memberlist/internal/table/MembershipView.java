@@ -37,6 +37,8 @@ public final class MembershipView {
   private final String self;
   private final boolean selfTooOld;
   private final int healthScore;
+  private final int numMembers;
+  private final int othersAlive;
   private final LongFunction<Instant> clock;
   private final List<Node> members;
   private volatile @Nullable List<Node> allNodes;
@@ -62,6 +64,9 @@ public final class MembershipView {
     this.selfTooOld = selfTooOld;
     this.healthScore = healthScore;
     this.clock = clock;
+    var own = table.find(self);
+    numMembers = table.members();
+    othersAlive = own != null && own.isMember() ? numMembers - 1 : numMembers;
     this.members = new MemberList(table.edition(), () -> nodes(MemberRecord::isMember));
   }
 
@@ -100,17 +105,12 @@ public final class MembershipView {
 
   /** Number of {@link #members()}. */
   public int numMembers() {
-    int members = 0;
-    for (var record : records) {
-      members += record.isMember() ? 1 : 0;
-    }
-    return members;
+    return numMembers;
   }
 
   /** Number of alive and suspect members other than the own node. */
   public int othersAlive() {
-    var others = (Predicate<MemberRecord>) record -> !record.name().equals(self);
-    return (int) records.stream().filter(others.and(MemberRecord::isMember)).count();
+    return othersAlive;
   }
 
   /** The record of that name. */

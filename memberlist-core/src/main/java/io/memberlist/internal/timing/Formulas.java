@@ -49,6 +49,12 @@ public final class Formulas {
     return intervalNanos <= 0 ? 0 : random.nextLong(intervalNanos);
   }
 
+  /** The first instant after {@code now} that is a whole number of intervals after the origin. */
+  public static long nextTick(long origin, long intervalNanos, long now) {
+    long since = now - origin;
+    return since < 0 ? origin : origin + (since / intervalNanos + 1) * intervalNanos;
+  }
+
   /** Interval between periodic push/pulls: stretched by one for each doubling beyond 32 nodes. */
   public static long pushPullInterval(long intervalNanos, int nodes) {
     if (nodes <= PUSH_PULL_SCALE_THRESHOLD) {

@@ -25,6 +25,7 @@ final class FakeHooks implements Hooks {
 
   byte @Nullable [] ackPayload;
   int layerOverhead;
+  boolean seeds = true;
 
   @Override
   public boolean admits(Node candidate) {
@@ -57,6 +58,11 @@ final class FakeHooks implements Hooks {
   @Override
   public boolean mayHaveUserBroadcasts() {
     return !broadcasts.isEmpty();
+  }
+
+  @Override
+  public boolean mayHaveSeeds() {
+    return seeds;
   }
 
   @Override

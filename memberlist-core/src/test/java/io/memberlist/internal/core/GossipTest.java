@@ -150,7 +150,7 @@ class GossipTest {
     var node = gossiping(c -> c).knowing("m2").drained();
     node.hooks.broadcasts.add(bytes("hello"));
 
-    node.core.onUserBroadcastQueued(node.now);
+    node.core.wake(node.now);
     node.passMillis(10);
 
     assertThat(messages(node.gossip().get(0)))
@@ -266,7 +266,7 @@ class GossipTest {
       node.hooks.broadcasts.add(new byte[] {1});
     }
 
-    node.core.onUserBroadcastQueued(node.now);
+    node.core.wake(node.now);
     node.passMillis(10);
 
     assertThat(node.gossip()).extracting(p -> p.messages().size()).containsExactly(255, 45);

@@ -33,6 +33,16 @@ class PushPullSchedulerTest {
   }
 
   @Test
+  void theTimerRestsWhileTheNodeIsAlone() {
+    node.pass(Duration.ofMinutes(2));
+    assertThat(node.core.nextDeadline()).isEqualTo(Long.MAX_VALUE);
+
+    knowing(1);
+
+    assertThat(untilExchange()).isLessThanOrEqualTo(Duration.ofSeconds(30));
+  }
+
+  @Test
   void theFirstComesAfterARandomDelayAndOneInterval() {
     knowing(1);
 

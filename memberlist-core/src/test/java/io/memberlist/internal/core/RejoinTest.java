@@ -82,6 +82,18 @@ class RejoinTest {
   }
 
   @Test
+  void roundsRestUntilThereIsASeedOrALostMember() {
+    node.hooks.seeds = false;
+    node.pass(Duration.ofMinutes(1));
+    assertThat(node.core.nextDeadline()).isEqualTo(Long.MAX_VALUE);
+
+    dies("m2");
+    node.pass(Duration.ofSeconds(30));
+
+    assertThat(node.output.rejoins).hasSize(1);
+  }
+
+  @Test
   void roundsComeEveryIntervalVariedByTenPerCent() {
     var pauses = new ArrayList<Duration>();
     untilRound();

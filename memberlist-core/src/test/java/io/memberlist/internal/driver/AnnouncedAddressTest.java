@@ -51,6 +51,19 @@ class AnnouncedAddressTest {
   }
 
   @Test
+  void theAddressIsPolledOnlyWhileItIsAGuessOrNobodyElseWouldMissIt() throws Exception {
+    var announced = start(c -> c);
+    assertThat(announced.needsPolling()).as("a guess").isTrue();
+
+    announced.tell(at("192.168.56.10"), true);
+    assertThat(announced.needsPolling()).as("alone").isTrue();
+
+    cluster.others.add("192.168.56.10");
+    assertThat(announced.needsPolling()).as("in a cluster").isFalse();
+    assertThat(start(c -> c.advertiseAddr("10.0.2.15")).needsPolling()).as("configured").isFalse();
+  }
+
+  @Test
   void aSeedThatIsDownShowsTheNetworkAsWell() throws Exception {
     var announced = start(c -> c);
 

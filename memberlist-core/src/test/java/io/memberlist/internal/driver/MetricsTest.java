@@ -33,10 +33,8 @@ class MetricsTest {
       };
 
   @Test
-  void met_01_theLengthOfTheBroadcastQueueIsSampled() {
-    var a =
-        nodes.start(
-            "a", c -> c.queueCheckInterval(Duration.ofMillis(10)).gossipInterval(Duration.ZERO));
+  void met_01_theLengthOfTheBroadcastQueueIsCurrent() {
+    var a = nodes.start("a", c -> c.gossipInterval(Duration.ZERO));
 
     Nodes.eventually(() -> a.statistics().get(Metric.QUEUE_BROADCASTS) == 1);
   }

@@ -199,9 +199,6 @@ final class SimPlace implements Place {
       world.coreEnds();
     }
     wakeLater();
-    if (world.threaded()) {
-      member.measurements().gauge(Metric.QUEUE_BROADCASTS, core.queuedBroadcasts());
-    }
     world.stepped(node);
   }
 

@@ -61,6 +61,20 @@ class PartitionTest {
   }
 
   @Test
+  void aSeedThatIsNamedLateAndIsDownIsTriedAgain() {
+    var cluster = SimCluster.of(1).nodes(2).improved().off();
+    var seed = cluster.node(1);
+    cluster.node(0).start();
+    cluster.run(ofMinutes(5));
+
+    cluster.node(0).join(seed);
+    cluster.run(ofMinutes(1));
+    seed.start();
+
+    assertThat(cluster.awaitConverged(ofMinutes(5))).isLessThan(REJOINED);
+  }
+
+  @Test
   void def_01_aSingleIsolatedNodeFindsTheOthersAgain() {
     var slowest = Duration.ZERO;
     for (int seed = 1; seed <= 10; seed++) {

@@ -201,7 +201,7 @@ public abstract class MemberlistConfigProperties {
   /** Tags to add to every meter. */
   private Map<String, String> metricLabels = new LinkedHashMap<>();
 
-  /** How often the length of the broadcast queue is measured. */
+  /** Has no effect, because the gauge of the broadcast queue is always current. */
   private Duration queueCheckInterval = Duration.ofSeconds(30);
 
   /**

@@ -1,0 +1,81 @@
+package io.memberlist.internal.driver;
+
+import io.memberlist.internal.guard.Guard;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Decides when a node checks its own threads, socket and address. A check follows anything that
+ * could go wrong, and repeats while something is unsettled. Routine probing causes none, so an idle
+ * node wakes no thread for it.
+ */
+final class Housekeeping {
+
+  private static final Duration DELAY = Duration.ofSeconds(5);
+
+  /** Within {@link #DELAY}. Probing brings about 10, and a socket's buffer holds far more. */
+  private static final int ROUTINE_PACKETS = 25;
+
+  private final BiConsumer<Duration, Runnable> timer;
+  private final BooleanSupplier check;
+  private final AtomicBoolean scheduled = new AtomicBoolean();
+
+  // Not synchronised: if two threads lose a count, the check comes one packet later.
+  private long countingSince;
+  private int packets;
+
+  /**
+   * Schedules nothing yet.
+   *
+   * @param timer runs an action after a delay
+   * @param check returns whether it has to be repeated
+   */
+  Housekeeping(BiConsumer<Duration, Runnable> timer, BooleanSupplier check) {
+    this.timer = timer;
+    this.check = check;
+  }
+
+  /** Checks within five seconds. */
+  void checkSoon() {
+    checkAfter(DELAY);
+  }
+
+  /** Checks at once, unless a check is scheduled already. */
+  void checkNow() {
+    checkAfter(Duration.ZERO);
+  }
+
+  /** Counts a packet, since the system may drop some when many arrive. */
+  void packetArrived(long now) {
+    if (packets == 0 || now - countingSince > DELAY.toNanos()) {
+      countingSince = now;
+      packets = 0;
+    }
+    if (++packets > ROUTINE_PACKETS) {
+      checkSoon();
+    }
+  }
+
+  private void checkAfter(Duration delay) {
+    if (!scheduled.get() && scheduled.compareAndSet(false, true)) {
+      try {
+        timer.accept(delay, this::run);
+      } catch (OutOfMemoryError e) {
+        scheduled.set(false); // the next occasion tries again
+      }
+    }
+  }
+
+  private void run() {
+    scheduled.set(false);
+    Guard.run(this::checkAndRepeat, e -> checkSoon());
+  }
+
+  private void checkAndRepeat() {
+    if (check.getAsBoolean()) {
+      checkSoon();
+    }
+  }
+}
