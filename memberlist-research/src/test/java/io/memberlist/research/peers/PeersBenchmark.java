@@ -28,6 +28,10 @@ import org.junit.jupiter.api.condition.OS;
 class PeersBenchmark {
 
   private static final int ROUNDS = Integer.getInteger("peers.rounds", 3);
+
+  /** The wait for SWIM's first ping is random, so the median of a few freezes says little. */
+  private static final int FREEZES = Integer.getInteger("peers.freezes", 41);
+
   private static final int FIRST_PORT = Integer.getInteger("peers.port", 20_000);
   private static final List<Integer> SIMULATED = List.of(128, 500, 1000, 2000);
 
@@ -45,6 +49,7 @@ class PeersBenchmark {
       // the largest size is only in the chart, and costs more than all others together
       round(round == 0 ? List.of(2, 8, 32, 128) : List.of(2, 8, 32));
     }
+    freezeSwimMembers();
     for (int members : SIMULATED) {
       simulate(Library.OURS, members);
       simulate(Library.GO, members);
@@ -83,11 +88,7 @@ class PeersBenchmark {
       inTurns(trials, Trial::beginIdle);
       TimeUnit.SECONDS.sleep(90); // the interval of push/pulls among 128 members
       inTurns(trials, Trial::endIdle, Trial::kill);
-      freeze(trials);
-      // the wait for SWIM's first ping is random, so its median needs more samples
-      var swim = trials.stream().filter(trial -> trial.library != Library.JGROUPS).toList();
-      freeze(swim);
-      freeze(swim);
+      freeze(trials.stream().filter(trial -> trial.library == Library.JGROUPS).toList());
       inTurns(trials, Trial::flood, Trial::stop);
     } finally {
       trials.forEach(Trial::killAll);
@@ -108,8 +109,31 @@ class PeersBenchmark {
     }
   }
 
+  /** The clusters are nearly idle, so they run at the same time. */
+  private void freezeSwimMembers() throws Exception {
+    var runs = new ArrayList<Callable<Void>>();
+    for (int members : Figure.FROZEN.rows) {
+      for (var library : List.of(Library.OURS, Library.GO)) {
+        var trial = new Trial(library, members, FIRST_PORT + Host.PORTS * runs.size(), figures);
+        runs.add(() -> freezeRepeatedly(trial));
+      }
+    }
+    atOnce(runs);
+  }
+
+  private static Void freezeRepeatedly(Trial trial) throws Exception {
+    try {
+      trial.startUnmeasured();
+      for (int i = 0; i < FREEZES; i++) {
+        freeze(List.of(trial));
+      }
+      return null;
+    } finally {
+      trial.killAll();
+    }
+  }
+
   private void amongCrowds() throws Exception {
-    var threads = Executors.newCachedThreadPool();
     var runs = new ArrayList<Callable<Void>>();
     for (int members : SIMULATED) {
       for (var library : List.of(Library.OURS, Library.GO)) {
@@ -117,6 +141,11 @@ class PeersBenchmark {
         runs.add(() -> amongCrowd(library, members, port));
       }
     }
+    atOnce(runs);
+  }
+
+  private static void atOnce(List<Callable<Void>> runs) throws Exception {
+    var threads = Executors.newCachedThreadPool();
     var ended = threads.invokeAll(runs);
     threads.shutdown();
     for (var run : ended) {

@@ -47,6 +47,14 @@ final class Trial {
     }
   }
 
+  /** Starts the cluster while others are starting too, which would distort the times. */
+  void startUnmeasured() throws IOException {
+    shared = launch();
+    shared.ask("start 0 1");
+    shared.ask("start 1 " + size);
+    shared.ask("await " + size);
+  }
+
   void addSingle() throws IOException {
     if (wanted(Figure.KILLED)) {
       int number = size + processes.size();
