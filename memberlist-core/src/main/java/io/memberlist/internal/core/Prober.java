@@ -76,7 +76,7 @@ final class Prober {
   }
 
   private void scheduleTickAfter(long now) {
-    nextTick += ((now - nextTick) / intervalNanos + 1) * intervalNanos;
+    nextTick = Formulas.nextTick(nextTick, intervalNanos, now);
     ticker = task.schedule(nextTick, this::tick);
   }
 
