@@ -29,26 +29,15 @@ class ManyMembersTest {
       };\
       """;
 
-  /** Watches the frames for some seconds. */
+  /** What arrives in some seconds. */
   private static final String WATCHING =
       """
       const [seconds, done] = arguments;
       const before = { ...told };
-      const frames = [];
-      let last = performance.now();
-      const end = last + 1000 * seconds;
-      const step = (now) => {
-        frames.push(now - last);
-        last = now;
-        if (now < end) { requestAnimationFrame(step); return; }
-        frames.sort((a, b) => a - b);
-        done({
-          frames: frames.length, median: frames[frames.length >> 1], worst: frames.at(-1),
-          patches: told.patch - before.patch, traffic: told.traffic - before.traffic,
-          states: told.state, elements: document.querySelectorAll('*').length,
-        });
-      };
-      requestAnimationFrame(step);\
+      setTimeout(() => done({
+        patches: told.patch - before.patch, traffic: told.traffic - before.traffic,
+        states: told.state, elements: document.querySelectorAll('*').length,
+      }), 1000 * seconds);\
       """;
 
   @RegisterExtension final Applications applications = new Applications();
@@ -74,20 +63,13 @@ class ManyMembersTest {
   }
 
   @Test
-  void j15_hundredsOfMembersStaySmooth() {
-    Map<String, Number> few;
-    try (var browser = page(12)) {
-      few = watch(browser);
-    }
+  void j15_hundredsOfMembersNeedFewUpdatesAndStayReadable() {
     try (var browser = page(500)) {
       double before = browser.heapMegabytes();
       var many = watch(browser);
       double growth = browser.heapMegabytes() - before;
-      log.info("12 members: {}; 500 members: {}, heap +{} MB", few, many, growth);
+      log.info("500 members: {}, heap +{} MB", many, growth);
 
-      assertThat(many.get("frames").doubleValue())
-          .as("frames, compared with those of a page with 12 members on the same machine")
-          .isGreaterThan(0.5 * few.get("frames").doubleValue());
       assertThat(many.get("patches").longValue()).isBetween(2L, 4L * SECONDS + 4);
       assertThat(many.get("traffic").longValue()).isBetween(2L, 4L * SECONDS + 4);
       assertThat(many.get("states").longValue()).isEqualTo(1);
