@@ -3,8 +3,8 @@ package io.memberlist;
 /**
  * Group {@code join}: what follows a join.
  *
- * @param resync whether a node that has joined announces itself to the members directly, and
- *     exchanges its state with the seed once more a little later; off in the presets
+ * @param resync whether a node tells the members directly that it has joined or is leaving, and
+ *     exchanges its state with the seed once more shortly after a join; off in the presets
  */
 public record JoinOptions(boolean resync) {
 

@@ -97,8 +97,6 @@ class SampleApplicationTest {
             "--sample.demo-nodes=0",
             "--memberlist.name=sample-2",
             "--memberlist.preset=local",
-            // the preset sends a goodbye only twice, which now and then misses a member
-            "--memberlist.retransmit-mult=40",
             "--memberlist.bind-addr=127.0.0.1",
             "--memberlist.bind-port=0",
             "--memberlist.join.seeds=" + memberlist.localNode().addressText());

@@ -58,6 +58,7 @@ public final class GainsCommand implements Callable<Integer> {
       row("killed process, " + nodes, runs, (gains, seed) -> gains.crash(seed, nodes));
     }
     row("vanished machine, 32", runs, (gains, seed) -> gains.powerOff(seed, 32));
+    row("leaving instance, 50", runs, (gains, seed) -> gains.leave(seed, 50));
     row("second of four", runs, Gains::secondCrash);
     for (int seconds : new int[] {30, 300, 3600}) {
       row("cut of " + seconds + " s, 100", few(10), healing(100, Duration.ofSeconds(seconds)));

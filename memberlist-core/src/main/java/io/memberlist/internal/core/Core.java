@@ -291,6 +291,7 @@ public final class Core {
       return;
     }
     boolean alone = !self.knowsOthers();
+    gossip.leaving();
     membership.leave(alone ? null : done, now);
     if (alone) {
       done.run();

@@ -6,7 +6,10 @@ import io.memberlist.internal.table.PeerAddress;
 import io.memberlist.internal.timing.Formulas;
 import io.memberlist.internal.timing.PeriodicTask;
 import io.memberlist.internal.timing.TimerQueue;
+import io.memberlist.internal.wire.Dead;
+import io.memberlist.internal.wire.Message;
 import io.memberlist.metrics.Metric;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,17 +68,34 @@ final class Gossip {
    */
   void joined(PeerAddress seed) {
     int members = self.table.members();
-    boolean wanted = self.config.join().resync() && !self.left;
-    if (!wanted || members > MOST_ANNOUNCED_TO || members < 2 * announcedTo) {
+    if (self.left || !announcesDirectly() || members < 2 * announcedTo) {
       return;
     }
     announcedTo = members;
-    var alive = self.record.info().alive(self.record.incarnation());
+    // the seed has this node's state, and may still be deciding whether to accept it
+    announce(
+        self.record.info().alive(self.record.incarnation()),
+        member -> members > 2 && !member.info().address().sameEndpoint(seed.address()));
+  }
+
+  /**
+   * With {@code join.resync}, the goodbye goes to every member directly too. A member that gossip
+   * misses would report a failure, and the node is no longer there to correct it.
+   */
+  void leaving() {
+    if (announcesDirectly()) {
+      announce(new Dead(self.record.incarnation(), self.name, self.name), member -> true);
+    }
+  }
+
+  private boolean announcesDirectly() {
+    return self.config.join().resync() && self.table.members() <= MOST_ANNOUNCED_TO;
+  }
+
+  private void announce(Message message, Predicate<MemberRecord> to) {
     for (var member : self.table.records()) {
-      // the seed has this node's state, and may still be deciding whether to accept it
-      boolean isSeed = members == 2 || member.info().address().sameEndpoint(seed.address());
-      if (member.isMember() && !self.is(member) && !isSeed) {
-        broadcasts.bare(member.info().address(), member.name(), member.info().readsCrc(), alive);
+      if (member.isMember() && !self.is(member) && to.test(member)) {
+        broadcasts.bare(member.info().address(), member.name(), member.info().readsCrc(), message);
       }
     }
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.memberlist.internal.core.Output.StreamResult;
 import io.memberlist.internal.table.PeerAddress;
 import io.memberlist.internal.wire.Alive;
+import io.memberlist.internal.wire.Dead;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -83,6 +84,18 @@ class ResyncTest {
     assertThat(node.receivers(Alive.class)).contains("c", "d");
   }
 
+  @Test
+  void aNodeThatLeavesTellsEveryMemberOnce() {
+    var node = node(true).knowing("b", "c", "d");
+
+    node.core.leave(() -> {}, node.now);
+    node.core.leave(() -> {}, node.now);
+
+    assertThat(node.receivers(Dead.class)).containsExactlyInAnyOrder("b", "c", "d");
+    assertThat(node.sent(Dead.class))
+        .allMatch(goodbye -> goodbye.node().equals("me") && goodbye.from().equals("me"));
+  }
+
   @ParameterizedTest
   @CsvSource({"false, 3", "true, 128"})
   void withoutTheOptionOrInALargeClusterThatIsLeftToGossip(boolean resync, int others) {
@@ -90,6 +103,7 @@ class ResyncTest {
     IntStream.range(0, others).forEach(i -> node.knowing("m" + i));
 
     node.core.onJoined(PEER, node.now);
+    node.core.leave(() -> {}, node.now);
 
     assertThat(node.output.packets).isEmpty();
   }

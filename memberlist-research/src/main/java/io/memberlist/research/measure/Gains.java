@@ -112,6 +112,14 @@ public record Gains(boolean improved) {
     return await(cluster, () -> dead(cluster, victim));
   }
 
+  /** From the call of {@code leave} until no other node counts the caller as a member. */
+  public Duration leave(long seed, int nodes) {
+    var cluster = cluster(seed, nodes).warm();
+    victim(cluster).leave();
+    return await(
+        cluster, () -> cluster.nodes().stream().allMatch(node -> node.state().members() < nodes));
+  }
+
   /** As {@link #crash}, the second of a cluster of four: two are left that may notice it. */
   public Duration secondCrash(long seed) {
     var cluster = cluster(seed, 4).warm();

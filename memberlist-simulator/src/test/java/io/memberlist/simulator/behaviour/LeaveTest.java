@@ -36,6 +36,24 @@ class LeaveTest {
     assertThat(b.sees(a)).isEqualTo(NodeState.LEFT);
   }
 
+  /** The local preset repeats a rumour only twice, so gossip alone often misses a member. */
+  @Test
+  void withTheAdditionsNobodyMistakesALeaveForAFailure() {
+    for (int seed = 1; seed <= 50; seed++) {
+      var cluster = SimCluster.of(seed).nodes(6).preset(Config::local).improved().warm();
+      var leaving = cluster.node(5);
+      var leave = leaving.leave();
+      cluster.runUntil(leave::done, ofSeconds(5));
+      leaving.kill();
+      cluster.run(ofSeconds(5));
+
+      assertThat(cluster.running())
+          .as("seed %d", seed)
+          .extracting(node -> node.sees(leaving))
+          .containsOnly(NodeState.LEFT);
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void d32_whoReturnsIsListedThoughItsSeedNeverKnewIt(boolean elsewhere) {

@@ -202,8 +202,8 @@ public class MemberlistProperties extends MemberlistConfigProperties {
     private int minSeeds = 1;
 
     /**
-     * Whether a new member announces itself to the others directly, and exchanges its list once
-     * more a second or two after the join, so that nobody is missed.
+     * Whether a member tells the others directly when it joins or leaves, and exchanges its list
+     * once more a second or two after the join, so that nobody is missed.
      */
     private boolean resync = true;
 
