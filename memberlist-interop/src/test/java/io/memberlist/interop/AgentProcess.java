@@ -43,7 +43,8 @@ final class AgentProcess implements AutoCloseable {
   AgentProcess(List<String> commandLine) {
     try {
       process =
-          new ProcessBuilder(commandLine).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+          Spawning.start(
+              new ProcessBuilder(commandLine).redirectError(ProcessBuilder.Redirect.INHERIT));
     } catch (IOException e) {
       throw new UncheckedIOException("could not start " + commandLine, e);
     }
@@ -161,7 +162,8 @@ final class AgentProcess implements AutoCloseable {
   /** Sends a POSIX signal, such as {@code STOP}. */
   void signal(String name) {
     try {
-      new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())).start().waitFor();
+      Spawning.start(new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())))
+          .waitFor();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {

@@ -32,7 +32,7 @@ final class ExternalProcess implements AutoCloseable {
       var builder =
           new ProcessBuilder(commandLine).redirectErrorStream(true).redirectOutput(log.toFile());
       builder.environment().putAll(environment);
-      process = builder.start();
+      process = Spawning.start(builder);
     } catch (IOException e) {
       throw new UncheckedIOException("could not start " + commandLine, e);
     }
@@ -80,7 +80,7 @@ final class ExternalProcess implements AutoCloseable {
   /** Output of a program that ends by itself; what it writes is returned also if it fails. */
   static Result run(List<String> commandLine) {
     try {
-      var process = new ProcessBuilder(commandLine).redirectErrorStream(true).start();
+      var process = Spawning.start(new ProcessBuilder(commandLine).redirectErrorStream(true));
       process.getOutputStream().close();
       var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       return new Result(process.waitFor(), output);

@@ -133,6 +133,7 @@ final class JavaNode implements ClusterNode {
   @Override
   public void kill() {
     memberlist.shutdown();
+    Spawning.awaitReleasedSockets();
   }
 
   @Override

@@ -82,7 +82,7 @@ final class Programs {
     builder.environment().putAll(Map.of("GOFLAGS", "", "GOWORK", "off", "CGO_ENABLED", "0"));
     try {
       Files.createDirectories(BINARIES);
-      var process = builder.start();
+      var process = Spawning.start(builder);
       var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       if (process.waitFor() != 0) {
         throw new IllegalStateException(String.join(" ", command) + " failed:\n" + output);
