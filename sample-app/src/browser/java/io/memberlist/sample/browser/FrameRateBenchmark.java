@@ -38,13 +38,8 @@ class FrameRateBenchmark {
   }
 
   private long frames(int members) {
-    var context =
-        applications.run(
-            ManyMembers.class,
-            "--members=" + members,
-            "--memberlist.ui.enabled=true",
-            "--memberlist.ui.path=/");
-    try (var browser = Browser.open(Applications.url(context), 1440, 1000, Map.of())) {
+    var url = ManyMembers.page(applications, members);
+    try (var browser = Browser.open(url, 1440, 1000, Map.of())) {
       browser.await(() -> browser.text("#members").contains(members + " in all"));
       browser.await(browser::painted);
       browser.driver().manage().timeouts().scriptTimeout(Duration.ofMinutes(2));

@@ -33,6 +33,16 @@ import org.springframework.core.env.Environment;
 @EnableAutoConfiguration
 class ManyMembers {
 
+  /** Starts the application and returns the address of its page. */
+  static String page(Applications applications, int members) {
+    return Applications.url(
+        applications.run(
+            ManyMembers.class,
+            "--members=" + members,
+            "--memberlist.ui.enabled=true",
+            "--memberlist.ui.path=/"));
+  }
+
   /** The view of the first member, which knows all others. */
   private static final class Paper implements ClusterViews, AutoCloseable {
 

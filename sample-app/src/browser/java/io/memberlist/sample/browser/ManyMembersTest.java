@@ -43,13 +43,7 @@ class ManyMembersTest {
   @RegisterExtension final Applications applications = new Applications();
 
   private Browser page(int members) {
-    var context =
-        applications.run(
-            ManyMembers.class,
-            "--members=" + members,
-            "--memberlist.ui.enabled=true",
-            "--memberlist.ui.path=/");
-    var url = Applications.url(context);
+    var url = ManyMembers.page(applications, members);
     var browser = Browser.open(url, 1440, 1000, Map.of(), COUNTING);
     browser.await(() -> browser.text("#members").contains(members + " in all"));
     browser.await(browser::painted);
