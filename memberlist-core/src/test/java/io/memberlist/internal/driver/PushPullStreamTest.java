@@ -10,8 +10,12 @@ import io.memberlist.metrics.Metric;
 import io.memberlist.transport.MockNetwork;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.SocketException;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -20,16 +24,22 @@ class PushPullStreamTest {
 
   @RegisterExtension final Nodes nodes = new Nodes();
 
+  @AutoClose
+  private final DatagramSocket silent = new DatagramSocket(0, InetAddress.getLoopbackAddress());
+
   private final StreamCodec codec =
       new StreamCodec(
           () -> new CodecSettings("", false, null, true, true, true, 1),
           nonce -> {},
           frameSize -> {});
 
+  PushPullStreamTest() throws SocketException {}
+
   @Test
   void pp_01_theAnswerIsComposedBeforeTheRequestIsMerged() throws IOException {
     var a = nodes.start("a");
-    var request = codec.encodePushPull(false, records(3), null);
+    // the node gossips to these members, so their port must be one that the test holds
+    var request = codec.encodePushPull(false, records(3, silent.getLocalPort()), null);
 
     var answer = Peer.request(a.localNode().address(), request);
 
@@ -47,14 +57,14 @@ class PushPullStreamTest {
     Nodes.members(a, 4);
   }
 
-  private static List<PushNodeState> records(int count) {
+  private static List<PushNodeState> records(int count, int port) {
     byte[] versions = {1, 5, 2, 0, 0, 0};
     return IntStream.range(0, count)
         .mapToObj(
             i ->
                 new PushNodeState(
                     "Test " + i,
-                    new NodeAddress(new byte[] {127, 0, 0, 1}, 7946 + i),
+                    new NodeAddress(new byte[] {127, 0, 0, 1}, port),
                     null,
                     1,
                     0,
