@@ -1,7 +1,7 @@
 package io.memberlist.simulator;
 
 import io.memberlist.Config;
-import io.memberlist.internal.core.Core;
+import io.memberlist.internal.core.Protocol;
 import io.memberlist.internal.table.NodeInfo;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.simulator.network.NetworkObserver;
@@ -202,7 +202,7 @@ public final class SimCluster {
     return new SimulationFailure(what, seed(), clock.now());
   }
 
-  Core.Options options() {
+  Protocol.Options options() {
     return settings.options();
   }
 }

@@ -1,7 +1,7 @@
 package io.memberlist.simulator;
 
 import io.memberlist.Config;
-import io.memberlist.internal.core.Core;
+import io.memberlist.internal.core.Protocol;
 import io.memberlist.simulator.network.LinkConditions;
 import io.memberlist.simulator.node.Behaviour;
 import java.time.Duration;
@@ -24,7 +24,7 @@ public final class SimClusterBuilder {
   private BiFunction<Integer, Config.Builder, Config.Builder> config = (number, builder) -> builder;
   private IntFunction<Behaviour> behaviour = number -> Behaviour.DEFAULT;
   private LinkConditions conditions = LinkConditions.DEFAULT;
-  private Core.Options options = Core.Options.DEFAULT;
+  private Protocol.Options options = Protocol.Options.DEFAULT;
   private boolean hashed = true;
 
   SimClusterBuilder(long seed) {
@@ -73,7 +73,7 @@ public final class SimClusterBuilder {
   }
 
   /** Switches parts of Lifeguard. */
-  public SimClusterBuilder options(Core.Options with) {
+  public SimClusterBuilder options(Protocol.Options with) {
     options = with;
     return this;
   }
@@ -137,7 +137,7 @@ public final class SimClusterBuilder {
     return behaviour.apply(number);
   }
 
-  Core.Options options() {
+  Protocol.Options options() {
     return options;
   }
 

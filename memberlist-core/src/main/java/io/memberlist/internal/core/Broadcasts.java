@@ -56,13 +56,13 @@ class Broadcasts {
   private @Nullable Rumour goodbye;
   private int goodbyeTransmits;
 
-  Broadcasts(Self self) {
-    output = self.output;
-    hooks = self.hooks;
-    var config = self.config;
+  Broadcasts(ProtocolContext context) {
+    output = context.output;
+    hooks = context.hooks;
+    var config = context.config;
     udpBufferSize = config.udpBufferSize();
     gossips = !config.gossipInterval().isZero() && config.gossipNodes() > 0;
-    queue = new TransmitLimitedQueue(config.retransmitMult(), self.table::size);
+    queue = new TransmitLimitedQueue(config.retransmitMult(), context.table::size);
   }
 
   /**
@@ -233,10 +233,10 @@ class Broadcasts {
   }
 
   /** How often the queued rumours have been transmitted. */
-  Core.RumourProgress progress() {
+  Protocol.RumourProgress progress() {
     int limit = queue.transmitLimit();
     int sent = Math.max(queue.mostSent(), goodbye == null ? 0 : goodbyeTransmits);
-    return new Core.RumourProgress(Math.min(sent, limit), limit);
+    return new Protocol.RumourProgress(Math.min(sent, limit), limit);
   }
 
   /** Number of rumours waiting. */

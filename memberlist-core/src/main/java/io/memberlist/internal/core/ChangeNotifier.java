@@ -20,19 +20,19 @@ final class ChangeNotifier {
   private static final String REMEDY =
       "give each node a unique name (memberlist.name in Spring Boot), or leave it unset";
 
-  private final Self self;
+  private final ProtocolContext context;
   private final MemberTable table;
   private final Output output;
   private String lastConflict = "";
 
-  ChangeNotifier(Self self) {
-    this.self = self;
-    this.table = self.table;
-    this.output = self.output;
+  ChangeNotifier(ProtocolContext context) {
+    this.context = context;
+    this.table = context.table;
+    this.output = context.output;
   }
 
   void joined(MemberRecord record) {
-    if (!self.is(record)) {
+    if (!context.isLocal(record)) {
       log("Node " + record.name() + " joined at " + record.info().address(), record, "alive");
     }
     change(Kind.JOIN, Metric.NODE_CHANGES_JOINED, record);
@@ -41,7 +41,7 @@ final class ChangeNotifier {
   void left(MemberRecord record) {
     boolean goodbye = record.state() == NodeState.LEFT;
     log(
-        self.is(record)
+        context.isLocal(record)
             ? "This node has left"
             : "Node " + record.name() + (goodbye ? " left" : " failed"),
         record,
@@ -70,7 +70,8 @@ final class ChangeNotifier {
 
   /** The own node gives its name up; nobody else has seen it. */
   void renamed(MemberRecord record) {
-    output.event(new MemberEvent.Change(Kind.LEAVE, record.node(self.hooks::instant), List.of()));
+    output.event(
+        new MemberEvent.Change(Kind.LEAVE, record.node(context.hooks::instant), List.of()));
   }
 
   /** The name of this node belongs to another one, which was there first. */
@@ -83,7 +84,7 @@ final class ChangeNotifier {
             + ", so no member accepts this node: "
             + REMEDY;
     // whoever joins is told as well, and may say it in the application's words
-    conflict(self.record, owner, Level.INFO, text, now);
+    conflict(context.localRecord, owner, Level.INFO, text, now);
   }
 
   /** Somebody claims the name of another node. */
@@ -107,18 +108,19 @@ final class ChangeNotifier {
             .with(Map.of("node", other.node(), "address", other.address().toString())));
     Node claimant =
         new NodeInfo(other.node(), other.address(), other.meta(), new byte[0])
-            .node(NodeState.ALIVE, other.incarnation(), self.hooks.instant(now), null);
-    output.event(new MemberEvent.Conflict(record.node(self.hooks::instant), claimant));
+            .node(NodeState.ALIVE, other.incarnation(), context.hooks.instant(now), null);
+    output.event(new MemberEvent.Conflict(record.node(context.hooks::instant), claimant));
   }
 
   private void change(Kind kind, Metric counter, MemberRecord record, String... accusers) {
     if (kind != Kind.UPDATE) {
       gauge();
     }
-    if (!self.is(record)) {
+    if (!context.isLocal(record)) {
       output.count(counter, 1);
     }
-    output.event(new MemberEvent.Change(kind, record.node(self.hooks::instant), List.of(accusers)));
+    output.event(
+        new MemberEvent.Change(kind, record.node(context.hooks::instant), List.of(accusers)));
   }
 
   private void gauge() {

@@ -16,27 +16,27 @@ final class CrashEvidence {
   private static final int FIREWALL = 3;
 
   /** Members told of a crash directly; beyond that, gossip is as good. */
-  static final int MOST_TOLD = 128;
+  static final int MAX_DIRECT_NOTIFICATIONS = 128;
 
   private final Prober prober;
-  private final Self self;
+  private final ProtocolContext context;
   private final Set<String> misleading = new HashSet<>();
 
   CrashEvidence(Prober prober) {
     this.prober = prober;
-    self = prober.self;
+    context = prober.context;
   }
 
   /** Whether a refused connection says that the process is gone. */
   boolean provesCrash(String name) {
-    return self.config.detection().crashEvidence()
+    return context.config.detection().crashEvidence()
         && misleading.size() < FIREWALL
         && !misleading.contains(name);
   }
 
   /** A connection was refused, but the member answers pings. */
   void answersThoughRefused(String name) {
-    misleading.removeIf(known -> self.table.find(known) == null);
+    misleading.removeIf(known -> context.table.find(known) == null);
     misleading.add(name);
   }
 
@@ -47,14 +47,14 @@ final class CrashEvidence {
   void crashed(String name, int incarnation, String evidence, long now) {
     prober.task.sent();
     if (prober.membership.crashed(name, incarnation, evidence, now)) {
-      var verdict = new Dead(incarnation, name, self.name);
-      for (var member : self.table.random(MOST_TOLD, this::alive)) {
+      var verdict = new Dead(incarnation, name, context.localName);
+      for (var member : context.table.random(MAX_DIRECT_NOTIFICATIONS, this::alive)) {
         prober.broadcasts.bare(member.info().address(), member.name(), false, verdict);
       }
     }
   }
 
   private boolean alive(MemberRecord member) {
-    return member.state() == NodeState.ALIVE && !self.is(member);
+    return member.state() == NodeState.ALIVE && !context.isLocal(member);
   }
 }

@@ -23,17 +23,18 @@ final class FreezeEvidence {
   private static final int WITNESSES = 2;
 
   private final Prober prober;
-  private final Self self;
+  private final ProtocolContext context;
   private final boolean enabled;
   private TimerQueue.@Nullable Timer timer;
   private @Nullable Probe second;
 
   FreezeEvidence(Prober prober) {
     this.prober = prober;
-    self = prober.self;
+    context = prober.context;
     // whoever configures longer suspicions wants members to survive longer pauses
-    long shortestSuspicion = self.config.suspicionMult() * self.config.probeInterval().toNanos();
-    enabled = self.config.detection().crashEvidence() && shortestSuspicion <= PAUSE;
+    long shortestSuspicion =
+        context.config.suspicionMult() * context.config.probeInterval().toNanos();
+    enabled = context.config.detection().crashEvidence() && shortestSuspicion <= PAUSE;
   }
 
   /**
@@ -43,7 +44,7 @@ final class FreezeEvidence {
   void unanswered(Probe probe, MemberRecord member, long now) {
     if (!enabled
         || !probe.witnessedBy(WITNESSES)
-        || self.table.members() > CrashEvidence.MOST_TOLD) {
+        || context.table.members() > CrashEvidence.MAX_DIRECT_NOTIFICATIONS) {
       return;
     }
     if (probe == second) {
@@ -68,7 +69,7 @@ final class FreezeEvidence {
   /** Gives up without a verdict. */
   void drop() {
     if (timer != null) {
-      self.timers.cancel(timer);
+      context.timers.cancel(timer);
       timer = null;
     }
     if (second != null) {

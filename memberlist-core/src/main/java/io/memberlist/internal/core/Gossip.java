@@ -22,7 +22,7 @@ final class Gossip {
   /** In larger clusters that start at once, direct announcements would be a storm of packets. */
   private static final int MOST_ANNOUNCED_TO = 128;
 
-  private final Self self;
+  private final ProtocolContext context;
   private final Broadcasts broadcasts;
   private final PeriodicTask task;
   private final int fanOut;
@@ -33,19 +33,19 @@ final class Gossip {
   private boolean started;
   private TimerQueue.@Nullable Timer timer;
 
-  Gossip(Self self, Broadcasts broadcasts, PeriodicTask task) {
-    this.self = self;
+  Gossip(ProtocolContext context, Broadcasts broadcasts, PeriodicTask task) {
+    this.context = context;
     this.broadcasts = broadcasts;
     this.task = task;
-    this.fanOut = self.config.gossipNodes();
-    this.intervalNanos = self.config.gossipInterval().toNanos();
-    this.deadNanos = self.config.gossipToTheDeadTime().toNanos();
+    this.fanOut = context.config.gossipNodes();
+    this.intervalNanos = context.config.gossipInterval().toNanos();
+    this.deadNanos = context.config.gossipToTheDeadTime().toNanos();
   }
 
   /** Fixes the grid, at random, so that nodes are not in step. */
   void start(long now) {
     started = intervalNanos > 0 && fanOut > 0;
-    grid = now + Formulas.randomOffset(self.random, intervalNanos);
+    grid = now + Formulas.randomOffset(context.random, intervalNanos);
   }
 
   /**
@@ -55,8 +55,8 @@ final class Gossip {
   void arm(long now) {
     if (started
         && timer == null
-        && self.table.size() > 1
-        && (broadcasts.queued() > 0 || self.hooks.mayHaveUserBroadcasts())) {
+        && context.table.size() > 1
+        && (broadcasts.queued() > 0 || context.hooks.mayHaveUserBroadcasts())) {
       timer = task.schedule(Formulas.nextTick(grid, intervalNanos, now), this::round);
     }
   }
@@ -67,14 +67,14 @@ final class Gossip {
    * repeated only if the cluster turns out to be twice as large.
    */
   void joined(PeerAddress seed) {
-    int members = self.table.members();
-    if (self.left || !announcesDirectly() || members < 2 * announcedTo) {
+    int members = context.table.members();
+    if (context.left || !announcesDirectly() || members < 2 * announcedTo) {
       return;
     }
     announcedTo = members;
     // the seed has this node's state, and may still be deciding whether to accept it
     announce(
-        self.record.info().alive(self.record.incarnation()),
+        context.localRecord.info().alive(context.localRecord.incarnation()),
         member -> members > 2 && !member.info().address().sameEndpoint(seed.address()));
   }
 
@@ -84,17 +84,19 @@ final class Gossip {
    */
   void leaving() {
     if (announcesDirectly()) {
-      announce(new Dead(self.record.incarnation(), self.name, self.name), member -> true);
+      announce(
+          new Dead(context.localRecord.incarnation(), context.localName, context.localName),
+          member -> true);
     }
   }
 
   private boolean announcesDirectly() {
-    return self.config.join().resync() && self.table.members() <= MOST_ANNOUNCED_TO;
+    return context.config.join().resync() && context.table.members() <= MOST_ANNOUNCED_TO;
   }
 
   private void announce(Message message, Predicate<MemberRecord> to) {
-    for (var member : self.table.records()) {
-      if (member.isMember() && !self.is(member) && to.test(member)) {
+    for (var member : context.table.records()) {
+      if (member.isMember() && !context.isLocal(member) && to.test(member)) {
         broadcasts.bare(member.info().address(), member.name(), member.info().readsCrc(), message);
       }
     }
@@ -102,8 +104,8 @@ final class Gossip {
 
   private void round(long now) {
     timer = null;
-    long begin = self.hooks.nanos();
-    for (var member : self.table.random(fanOut, candidate -> wanted(candidate, now))) {
+    long begin = context.hooks.nanos();
+    for (var member : context.table.random(fanOut, candidate -> wanted(candidate, now))) {
       var info = member.info();
       if (!broadcasts.gossip(info.address(), info.name(), info.readsCrc())) {
         break;
@@ -111,13 +113,13 @@ final class Gossip {
       task.sent();
     }
     broadcasts.endOfRound();
-    self.output.sample(Metric.GOSSIP, Math.max(0, self.hooks.nanos() - begin));
+    context.output.sample(Metric.GOSSIP, Math.max(0, context.hooks.nanos() - begin));
     arm(now);
   }
 
   /** Includes recently dead members, so that they can refute a false verdict. */
   private boolean wanted(MemberRecord member, long now) {
-    return !self.is(member)
+    return !context.isLocal(member)
         && member.state() != NodeState.LEFT
         && (member.state() != NodeState.DEAD || now - member.since() <= deadNanos);
   }

@@ -33,7 +33,7 @@ final class MemberFlood {
 
   private static final long BATCH_INTERVAL = Duration.ofMillis(50).toNanos();
 
-  private final Self self;
+  private final ProtocolContext context;
   private final Membership membership;
   private final Broadcasts broadcasts;
   private final long roundNanos;
@@ -44,11 +44,11 @@ final class MemberFlood {
   private long lastArrival;
   private TimerQueue.@Nullable Timer nextStep;
 
-  MemberFlood(Self self, Membership membership, Broadcasts broadcasts) {
-    this.self = self;
+  MemberFlood(ProtocolContext context, Membership membership, Broadcasts broadcasts) {
+    this.context = context;
     this.membership = membership;
     this.broadcasts = broadcasts;
-    roundNanos = self.config.probeInterval().toNanos();
+    roundNanos = context.config.probeInterval().toNanos();
   }
 
   /** Counts a member that was unknown until now. */
@@ -61,13 +61,13 @@ final class MemberFlood {
       record.burst = burst;
     }
     if (size >= checkAtSize && nextStep == null && roundNanos > 0) {
-      nextStep = self.timers.schedule(now, at -> pingSample(1, at));
+      nextStep = context.timers.schedule(now, at -> pingSample(1, at));
     }
   }
 
   /** Exempts the member at an address from which something came during the check. */
   void heardFrom(NodeAddress source) {
-    var sender = nextStep == null ? null : self.table.senderAt(source);
+    var sender = nextStep == null ? null : context.table.senderAt(source);
     if (sender != null) {
       sender.burst = 0;
     }
@@ -78,7 +78,7 @@ final class MemberFlood {
     size = 0;
     checkAtSize = IMPLAUSIBLE;
     if (nextStep != null) {
-      self.timers.cancel(nextStep);
+      context.timers.cancel(nextStep);
       nextStep = null;
     }
   }
@@ -90,40 +90,40 @@ final class MemberFlood {
   private void pingSample(int round, long now) {
     long deadline = now + roundNanos;
     nextStep =
-        self.timers.schedule(
+        context.timers.schedule(
             deadline, round < ROUNDS ? at -> pingSample(round + 1, at) : this::drop);
-    var sample = self.table.random(PINGS_PER_ROUND, this::unverified);
+    var sample = context.table.random(PINGS_PER_ROUND, this::unverified);
     for (var member : sample) {
-      var ping = self.ping(self.acks.next(), member.name());
-      self.acks.await(ping.seqNo(), deadline, (payload, received, at) -> endBurst());
+      var ping = context.ping(context.acks.next(), member.name());
+      context.acks.await(ping.seqNo(), deadline, (payload, received, at) -> endBurst());
       broadcasts.bare(member.info().address(), member.name(), false, ping);
     }
-    if (!sample.isEmpty() && self.mayPingByStream(sample.get(0).info())) {
+    if (!sample.isEmpty() && context.mayPingByStream(sample.get(0).info())) {
       pingByStream(sample.get(0).info(), deadline); // a real cluster may have UDP blocked
     }
   }
 
   private void pingByStream(NodeInfo member, long deadline) {
     long id =
-        self.acks.beginStream(
+        context.acks.beginStream(
             (result, at) -> {
               if (result == StreamResult.SUCCESS) {
                 endBurst();
               }
             });
-    var ping = self.ping(self.acks.next(), member.name());
-    self.output.startStreamPing(id, member.address(), member.name(), ping, deadline);
+    var ping = context.ping(context.acks.next(), member.name());
+    context.output.startStreamPing(id, member.address(), member.name(), ping, deadline);
   }
 
   private void drop(long now) {
     // first, so that the step is repeated if it runs out of memory
-    var next = self.timers.schedule(now + BATCH_INTERVAL, this::drop);
+    var next = context.timers.schedule(now + BATCH_INTERVAL, this::drop);
     nextStep = next;
     List<MemberRecord> batch =
-        self.table.records().stream().filter(this::unverified).limit(BATCH).toList();
+        context.table.records().stream().filter(this::unverified).limit(BATCH).toList();
     membership.discard(batch, now);
     if (batch.size() < BATCH) {
-      self.timers.cancel(next);
+      context.timers.cancel(next);
       nextStep = null;
       checkAtSize = size + TOLERATED; // the flood may go on
       var text =
@@ -131,7 +131,7 @@ final class MemberFlood {
               + size
               + " members that appeared at once, because none in a sample answered. They may be"
               + " forged; set a secret key (memberlist.secret-key) to keep outsiders out";
-      self.output.log(new LogEvent(Level.WARN, "security", text, "member flood"));
+      context.output.log(new LogEvent(Level.WARN, "security", text, "member flood"));
     }
   }
 }

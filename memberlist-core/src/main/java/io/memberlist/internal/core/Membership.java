@@ -27,7 +27,7 @@ final class Membership {
 
   private static final long WITHOUT_PROBING_NANOS = 1_000_000_000;
 
-  private final Self self;
+  private final ProtocolContext context;
   private final MemberTable table;
   private final Broadcasts broadcasts;
   private final Rejoin rejoin;
@@ -44,17 +44,17 @@ final class Membership {
    */
   private boolean keptOut;
 
-  Membership(Self self, Broadcasts broadcasts, Rejoin rejoin) {
-    this.self = self;
-    this.table = self.table;
+  Membership(ProtocolContext context, Broadcasts broadcasts, Rejoin rejoin) {
+    this.context = context;
+    this.table = context.table;
     this.broadcasts = broadcasts;
     this.rejoin = rejoin;
-    notifier = new ChangeNotifier(self);
-    filter = new AliveFilter(self.hooks, notifier);
-    pruning = new Pruning(self, broadcasts, notifier);
-    suspicions = new Suspicions(self, this::suspicionExpired);
-    flood = new MemberFlood(self, this, broadcasts);
-    long probeNanos = self.config.probeInterval().toNanos();
+    notifier = new ChangeNotifier(context);
+    filter = new AliveFilter(context.hooks, notifier);
+    pruning = new Pruning(context, broadcasts, notifier);
+    suspicions = new Suspicions(context, this::suspicionExpired);
+    flood = new MemberFlood(context, this, broadcasts);
+    long probeNanos = context.config.probeInterval().toNanos();
     repeatNanos = probeNanos == 0 ? WITHOUT_PROBING_NANOS : probeNanos;
   }
 
@@ -63,19 +63,21 @@ final class Membership {
    * {@code done} belongs to the rumour.
    */
   boolean announce(byte @Nullable [] meta, @Nullable Runnable done, long now) {
-    if (self.left || !self.hooks.addressAllowed(self.address)) {
+    if (context.left || !context.hooks.addressAllowed(context.localAddress)) {
       return false;
     }
-    int incarnation = self.incarnationAbove(self.record.incarnation());
-    var message = new Alive(incarnation, self.name, self.address, meta, self.versions);
+    int incarnation = context.incarnationAbove(context.localRecord.incarnation());
+    var message =
+        new Alive(incarnation, context.localName, context.localAddress, meta, context.versions);
     if (!filter.admitted(message, now)) {
       return false;
     }
     if (!announced) {
-      table.setState(self.record, NodeState.DEAD, now); // so that the application hears of a join
+      table.setState(
+          context.localRecord, NodeState.DEAD, now); // so that the application hears of a join
       announced = true;
     }
-    accept(self.record, message, done, now);
+    accept(context.localRecord, message, done, now);
     return true;
   }
 
@@ -84,14 +86,14 @@ final class Membership {
    * refused.
    */
   boolean rename(String name, long now) {
-    var before = self.record;
+    var before = context.localRecord;
     byte[] meta = before.info().meta();
-    if (!filter.admitted(new Alive(1, name, self.address, meta, self.versions), now)) {
+    if (!filter.admitted(new Alive(1, name, context.localAddress, meta, context.versions), now)) {
       return false;
     }
     table.setState(before, NodeState.LEFT, now);
     notifier.renamed(before);
-    self.rename(name, now);
+    context.rename(name, now);
     pruning.remove(List.of(before));
     announced = false;
     return announce(meta, null, now);
@@ -99,9 +101,9 @@ final class Membership {
 
   /** As {@link #announce}, after the own node has left. */
   boolean announceAnew(byte @Nullable [] meta, long now) {
-    self.left = false;
+    context.left = false;
     boolean accepted = announce(meta, null, now);
-    self.left = !accepted;
+    context.left = !accepted;
     return accepted;
   }
 
@@ -113,22 +115,22 @@ final class Membership {
       return;
     }
     if (!filter.sourceAllowed(message, source)) {
-      self.output.count(Metric.PACKETS_DROPPED_CIDR, 1);
+      context.output.count(Metric.PACKETS_DROPPED_CIDR, 1);
       return;
     }
-    alive(message.at(self.withPort(message.address())), true, now);
+    alive(message.at(context.withPort(message.address())), true, now);
   }
 
   /** An announcement of another node. {@code packet}: it came in a packet, not in a push/pull. */
   private void alive(Alive message, boolean packet, long now) {
-    boolean own = self.is(message.node());
-    if ((own && self.left) || !message.address().usable() || !filter.admitted(message, now)) {
+    boolean own = context.isLocal(message.node());
+    if ((own && context.left) || !message.address().usable() || !filter.admitted(message, now)) {
       return;
     }
     var record = table.find(message.node());
     if (record == null) {
       if (filter.addressAllowed(message) && message.incarnation() != 0) {
-        var added = table.add(self.hooks.shared(NodeInfo.of(message)), now);
+        var added = table.add(context.hooks.shared(NodeInfo.of(message)), now);
         flood.arrived(added, now);
         accept(added, message, null, now);
       }
@@ -167,12 +169,12 @@ final class Membership {
   }
 
   private Dead deadMessage(MemberRecord record) {
-    return new Dead(record.incarnation(), record.name(), self.name);
+    return new Dead(record.incarnation(), record.name(), context.localName);
   }
 
   /** A known name at another address: whether it may take over the record. */
   private boolean mayMove(MemberRecord record, Alive message, long now) {
-    long reclaimNanos = self.config.deadNodeReclaimTime().toNanos();
+    long reclaimNanos = context.config.deadNodeReclaimTime().toNanos();
     boolean reclaimable = reclaimNanos > 0 && now - record.since() > reclaimNanos;
     if (record.state() == NodeState.LEFT || (record.state() == NodeState.DEAD && reclaimable)) {
       var before = record.info().address();
@@ -189,7 +191,7 @@ final class Membership {
    * outdated.
    */
   private void aliveAboutSelf(Alive message) {
-    var record = self.record;
+    var record = context.localRecord;
     if (Integer.compareUnsigned(message.incarnation(), record.incarnation()) < 0
         || message.incarnation() == LAST_INCARNATION) {
       return;
@@ -201,7 +203,7 @@ final class Membership {
     if (!echo) {
       refute(message.incarnation());
       notifier.log(Level.WARN, "Refuted an alive message about this node: " + message.address());
-      self.output.count(Metric.MSG_ALIVE, 1);
+      context.output.count(Metric.MSG_ALIVE, 1);
     }
   }
 
@@ -213,18 +215,18 @@ final class Membership {
     suspicions.end(record.name());
     broadcasts.queue(record.name(), message, done);
     if (changed) {
-      table.setInfo(record, self.hooks.shared(known.updated(message)));
+      table.setInfo(record, context.hooks.shared(known.updated(message)));
     }
     table.setIncarnation(record, message.incarnation());
     if (before != NodeState.ALIVE) {
       table.setState(record, NodeState.ALIVE, now);
     }
-    self.output.count(Metric.MSG_ALIVE, 1);
+    context.output.count(Metric.MSG_ALIVE, 1);
     tell(record, before, known);
-    if (!self.is(record) && (before.deadOrLeft() || changed)) {
+    if (!context.isLocal(record) && (before.deadOrLeft() || changed)) {
       rejoin.revived(record.name(), now);
       var older = table.otherMemberAt(message.address(), record.name());
-      if (older != null && !self.is(older)) {
+      if (older != null && !context.isLocal(older)) {
         table.probeSoon(older); // it may be gone
       }
     }
@@ -260,13 +262,13 @@ final class Membership {
     if (record.state() != NodeState.ALIVE) {
       return;
     }
-    if (self.is(record)) {
+    if (context.isLocal(record)) {
       refute(message.incarnation());
       notifier.log(Level.WARN, "Refuted a suspect message about this node from " + message.from());
       return;
     }
     broadcasts.queue(record.name(), message, null);
-    self.output.count(Metric.MSG_SUSPECT, 1);
+    context.output.count(Metric.MSG_SUSPECT, 1);
     suspicions.start(record.name(), message.from(), now);
     table.setIncarnation(record, message.incarnation());
     table.setState(record, NodeState.SUSPECT, now);
@@ -282,7 +284,7 @@ final class Membership {
     }
     boolean irrefutable =
         incarnation == LAST_INCARNATION
-            && (self.is(record) || record.incarnation() != LAST_INCARNATION);
+            && (context.isLocal(record) || record.incarnation() != LAST_INCARNATION);
     return irrefutable ? null : record;
   }
 
@@ -293,7 +295,7 @@ final class Membership {
       return;
     }
     if (suspicion.unconfirmed()) {
-      self.output.count(Metric.DEGRADED_TIMEOUT, 1);
+      context.output.count(Metric.DEGRADED_TIMEOUT, 1);
     }
     notifier.log(
         Level.INFO,
@@ -314,10 +316,10 @@ final class Membership {
       }
       return;
     }
-    if (self.is(record)) {
+    if (context.isLocal(record)) {
       refute(message.incarnation());
       // with the own name on it, it is the goodbye of this node's life before
-      var level = self.is(message.from()) ? Level.DEBUG : Level.WARN;
+      var level = context.isLocal(message.from()) ? Level.DEBUG : Level.WARN;
       notifier.log(level, "Refuted a dead message about this node from " + message.from());
       return;
     }
@@ -335,7 +337,7 @@ final class Membership {
   private void markDeadOrLeft(MemberRecord record, Dead message, long now) {
     boolean goodbye = message.node().equals(message.from());
     suspicions.end(record.name());
-    self.output.count(Metric.MSG_DEAD, 1);
+    context.output.count(Metric.MSG_DEAD, 1);
     table.setIncarnation(record, message.incarnation());
     table.setState(record, goodbye ? NodeState.LEFT : NodeState.DEAD, now);
     notifier.left(record);
@@ -344,10 +346,10 @@ final class Membership {
 
   /** Leave flag and own goodbye in one step. Only while the node has not left. */
   void leave(@Nullable Runnable done, long now) {
-    self.left = true;
-    var goodbye = deadMessage(self.record);
-    broadcasts.queueLeave(self.name, goodbye, done);
-    markDeadOrLeft(self.record, goodbye, now);
+    context.left = true;
+    var goodbye = deadMessage(context.localRecord);
+    broadcasts.queueLeave(context.localName, goodbye, done);
+    markDeadOrLeft(context.localRecord, goodbye, now);
   }
 
   /**
@@ -360,7 +362,7 @@ final class Membership {
     if (first) {
       notifier.nameTaken(alive(namesake), now);
     } else {
-      notifier.conflict(self.record, alive(namesake), now);
+      notifier.conflict(context.localRecord, alive(namesake), now);
     }
   }
 
@@ -380,7 +382,7 @@ final class Membership {
         dead(new Dead(node.incarnation(), node.name(), node.name()), now);
       } else if (state != null) {
         // even a dead record only starts a suspicion, since the peer may be wrong
-        suspect(new Suspect(node.incarnation(), node.name(), self.name), now);
+        suspect(new Suspect(node.incarnation(), node.name(), context.localName), now);
       }
     }
   }
@@ -391,11 +393,11 @@ final class Membership {
 
   /** Announces the own node with an incarnation above the one that it was accused with. */
   private void refute(int accused) {
-    int incarnation = self.incarnationAbove(accused);
-    table.setIncarnation(self.record, incarnation);
-    self.health.apply(1);
-    self.output.count(Metric.REFUTATIONS, 1);
-    broadcasts.queue(self.name, self.record.info().alive(incarnation), null);
+    int incarnation = context.incarnationAbove(accused);
+    table.setIncarnation(context.localRecord, incarnation);
+    context.health.apply(1);
+    context.output.count(Metric.REFUTATIONS, 1);
+    broadcasts.queue(context.localName, context.localRecord.info().alive(incarnation), null);
   }
 
   /** Removes dead and left records that are too old for gossip. */
@@ -412,17 +414,17 @@ final class Membership {
   }
 
   /** Drops the record of a dead or left node with its rumour. */
-  Core.Forgotten forget(String name) {
+  Protocol.Forgotten forget(String name) {
     var record = table.find(name);
     if (record == null) {
-      return Core.Forgotten.UNKNOWN;
+      return Protocol.Forgotten.UNKNOWN;
     }
-    if (self.is(record) || record.isMember()) {
-      return Core.Forgotten.REFUSED;
+    if (context.isLocal(record) || record.isMember()) {
+      return Protocol.Forgotten.REFUSED;
     }
     pruning.remove(List.of(record));
     rejoin.forget(name);
-    return Core.Forgotten.DONE;
+    return Protocol.Forgotten.DONE;
   }
 
   /**
@@ -445,7 +447,7 @@ final class Membership {
   void recoverSuspicions(long now) {
     for (var record : table.records()) {
       if (record.state() == NodeState.SUSPECT && suspicions.of(record.name()) == null) {
-        suspicions.start(record.name(), self.name, now);
+        suspicions.start(record.name(), context.localName, now);
       }
     }
     suspicions.restart(now);
@@ -453,7 +455,7 @@ final class Membership {
 
   /** Changes whenever a view would show something else. */
   long version() {
-    return table.version() + self.health.version();
+    return table.version() + context.health.version();
   }
 
   /** The table as it is now. */
@@ -462,9 +464,9 @@ final class Membership {
         table,
         suspicions.snapshot(),
         rejoin.missing(),
-        self.name,
+        context.localName,
         pruning.selfTooOld(),
-        self.health.value(),
-        self.hooks::instant);
+        context.health.value(),
+        context.hooks::instant);
   }
 }

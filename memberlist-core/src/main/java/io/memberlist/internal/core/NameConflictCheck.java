@@ -22,24 +22,24 @@ final class NameConflictCheck {
   /** Several pings are sent at once, because a packet may be lost. */
   private static final int PINGS = 3;
 
-  private final Self self;
+  private final ProtocolContext context;
   private final Membership membership;
   private final Broadcasts broadcasts;
   private final long timeoutNanos;
   private final Map<Integer, Inquiry> open = new HashMap<>();
 
-  NameConflictCheck(Self self, Membership membership, Broadcasts broadcasts) {
-    this.self = self;
+  NameConflictCheck(ProtocolContext context, Membership membership, Broadcasts broadcasts) {
+    this.context = context;
     this.membership = membership;
     this.broadcasts = broadcasts;
-    timeoutNanos = 2 * self.config.probeTimeout().toNanos(); // a slow node gets twice the time
+    timeoutNanos = 2 * context.config.probeTimeout().toNanos(); // a slow node gets twice the time
   }
 
   /**
    * Merges the state of a join unless the name is taken; {@code ending} gets the holder or null.
    */
   void join(RemoteState remote, boolean own, Consumer<@Nullable NodeAddress> ending, long now) {
-    var other = self.knowsOthers() ? null : in(remote);
+    var other = context.knowsOthers() ? null : in(remote);
     if (other == null) {
       membership.merge(remote, now);
       ending.accept(null);
@@ -56,8 +56,8 @@ final class NameConflictCheck {
   private @Nullable PushNodeState in(RemoteState remote) {
     for (var node : remote.nodes()) {
       var state = PushPullChecks.state(node);
-      if (self.is(node.name()) && state != null && !state.deadOrLeft()) {
-        return node.address().sameEndpoint(self.address) ? null : node;
+      if (context.isLocal(node.name()) && state != null && !state.deadOrLeft()) {
+        return node.address().sameEndpoint(context.localAddress) ? null : node;
       }
     }
     return null;
@@ -74,7 +74,9 @@ final class NameConflictCheck {
 
   /** A ping came in; if this node sent it, the address has led back here. */
   void pinged(Ping ping, long now) {
-    if (!open.isEmpty() && self.is(ping.sourceNode()) && self.address.equals(ping.source())) {
+    if (!open.isEmpty()
+        && context.isLocal(ping.sourceNode())
+        && context.localAddress.equals(ping.source())) {
       var inquiry = open.get(ping.seqNo());
       if (inquiry != null) {
         inquiry.end(false, now);
@@ -104,10 +106,11 @@ final class NameConflictCheck {
 
     private void begin(long now) {
       for (int i = 0; i < PINGS; i++) {
-        int seqNo = self.acks.next();
+        int seqNo = context.acks.next();
         open.put(seqNo, this);
-        self.acks.await(seqNo, now + timeoutNanos, waiting(seqNo));
-        broadcasts.bare(other.address(), self.name, false, self.ping(seqNo, self.name));
+        context.acks.await(seqNo, now + timeoutNanos, waiting(seqNo));
+        broadcasts.bare(
+            other.address(), context.localName, false, context.ping(seqNo, context.localName));
       }
     }
 

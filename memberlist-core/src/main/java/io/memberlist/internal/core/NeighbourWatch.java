@@ -38,7 +38,7 @@ final class NeighbourWatch {
   private static final int SPREAD = 0x9E3779B9;
 
   private final Prober prober;
-  private final Self self;
+  private final ProtocolContext context;
   private final boolean enabled;
   private final Set<String> watched = new HashSet<>();
   private final Set<String> unwilling = new HashSet<>();
@@ -47,21 +47,21 @@ final class NeighbourWatch {
 
   NeighbourWatch(Prober prober) {
     this.prober = prober;
-    self = prober.self;
-    enabled = self.config.detection().crashEvidence();
+    context = prober.context;
+    enabled = context.config.detection().crashEvidence();
   }
 
   /** Watches the neighbour, unless it is watched already. */
   void look(long now) {
-    if (!enabled || self.left || watched.size() == MAX_STREAMS) {
+    if (!enabled || context.left || watched.size() == MAX_STREAMS) {
       return;
     }
     if (!unwilling.isEmpty() && now - askAgainAt > 0) {
       unwilling.clear();
       seen = -1;
     }
-    if (seen != self.table.version()) {
-      seen = self.table.version();
+    if (seen != context.table.version()) {
+      seen = context.table.version();
       unwilling.removeIf(this::gone);
       var next = unwilling.size() < MAX_UNWILLING ? neighbour() : null;
       if (next != null && !watched.contains(next.name())) {
@@ -71,21 +71,22 @@ final class NeighbourWatch {
   }
 
   private boolean gone(String name) {
-    var member = self.table.find(name);
+    var member = context.table.find(name);
     return member == null || !member.isMember();
   }
 
   private @Nullable MemberRecord neighbour() {
     MemberRecord nearest = null;
     long least = Long.MAX_VALUE;
-    for (var member : self.table.records()) {
+    for (var member : context.table.records()) {
       long distance =
-          Integer.toUnsignedLong((member.name().hashCode() - self.name.hashCode()) * SPREAD);
+          Integer.toUnsignedLong(
+              (member.name().hashCode() - context.localName.hashCode()) * SPREAD);
       if (distance < least
           && member.isMember()
-          && !self.is(member)
+          && !context.isLocal(member)
           && !unwilling.contains(member.name())
-          && self.mayPingByStream(member.info())) {
+          && context.mayPingByStream(member.info())) {
         nearest = member;
         least = distance;
       }
@@ -96,9 +97,9 @@ final class NeighbourWatch {
   private void watch(NodeInfo member, long now) {
     long latest = now + MAX_AGE;
     watched.add(member.name());
-    long id = self.acks.beginStream((result, end) -> ended(member, now, end));
-    var ping = self.ping(Ping.STAY, member.name());
-    self.output.startStreamPing(id, member.address(), member.name(), ping, latest);
+    long id = context.acks.beginStream((result, end) -> ended(member, now, end));
+    var ping = context.ping(Ping.STAY, member.name());
+    context.output.startStreamPing(id, member.address(), member.name(), ping, latest);
   }
 
   private void ended(NodeInfo member, long began, long now) {

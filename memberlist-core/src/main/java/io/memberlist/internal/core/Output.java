@@ -40,18 +40,18 @@ public interface Output {
    */
   SendResult send(NodeAddress to, String toName, List<byte[]> messages, boolean crc, Metric kind);
 
-  /** Starts a push/pull; {@link Core#onStreamEnded} follows. */
+  /** Starts a push/pull; {@link Protocol#onStreamEnded} follows. */
   void startPushPull(long streamId, NodeAddress peer, String peerName);
 
   /**
-   * Starts a rejoin round; {@link Core#onStreamEnded} follows.
+   * Starts a rejoin round; {@link Protocol#onStreamEnded} follows.
    *
    * @param lost a lost member to try besides the seeds, which the driver resolves and picks; null
    *     for none
    */
   void startRejoin(long streamId, @Nullable NodeAddress lost, String lostName);
 
-  /** Starts a stream ping; {@link Core#onStreamEnded} follows. */
+  /** Starts a stream ping; {@link Protocol#onStreamEnded} follows. */
   void startStreamPing(long streamId, NodeAddress peer, String peerName, Ping ping, long deadline);
 
   /** A probe got no direct ack in time. The cause may be that this node has lost its address. */

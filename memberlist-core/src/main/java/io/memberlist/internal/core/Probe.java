@@ -42,7 +42,7 @@ final class Probe implements AckHandlers.AckHandler {
   private static final int HURRIED_TIMES = 10;
 
   private final Prober prober;
-  private final Self self;
+  private final ProtocolContext context;
   private final NodeInfo target;
   final int incarnation;
   private final boolean alive;
@@ -73,23 +73,23 @@ final class Probe implements AckHandlers.AckHandler {
   Probe(Prober prober, MemberRecord record, LongConsumer onEnd, long now) {
     this.prober = prober;
     this.onEnd = onEnd;
-    this.self = prober.self;
+    this.context = prober.context;
     target = record.info();
     incarnation = record.incarnation();
     alive = record.state() == NodeState.ALIVE;
     start = now;
     long interval = prober.intervalNanos;
-    long scaled = self.options.awareness() ? self.health.scale(interval) : interval;
+    long scaled = context.options.awareness() ? context.health.scale(interval) : interval;
     if (scaled > interval) {
-      self.output.count(Metric.DEGRADED_PROBE, 1);
+      context.output.count(Metric.DEGRADED_PROBE, 1);
     }
     deadline = now + scaled;
-    ping = self.ping(self.acks.next(), target.name());
+    ping = context.ping(context.acks.next(), target.name());
   }
 
   /** Pings the member and waits for the ack. */
   void begin() {
-    self.acks.await(ping.seqNo(), deadline, this);
+    context.acks.await(ping.seqNo(), deadline, this);
     var result = sendPing();
     if (result == SendResult.SENT) {
       delta = -1;
@@ -119,10 +119,10 @@ final class Probe implements AckHandlers.AckHandler {
 
   private SendResult sendPing() {
     prober.task.sent();
-    if (alive || !self.options.buddy()) {
+    if (alive || !context.options.buddy()) {
       return prober.broadcasts.send(target.address(), target.name(), ping);
     }
-    var accusation = new Suspect(incarnation, target.name(), self.name);
+    var accusation = new Suspect(incarnation, target.name(), context.localName);
     boolean crc = target.readsCrc();
     return prober.broadcasts.bare(target.address(), target.name(), crc, ping, accusation);
   }
@@ -138,7 +138,7 @@ final class Probe implements AckHandlers.AckHandler {
         observe(member, new Observed(rtt, receivedNanos, 0, false));
         tell(member, rtt, payload);
       }
-      self.output.sample(Metric.PROBE_RTT, rtt);
+      context.output.sample(Metric.PROBE_RTT, rtt);
     } else if (member != null) {
       observe(member, member.observed().answered());
     }
@@ -149,24 +149,24 @@ final class Probe implements AckHandlers.AckHandler {
   }
 
   private void tell(MemberRecord member, long rtt, byte @Nullable [] payload) {
-    if (self.output.wantsPings()) {
-      var node = member.node(self.hooks::instant);
-      self.output.event(new MemberEvent.PingComplete(node, Duration.ofNanos(rtt), payload));
+    if (context.output.wantsPings()) {
+      var node = member.node(context.hooks::instant);
+      context.output.event(new MemberEvent.PingComplete(node, Duration.ofNanos(rtt), payload));
     }
   }
 
   /** Changes what is known of the member, and the gauge with it. */
   private void observe(MemberRecord member, Observed observed) {
-    int before = self.table.streamOnly();
-    self.table.observe(member, observed);
-    if (self.table.streamOnly() != before) {
-      self.output.gauge(Metric.MEMBERS_STREAM_ONLY, self.table.streamOnly());
+    int before = context.table.streamOnly();
+    context.table.observe(member, observed);
+    if (context.table.streamOnly() != before) {
+      context.output.gauge(Metric.MEMBERS_STREAM_ONLY, context.table.streamOnly());
     }
   }
 
   @Override
   public void nacked() {
-    nacks = Math.min(nacks + 1, self.config.indirectChecks() + 1);
+    nacks = Math.min(nacks + 1, context.config.indirectChecks() + 1);
   }
 
   /** No ack within {@code ProbeTimeout}. */
@@ -197,16 +197,16 @@ final class Probe implements AckHandlers.AckHandler {
   private void pingIndirectly(long now) {
     direct = false;
     askedAt = now;
-    self.output.ackMissed();
+    context.output.ackMissed();
     cancelNextStep();
-    for (var helper : self.table.random(self.config.indirectChecks(), this::canHelp)) {
+    for (var helper : context.table.random(context.config.indirectChecks(), this::canHelp)) {
       sendPingReq(helper.info());
     }
-    if (self.mayPingByStream(target)) {
+    if (context.mayPingByStream(target)) {
       long latest = Math.max(deadline - now, prober.timeoutNanos) + now;
       streamRunning = true;
-      streamId = self.acks.beginStream(this::onStreamEnded);
-      self.output.startStreamPing(streamId, target.address(), target.name(), ping, latest);
+      streamId = context.acks.beginStream(this::onStreamEnded);
+      context.output.startStreamPing(streamId, target.address(), target.name(), ping, latest);
     }
     if (expired) {
       judge(now);
@@ -215,7 +215,7 @@ final class Probe implements AckHandlers.AckHandler {
 
   private boolean canHelp(MemberRecord member) {
     return member.state() == NodeState.ALIVE
-        && !self.is(member)
+        && !context.isLocal(member)
         && !member.name().equals(target.name());
   }
 
@@ -228,7 +228,12 @@ final class Probe implements AckHandlers.AckHandler {
     prober.task.sent();
     var request =
         new IndirectPing(
-            ping.seqNo(), target.address(), target.name(), nack, self.address, self.name);
+            ping.seqNo(),
+            target.address(),
+            target.name(),
+            nack,
+            context.localAddress,
+            context.localName);
     if (prober.broadcasts.send(helper.address(), helper.name(), request) != SendResult.SENT) {
       log(Level.ERROR, "Could not ask " + helper.name() + " to ping " + target.name());
     }
@@ -288,7 +293,7 @@ final class Probe implements AckHandlers.AckHandler {
     var member = current();
     if (member != null) {
       observe(member, member.observed().failed(false));
-      self.output.log(
+      context.output.log(
           new LogEvent(Level.INFO, "probe", "Suspecting " + target.name() + ": no ack")
               .with(
                   Map.of(
@@ -300,7 +305,7 @@ final class Probe implements AckHandlers.AckHandler {
                       "suspect",
                       "reason",
                       "no ack")));
-      prober.membership.suspect(new Suspect(incarnation, target.name(), self.name), now);
+      prober.membership.suspect(new Suspect(incarnation, target.name(), context.localName), now);
       if (evident) {
         prober.crashes.crashed(target.name(), incarnation, "connection refused, no ack", now);
       } else {
@@ -311,11 +316,11 @@ final class Probe implements AckHandlers.AckHandler {
   }
 
   private void tell(Outcome outcome, long now) {
-    if (self.output.observed()) {
+    if (context.output.observed()) {
       var took = Duration.ofNanos(now - start);
       var waited = direct ? took : Duration.ofNanos(askedAt - start);
       boolean stream = streamId != 0;
-      self.output.probed(
+      context.output.probed(
           new ProbeTrace(target.name(), outcome, took, waited, helpers, nacks, stream));
     }
   }
@@ -338,7 +343,7 @@ final class Probe implements AckHandlers.AckHandler {
 
   /** The record probed, unless another node has taken its name. */
   private @Nullable MemberRecord current() {
-    var member = self.table.find(target.name());
+    var member = context.table.find(target.name());
     return member != null && member.info().address().equals(target.address()) ? member : null;
   }
 
@@ -349,10 +354,10 @@ final class Probe implements AckHandlers.AckHandler {
 
   private void end(long now) {
     drop();
-    if (self.options.awareness()) {
-      self.health.apply(delta);
+    if (context.options.awareness()) {
+      context.health.apply(delta);
     }
-    self.output.sample(Metric.PROBE_NODE, now - start);
+    context.output.sample(Metric.PROBE_NODE, now - start);
     onEnd.accept(now);
   }
 
@@ -366,20 +371,20 @@ final class Probe implements AckHandlers.AckHandler {
   void drop() {
     over = true;
     cancelNextStep();
-    self.acks.cancel(ping.seqNo());
+    context.acks.cancel(ping.seqNo());
     if (streamRunning) {
-      self.acks.abandonStream(streamId);
+      context.acks.abandonStream(streamId);
     }
   }
 
   private void cancelNextStep() {
     if (nextStep != null) {
-      self.timers.cancel(nextStep);
+      context.timers.cancel(nextStep);
       nextStep = null;
     }
   }
 
   private void log(Level level, String text) {
-    self.output.log(new LogEvent(level, "probe", text));
+    context.output.log(new LogEvent(level, "probe", text));
   }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Prober {
 
-  final Self self;
+  final ProtocolContext context;
   final Membership membership;
   final Broadcasts broadcasts;
   final PeriodicTask task;
@@ -28,21 +28,21 @@ final class Prober {
   private long nextTick;
   private TimerQueue.@Nullable Timer ticker;
 
-  Prober(Self self, Membership membership, Broadcasts broadcasts, PeriodicTask task) {
-    this.self = self;
+  Prober(ProtocolContext context, Membership membership, Broadcasts broadcasts, PeriodicTask task) {
+    this.context = context;
     this.membership = membership;
     this.broadcasts = broadcasts;
     this.task = task;
     crashes = new CrashEvidence(this);
     freezes = new FreezeEvidence(this);
     neighbours = new NeighbourWatch(this);
-    intervalNanos = self.config.probeInterval().toNanos();
-    timeoutNanos = self.config.probeTimeout().toNanos();
+    intervalNanos = context.config.probeInterval().toNanos();
+    timeoutNanos = context.config.probeTimeout().toNanos();
   }
 
   /** The first tick comes at random, so that nodes are not in step. */
   void start(long now) {
-    start(Formulas.randomOffset(self.random, intervalNanos), now);
+    start(Formulas.randomOffset(context.random, intervalNanos), now);
   }
 
   private void start(long offset, long now) {
@@ -57,7 +57,7 @@ final class Prober {
   void restart(long now) {
     drop();
     if (ticker != null) {
-      self.timers.cancel(ticker);
+      context.timers.cancel(ticker);
     }
     start(intervalNanos, now);
   }
@@ -72,7 +72,7 @@ final class Prober {
 
   /** Ticks also prune old records, including that of a node that has left. */
   private boolean hasWork() {
-    return self.table.size() > 1 || self.left || running != null;
+    return context.table.size() > 1 || context.left || running != null;
   }
 
   private void scheduleTickAfter(long now) {
@@ -111,7 +111,7 @@ final class Prober {
   }
 
   private void probeUrgently(NodeInfo member, long now) {
-    var record = self.table.find(member.name());
+    var record = context.table.find(member.name());
     if (record != null && probed(record) && record.info().address().equals(member.address())) {
       var probe = new Probe(this, record, this::ended, now);
       running = probe;
@@ -131,18 +131,18 @@ final class Prober {
   /** The next member; between two rounds, which costs no tick, old records are pruned. */
   private @Nullable MemberRecord next(long now) {
     for (int rounds = 0; rounds < 2; rounds++) {
-      var next = self.table.nextToProbe(this::probed);
+      var next = context.table.nextToProbe(this::probed);
       if (next != null) {
         return next;
       }
       membership.prune(now);
-      self.table.beginRound();
+      context.table.beginRound();
     }
     return null;
   }
 
   private boolean probed(MemberRecord record) {
-    return record.isMember() && !self.is(record);
+    return record.isMember() && !context.isLocal(record);
   }
 
   /** The probe has come to its end. */

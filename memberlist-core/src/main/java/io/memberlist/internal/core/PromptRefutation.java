@@ -23,7 +23,7 @@ final class PromptRefutation {
 
   private final boolean enabled;
   private final long intervalNanos;
-  private final Self self;
+  private final ProtocolContext context;
   private final MemberTable table;
   private final Broadcasts broadcasts;
 
@@ -32,12 +32,12 @@ final class PromptRefutation {
 
   private long intervalBegan;
 
-  PromptRefutation(Self self, Broadcasts broadcasts) {
-    this.self = self;
-    this.table = self.table;
+  PromptRefutation(ProtocolContext context, Broadcasts broadcasts) {
+    this.context = context;
+    this.table = context.table;
     this.broadcasts = broadcasts;
-    enabled = self.config.detection().promptRefutation();
-    long probeNanos = self.config.probeInterval().toNanos();
+    enabled = context.config.detection().promptRefutation();
+    long probeNanos = context.config.probeInterval().toNanos();
     intervalNanos = probeNanos == 0 ? WITHOUT_PROBING_NANOS : probeNanos;
   }
 
@@ -45,7 +45,7 @@ final class PromptRefutation {
   void heardFrom(NodeAddress source, long now) {
     if (!enabled
         || table.count(NodeState.SUSPECT) + table.count(NodeState.DEAD) == 0
-        || self.left) {
+        || context.left) {
       return;
     }
     var sender = table.senderAt(source);
@@ -56,13 +56,14 @@ final class PromptRefutation {
     var name = sender.name();
     if (first(name, name, now)) {
       // not Dead: another node may have the address by now, and would believe it
-      broadcasts.bare(source, name, false, new Suspect(sender.incarnation(), name, self.name));
+      broadcasts.bare(
+          source, name, false, new Suspect(sender.incarnation(), name, context.localName));
     }
   }
 
   /** Sends the refutation to an accuser whose incarnation shows that it has missed it. */
   void accused(String name, int incarnation, NodeAddress source, long now) {
-    var accused = enabled && !self.left ? table.find(name) : null;
+    var accused = enabled && !context.left ? table.find(name) : null;
     if (accused == null
         || accused.state() != NodeState.ALIVE
         || Integer.compareUnsigned(accused.incarnation(), incarnation) <= 0) {
@@ -71,7 +72,7 @@ final class PromptRefutation {
     var accuser = table.senderAt(source);
     if (accuser != null
         && accuser.isMember()
-        && !self.is(accuser)
+        && !context.isLocal(accuser)
         && first(accuser.name(), name, now)) {
       var refutation = accused.info().alive(accused.incarnation());
       broadcasts.bare(source, accuser.name(), false, refutation);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Pruning {
 
-  private final Self self;
+  private final ProtocolContext context;
   private final MemberTable table;
   private final Broadcasts broadcasts;
   private final ChangeNotifier notifier;
@@ -23,18 +23,18 @@ final class Pruning {
   private TimerQueue.@Nullable Timer timer;
   private boolean selfTooOld;
 
-  Pruning(Self self, Broadcasts broadcasts, ChangeNotifier notifier) {
-    this.self = self;
-    this.table = self.table;
+  Pruning(ProtocolContext context, Broadcasts broadcasts, ChangeNotifier notifier) {
+    this.context = context;
+    this.table = context.table;
     this.broadcasts = broadcasts;
     this.notifier = notifier;
-    ageNanos = self.config.gossipToTheDeadTime().toNanos();
-    probing = !self.config.probeInterval().isZero();
+    ageNanos = context.config.gossipToTheDeadTime().toNanos();
+    probing = !context.config.probeInterval().isZero();
   }
 
   /** Removes records older than {@code GossipToTheDeadTime} with their rumours. */
   void prune(long now) {
-    boolean tooOld = expired(self.record, now);
+    boolean tooOld = expired(context.localRecord, now);
     if (tooOld != selfTooOld) {
       selfTooOld = tooOld;
       table.changed();
@@ -44,7 +44,7 @@ final class Pruning {
     }
     remove(
         table.records().stream()
-            .filter(record -> expired(record, now) && !self.is(record))
+            .filter(record -> expired(record, now) && !context.isLocal(record))
             .toList());
   }
 
@@ -54,7 +54,7 @@ final class Pruning {
 
   /** Removes records with their rumours, and tells the application. */
   void remove(List<MemberRecord> records) {
-    List<Node> nodes = records.stream().map(record -> record.node(self.hooks::instant)).toList();
+    List<Node> nodes = records.stream().map(record -> record.node(context.hooks::instant)).toList();
     table.remove(records);
     for (var node : nodes) {
       broadcasts.drop(node.name());
@@ -65,18 +65,18 @@ final class Pruning {
   /** A record went Dead or Left. */
   void arm(long now) {
     if (timer == null) {
-      timer = self.timers.schedule(now + ageNanos + 1, this::onTime);
+      timer = context.timers.schedule(now + ageNanos + 1, this::onTime);
     }
   }
 
   private void onTime(long now) {
     timer = null;
-    if (probing && self.knowsOthers()) {
+    if (probing && context.knowsOthers()) {
       return;
     }
     prune(now);
     table.records().stream()
-        .filter(record -> !record.isMember() && !(selfTooOld && self.is(record)))
+        .filter(record -> !record.isMember() && !(selfTooOld && context.isLocal(record)))
         .mapToLong(record -> record.since())
         .reduce((one, other) -> one - other < 0 ? one : other)
         .ifPresent(this::arm);
@@ -84,6 +84,6 @@ final class Pruning {
 
   /** Whether the own record is too old to be sent: the node left long ago. */
   boolean selfTooOld() {
-    return selfTooOld && self.left;
+    return selfTooOld && context.left;
   }
 }

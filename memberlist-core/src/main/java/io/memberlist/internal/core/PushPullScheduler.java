@@ -19,7 +19,7 @@ final class PushPullScheduler {
   /** Spreads the second push/pulls of a mass start, so that they do not overload the seed. */
   private static final long SPREAD_NANOS_PER_NODE = SECOND / 400;
 
-  private final Self self;
+  private final ProtocolContext context;
   private final MemberTable table;
   private final long intervalNanos;
   private TimerQueue.@Nullable Timer timer;
@@ -27,10 +27,10 @@ final class PushPullScheduler {
   private boolean resting;
   private long restingSince;
 
-  PushPullScheduler(Self self) {
-    this.self = self;
-    this.table = self.table;
-    this.intervalNanos = self.config.pushPullInterval().toNanos();
+  PushPullScheduler(ProtocolContext context) {
+    this.context = context;
+    this.table = context.table;
+    this.intervalNanos = context.config.pushPullInterval().toNanos();
   }
 
   /**
@@ -40,24 +40,25 @@ final class PushPullScheduler {
   void warm(long now) {
     long waiting = Formulas.pushPullInterval(intervalNanos, table.size());
     if (timer != null && waiting > intervalNanos) {
-      self.timers.cancel(timer);
-      timer = self.timers.schedule(now + Formulas.randomOffset(self.random, waiting), this::run);
+      context.timers.cancel(timer);
+      timer =
+          context.timers.schedule(now + Formulas.randomOffset(context.random, waiting), this::run);
     }
   }
 
   /** After a random delay the first waiting time begins, by the number of nodes known then. */
   void start(long now) {
     if (intervalNanos > 0) {
-      long offset = Formulas.randomOffset(self.random, intervalNanos);
-      timer = self.timers.schedule(now + offset, this::schedule);
+      long offset = Formulas.randomOffset(context.random, intervalNanos);
+      timer = context.timers.schedule(now + offset, this::schedule);
     }
   }
 
   /** Starts over after an error, which may have struck before the next step was scheduled. */
   void restart(long now) {
-    self.acks.abandonStream(streamId);
+    context.acks.abandonStream(streamId);
     if (timer != null && !resting) {
-      self.timers.cancel(timer);
+      context.timers.cancel(timer);
       schedule(now);
     }
   }
@@ -65,24 +66,25 @@ final class PushPullScheduler {
   /** Resumes in the old rhythm once the node is no longer alone. */
   void arm(long now) {
     if (resting && table.size() > 1) {
-      timer = self.timers.schedule(Formulas.nextTick(restingSince, intervalNanos, now), this::run);
+      timer =
+          context.timers.schedule(Formulas.nextTick(restingSince, intervalNanos, now), this::run);
       resting = false;
     }
   }
 
   /** A push/pull of a join has succeeded. */
   void joined(PeerAddress peer, long now) {
-    if (self.config.join().resync()) {
+    if (context.config.join().resync()) {
       long spread = Math.max(SECOND, table.size() * SPREAD_NANOS_PER_NODE);
-      self.timers.schedule(
-          now + SECOND + self.random.nextLong(spread + 1), at -> pushPull(peer, (r, end) -> {}));
+      context.timers.schedule(
+          now + SECOND + context.random.nextLong(spread + 1), at -> pushPull(peer, (r, end) -> {}));
     }
   }
 
   /** One waiting time from now on; the next one begins when the push/pull has ended. */
   private void schedule(long now) {
     long waiting = Formulas.pushPullInterval(intervalNanos, table.size());
-    timer = self.timers.schedule(now + waiting, this::run);
+    timer = context.timers.schedule(now + waiting, this::run);
   }
 
   private void run(long now) {
@@ -99,8 +101,8 @@ final class PushPullScheduler {
 
   /** Starts a push/pull and returns its number. */
   long pushPull(PeerAddress peer, AckHandlers.StreamHandler ending) {
-    long id = self.acks.beginStream(ending);
-    self.output.startPushPull(id, peer.address(), peer.name());
+    long id = context.acks.beginStream(ending);
+    context.output.startPushPull(id, peer.address(), peer.name());
     return id;
   }
 
@@ -126,6 +128,6 @@ final class PushPullScheduler {
   }
 
   private boolean wanted(MemberRecord member) {
-    return member.state() == NodeState.ALIVE && !self.is(member);
+    return member.state() == NodeState.ALIVE && !context.isLocal(member);
   }
 }

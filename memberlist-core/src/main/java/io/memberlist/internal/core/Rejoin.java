@@ -34,7 +34,7 @@ final class Rejoin {
    */
   private record Lost(PeerAddress peer, Node node, long since, boolean asked) {}
 
-  private final Self self;
+  private final ProtocolContext context;
   private final Broadcasts broadcasts;
   private final PushPullScheduler pushPulls;
   private final boolean enabled;
@@ -52,28 +52,28 @@ final class Rejoin {
   private boolean resting;
   private long restingSince;
 
-  Rejoin(Self self, Broadcasts broadcasts, PushPullScheduler pushPulls) {
-    this.self = self;
+  Rejoin(ProtocolContext context, Broadcasts broadcasts, PushPullScheduler pushPulls) {
+    this.context = context;
     this.broadcasts = broadcasts;
     this.pushPulls = pushPulls;
-    enabled = self.config.rejoin().enabled();
-    intervalNanos = self.config.rejoin().interval().toNanos();
+    enabled = context.config.rejoin().enabled();
+    intervalNanos = context.config.rejoin().interval().toNanos();
   }
 
   /** Nodes that start together have their rounds at different times. */
   void start(long now) {
     if (enabled) {
-      long offset = Formulas.randomOffset(self.random, intervalNanos);
-      timer = self.timers.schedule(now + intervalNanos / 2 + offset, this::round);
+      long offset = Formulas.randomOffset(context.random, intervalNanos);
+      timer = context.timers.schedule(now + intervalNanos / 2 + offset, this::round);
     }
   }
 
   /** Starts over after an error, which may have struck before the next step was scheduled. */
   void restart(long now) {
-    self.acks.abandonStream(streamId);
+    context.acks.abandonStream(streamId);
     callsLeft = 0;
     if (timer != null && !resting) {
-      self.timers.cancel(timer);
+      context.timers.cancel(timer);
       start(now);
     }
   }
@@ -82,17 +82,17 @@ final class Rejoin {
   void arm(long now) {
     if (resting && hasWork()) {
       timer =
-          self.timers.schedule(Formulas.nextTick(restingSince, intervalNanos, now), this::round);
+          context.timers.schedule(Formulas.nextTick(restingSince, intervalNanos, now), this::round);
       resting = false;
     }
   }
 
   private boolean hasWork() {
-    return !self.left && (!lost.isEmpty() || self.hooks.mayHaveSeeds());
+    return !context.left && (!lost.isEmpty() || context.hooks.mayHaveSeeds());
   }
 
   private long interval() {
-    double factor = 1 - JITTER + 2 * JITTER * self.random.nextDouble();
+    double factor = 1 - JITTER + 2 * JITTER * context.random.nextDouble();
     return (long) (intervalNanos * factor);
   }
 
@@ -102,9 +102,10 @@ final class Rejoin {
       return;
     }
     lost.remove(record.name());
-    lost.put(record.name(), new Lost(record.peer(), record.node(self.hooks::instant), now, false));
-    self.table.changed();
-    mostRemembered = Math.max(mostRemembered, 2 * self.table.members());
+    lost.put(
+        record.name(), new Lost(record.peer(), record.node(context.hooks::instant), now, false));
+    context.table.changed();
+    mostRemembered = Math.max(mostRemembered, 2 * context.table.members());
     for (Iterator<String> oldest = lost.keySet().iterator(); lost.size() > mostRemembered; ) {
       oldest.next();
       oldest.remove();
@@ -122,7 +123,7 @@ final class Rejoin {
   }
 
   private void scheduleCall(long now) {
-    self.timers.schedule(now + (long) (CALL_AFTER * interval()), this::callLost);
+    context.timers.schedule(now + (long) (CALL_AFTER * interval()), this::callLost);
   }
 
   /**
@@ -132,7 +133,7 @@ final class Rejoin {
    */
   void pingedBy(String name, long now) {
     var entry = lost.get(name);
-    if (entry != null && !entry.asked && givenUp(entry, now) && !self.left) {
+    if (entry != null && !entry.asked && givenUp(entry, now) && !context.left) {
       lost.put(name, new Lost(entry.peer, entry.node, entry.since, true));
       pushPulls.pushPull(entry.peer, (result, end) -> {});
     }
@@ -140,14 +141,14 @@ final class Rejoin {
 
   /** Whether the member has been dead for so long that it gets no more gossip. */
   private boolean givenUp(Lost entry, long now) {
-    return now - entry.since > self.config.gossipToTheDeadTime().toNanos();
+    return now - entry.since > context.config.gossipToTheDeadTime().toNanos();
   }
 
   /** Stops looking for a lost member; false if it was not remembered. */
   boolean forget(String name) {
     boolean known = lost.remove(name) != null;
     if (known) {
-      self.table.changed();
+      context.table.changed();
     }
     return known;
   }
@@ -164,20 +165,21 @@ final class Rejoin {
       restingSince = now;
       return;
     }
-    long forgetNanos = self.config.rejoin().forgetAfter().toNanos();
+    long forgetNanos = context.config.rejoin().forgetAfter().toNanos();
     if (lost.values().removeIf(entry -> now - entry.since > forgetNanos)) {
-      self.table.changed();
+      context.table.changed();
     }
     streamId =
-        self.acks.beginStream(
+        context.acks.beginStream(
             (result, end) ->
-                timer = self.timers.schedule(next - end > 0 ? next : end, this::round));
+                timer = context.timers.schedule(next - end > 0 ? next : end, this::round));
     var sought = sought();
-    if (sought.isEmpty() || self.random.nextDouble() * self.table.members() >= sought.size()) {
-      self.output.startRejoin(streamId, null, "");
+    if (sought.isEmpty()
+        || context.random.nextDouble() * context.table.members() >= sought.size()) {
+      context.output.startRejoin(streamId, null, "");
     } else {
-      var peer = sought.get(self.random.nextInt(sought.size())).peer;
-      self.output.startRejoin(streamId, peer.address(), peer.name());
+      var peer = sought.get(context.random.nextInt(sought.size())).peer;
+      context.output.startRejoin(streamId, peer.address(), peer.name());
     }
   }
 
@@ -185,7 +187,7 @@ final class Rejoin {
   private List<Lost> sought() {
     var sought = new ArrayList<>(lost.values());
     sought.removeIf(
-        entry -> self.table.otherMemberAt(entry.peer.address(), entry.peer.name()) != null);
+        entry -> context.table.otherMemberAt(entry.peer.address(), entry.peer.name()) != null);
     return sought;
   }
 
@@ -198,24 +200,24 @@ final class Rejoin {
     if (callsLeft > 0) {
       scheduleCall(now);
     }
-    if (self.left) {
+    if (context.left) {
       return;
     }
     int call = ++calls;
-    long deadline = now + self.config.probeTimeout().toNanos();
+    long deadline = now + context.config.probeTimeout().toNanos();
     var entries = sought();
     for (int called = 0; called < MOST_CALLED && !entries.isEmpty(); called++) {
-      var peer = entries.remove(self.random.nextInt(entries.size())).peer;
-      int seqNo = self.acks.next();
-      self.acks.await(seqNo, deadline, (ack, received, then) -> answered(call, peer, then));
-      broadcasts.bare(peer.address(), peer.name(), false, self.ping(seqNo, peer.name()));
+      var peer = entries.remove(context.random.nextInt(entries.size())).peer;
+      int seqNo = context.acks.next();
+      context.acks.await(seqNo, deadline, (ack, received, then) -> answered(call, peer, then));
+      broadcasts.bare(peer.address(), peer.name(), false, context.ping(seqNo, peer.name()));
     }
   }
 
   /** One of those called knows all that this node has missed, so only the first is asked. */
   private void answered(int call, PeerAddress peer, long now) {
     var entry = lost.get(peer.name());
-    if (lastAnswered < call && entry != null && givenUp(entry, now) && !self.left) {
+    if (lastAnswered < call && entry != null && givenUp(entry, now) && !context.left) {
       lastAnswered = call;
       pushPulls.pushPull(entry.peer, (result, end) -> {});
     }

@@ -18,20 +18,20 @@ final class Relay {
 
   private static final int MOST_SERVED = 4096;
 
-  private final Self self;
+  private final ProtocolContext context;
   private final Broadcasts broadcasts;
   private final long timeoutNanos;
   private int serving;
 
-  Relay(Self self, Broadcasts broadcasts) {
-    this.self = self;
+  Relay(ProtocolContext context, Broadcasts broadcasts) {
+    this.context = context;
     this.broadcasts = broadcasts;
-    this.timeoutNanos = self.config.probeTimeout().toNanos();
+    this.timeoutNanos = context.config.probeTimeout().toNanos();
   }
 
   /** Answers a ping that is for this node. */
   void answer(Ping ping, NodeAddress from) {
-    if (!ping.node().isEmpty() && !self.is(ping.node())) {
+    if (!ping.node().isEmpty() && !context.isLocal(ping.node())) {
       log(Level.WARN, "Ignored ping from " + from + " for another node: " + ping.node());
       return;
     }
@@ -42,13 +42,13 @@ final class Relay {
           "Ignored ping from " + from + ": its source address has " + to.ip().length + " bytes");
       return;
     }
-    reply(to, ping.sourceNode(), new Ack(ping.seqNo(), self.hooks.ackPayload()));
+    reply(to, ping.sourceNode(), new Ack(ping.seqNo(), context.hooks.ackPayload()));
   }
 
   /** Pings for the application: no helpers, no stream, no verdict. */
-  void ping(String name, NodeAddress to, Core.PingCallback callback, long now) {
-    int seqNo = self.acks.next();
-    self.acks.await(
+  void ping(String name, NodeAddress to, Protocol.PingCallback callback, long now) {
+    int seqNo = context.acks.next();
+    context.acks.await(
         seqNo,
         now + timeoutNanos,
         new AckHandlers.AckHandler() {
@@ -62,16 +62,16 @@ final class Relay {
             callback.failed(SendResult.SENT);
           }
         });
-    var result = broadcasts.send(to, name, self.ping(seqNo, name));
+    var result = broadcasts.send(to, name, context.ping(seqNo, name));
     if (result != SendResult.SENT) {
-      self.acks.cancel(seqNo);
+      context.acks.cancel(seqNo);
       callback.failed(result);
     }
   }
 
   /** Pings a member for another one, and passes the ack on, or a nack if none comes in time. */
   void indirectPing(IndirectPing request, NodeAddress from, long now) {
-    var target = self.withPort(request.target());
+    var target = context.withPort(request.target());
     var requester = replyAddress(request.source(), from);
     if (!target.usable() || !requester.usable()) {
       log(
@@ -80,7 +80,7 @@ final class Relay {
       return;
     }
     if (serving >= MOST_SERVED) {
-      self.output.count(Metric.PACKETS_DROPPED_BUSY, 1);
+      context.output.count(Metric.PACKETS_DROPPED_BUSY, 1);
       log(
           Level.WARN,
           "Ignored indirect ping from " + from + ": " + MOST_SERVED + " are being served");
@@ -100,7 +100,7 @@ final class Relay {
   }
 
   private void log(Level level, String text) {
-    self.output.log(new LogEvent(level, "probe", text));
+    context.output.log(new LogEvent(level, "probe", text));
   }
 
   /** One indirect ping being served. */
@@ -116,15 +116,15 @@ final class Relay {
 
     void begin(NodeAddress target, long now) {
       serving++;
-      int seqNo = self.acks.next();
-      self.acks.await(seqNo, now + timeoutNanos, this);
+      int seqNo = context.acks.next();
+      context.acks.await(seqNo, now + timeoutNanos, this);
       if (request.nack()) {
         nack =
-            self.timers.schedule(
+            context.timers.schedule(
                 now + timeoutNanos / 5 * 4, // in time for the requester
                 late -> reply(requester, request.sourceNode(), new Nack(request.seqNo())));
       }
-      var ping = self.ping(seqNo, request.node());
+      var ping = context.ping(seqNo, request.node());
       if (broadcasts.send(target, request.node(), ping) != SendResult.SENT) {
         log(Level.ERROR, "Could not ping " + target + " for " + requester);
       }
@@ -144,7 +144,7 @@ final class Relay {
     private void end() {
       serving--;
       if (nack != null) {
-        self.timers.cancel(nack);
+        context.timers.cancel(nack);
       }
     }
   }

@@ -66,19 +66,19 @@ final class Suspicions {
     }
   }
 
-  private final Self self;
+  private final ProtocolContext context;
   private final MemberTable table;
   private final Verdict verdict;
   private final int mult;
   private final boolean livingAccusers;
   private final Map<String, Suspicion> suspicions = new LinkedHashMap<>();
 
-  Suspicions(Self self, Verdict verdict) {
-    this.self = self;
-    this.table = self.table;
+  Suspicions(ProtocolContext context, Verdict verdict) {
+    this.context = context;
+    this.table = context.table;
     this.verdict = verdict;
-    mult = self.config.suspicionMult();
-    livingAccusers = self.config.detection().livingAccusers();
+    mult = context.config.suspicionMult();
+    livingAccusers = context.config.detection().livingAccusers();
   }
 
   @Nullable Suspicion of(String name) {
@@ -92,9 +92,10 @@ final class Suspicions {
   /** Begins to suspect a member whose record still is Alive. */
   void start(String name, String accuser, long now) {
     int possible = (livingAccusers ? table.count(NodeState.ALIVE) : table.size()) - 2;
-    int wanted = self.options.suspicionConfirmations() ? mult - 2 : 0;
-    long min = Formulas.suspicionTimeout(mult, table.size(), self.config.probeInterval().toNanos());
-    long max = self.config.suspicionMaxTimeoutMult() * min;
+    int wanted = context.options.suspicionConfirmations() ? mult - 2 : 0;
+    long min =
+        Formulas.suspicionTimeout(mult, table.size(), context.config.probeInterval().toNanos());
+    long max = context.config.suspicionMaxTimeoutMult() * min;
     start(name, new Suspicion(accuser, possible < wanted ? 0 : wanted, min, max, now), now);
   }
 
@@ -175,13 +176,13 @@ final class Suspicions {
     long at = deadline - now > 0 ? deadline : now;
     if (suspicion.timer == null || suspicion.timer.at != at) {
       disarm(suspicion);
-      suspicion.timer = self.timers.schedule(at, then -> expire(name, then));
+      suspicion.timer = context.timers.schedule(at, then -> expire(name, then));
     }
   }
 
   private void disarm(Suspicion suspicion) {
     if (suspicion.timer != null) {
-      self.timers.cancel(suspicion.timer);
+      context.timers.cancel(suspicion.timer);
     }
   }
 

@@ -5,8 +5,8 @@
  * <p>The same inputs give the same outputs, byte for byte. So nothing iterates over {@code Set.of},
  * {@code Map.of} or anything keyed by identity, whose order differs from one JVM to the next.
  *
- * <p>Start at {@link io.memberlist.internal.core.Core}. May use the API package, {@code broadcast}
- * and {@code wire}.
+ * <p>Start at {@link io.memberlist.internal.core.Protocol}. May use the API package, {@code
+ * broadcast} and {@code wire}.
  */
 @NullMarked
 package io.memberlist.internal.core;

@@ -1,7 +1,7 @@
 package io.memberlist.internal.driver;
 
-import io.memberlist.internal.node.Place.Input;
-import io.memberlist.internal.node.Place.Urgency;
+import io.memberlist.internal.node.NodeRuntime.Input;
+import io.memberlist.internal.node.NodeRuntime.Urgency;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

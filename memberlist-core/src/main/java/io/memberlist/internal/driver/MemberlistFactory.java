@@ -2,7 +2,7 @@ package io.memberlist.internal.driver;
 
 import io.memberlist.Config;
 import io.memberlist.Memberlist;
-import io.memberlist.internal.node.LocalMemberlist;
+import io.memberlist.internal.node.DefaultMemberlist;
 
 /** Makes nodes. */
 public final class MemberlistFactory {
@@ -11,6 +11,6 @@ public final class MemberlistFactory {
 
   /** A node that is not started: no thread, no socket. */
   public static Memberlist of(Config config) {
-    return new LocalMemberlist(config, Engine::open);
+    return new DefaultMemberlist(config, ThreadedSession::open);
   }
 }

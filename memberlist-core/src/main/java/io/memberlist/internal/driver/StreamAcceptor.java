@@ -2,7 +2,7 @@ package io.memberlist.internal.driver;
 
 import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.log.LogText;
-import io.memberlist.internal.node.Member;
+import io.memberlist.internal.node.LocalNode;
 import io.memberlist.metrics.Metric;
 import io.memberlist.transport.StreamConnection;
 import io.memberlist.transport.StreamListener;
@@ -12,29 +12,29 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** Gives each stream that a peer opens a thread of its own, as long as there are not too many. */
 final class StreamAcceptor implements StreamListener {
 
-  private final Member member;
-  private final ThreadedPlace place;
+  private final LocalNode localNode;
+  private final ThreadedRuntime runtime;
   private final int limit;
   private final StandingStreams standing;
   private final AtomicInteger accepted = new AtomicInteger();
 
-  StreamAcceptor(Member member, ThreadedPlace place) {
-    this.member = member;
-    this.place = place;
-    this.limit = member.config().limits().streams();
-    this.standing = new StandingStreams(place.deadlines, StandingStreams.MAX_AGE);
+  StreamAcceptor(LocalNode localNode, ThreadedRuntime runtime) {
+    this.localNode = localNode;
+    this.runtime = runtime;
+    this.limit = localNode.config().limits().streams();
+    this.standing = new StandingStreams(runtime.deadlines, StandingStreams.MAX_AGE);
   }
 
   @Override
   public void onStream(StreamConnection connection) {
-    member.measurements().count(Metric.TCP_ACCEPT);
-    long deadline = place.nanos() + member.config().tcpTimeout().toNanos();
+    localNode.measurements().count(Metric.TCP_ACCEPT);
+    long deadline = runtime.nanos() + localNode.config().tcpTimeout().toNanos();
     if (accepted.incrementAndGet() > limit) {
       reject(connection, "more than " + limit + " streams at once");
       return;
     }
     try {
-      place.execute(() -> serve(connection, deadline));
+      runtime.execute(() -> serve(connection, deadline));
     } catch (RejectedExecutionException e) {
       reject(connection, "no thread");
     }
@@ -42,10 +42,10 @@ final class StreamAcceptor implements StreamListener {
 
   private void reject(StreamConnection connection, String why) {
     accepted.decrementAndGet();
-    if (!place.closed()) {
-      member.measurements().count(Metric.STREAMS_REFUSED_BUSY);
+    if (!runtime.closed()) {
+      localNode.measurements().count(Metric.STREAMS_REFUSED_BUSY);
       var from = connection.remoteAddress();
-      place
+      runtime
           .logs()
           .transport()
           .about(
@@ -53,18 +53,18 @@ final class StreamAcceptor implements StreamListener {
               Level.ERROR,
               "Closed stream from " + LogText.of(from) + ": " + why);
     }
-    place.timed(connection).close();
+    runtime.timed(connection).close();
   }
 
   private void serve(StreamConnection connection, long deadline) {
     var from = connection.remoteAddress();
-    var stream = place.timed(connection);
+    var stream = runtime.timed(connection);
     try {
-      place.logs().transport().log(Level.DEBUG, "Stream from " + LogText.of(from));
+      runtime.logs().transport().log(Level.DEBUG, "Stream from " + LogText.of(from));
       stream.deadline(deadline);
-      member.serve(stream).join();
+      localNode.serve(stream).join();
     } catch (Throwable e) {
-      place
+      runtime
           .logs()
           .transport()
           .about(

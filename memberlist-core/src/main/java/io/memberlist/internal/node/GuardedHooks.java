@@ -31,8 +31,8 @@ final class GuardedHooks implements Hooks {
 
   private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  private final Member member;
-  private final Place place;
+  private final LocalNode localNode;
+  private final NodeRuntime runtime;
   private final Logs logs;
   private final @Nullable AliveDelegate alive;
   private final @Nullable Delegate delegate;
@@ -40,11 +40,11 @@ final class GuardedHooks implements Hooks {
   private final @Nullable PingDelegate ping;
   private final AllowList allowed;
 
-  GuardedHooks(Member member) {
-    this.member = member;
-    place = member.place;
-    logs = place.logs();
-    var config = member.config();
+  GuardedHooks(LocalNode localNode) {
+    this.localNode = localNode;
+    runtime = localNode.runtime;
+    logs = runtime.logs();
+    var config = localNode.config();
     alive = config.alive();
     delegate = config.delegate();
     queue = delegate == null ? null : delegate.broadcastQueue();
@@ -54,15 +54,15 @@ final class GuardedHooks implements Hooks {
 
   /** Returns the delegate's answer, or the fallback if it throws. */
   private <T> T ask(String hook, Supplier<T> delegate, Function<Throwable, T> failed) {
-    long start = place.nanos();
+    long start = runtime.nanos();
     try {
       return delegate.get();
     } catch (Throwable e) {
       return failed.apply(e);
     } finally {
       Guard.restoreInterrupt(false);
-      if (place.nanos() - start > SLOW_NANOS) {
-        member.measurements.count(Metric.HOOKS_SLOW);
+      if (runtime.nanos() - start > SLOW_NANOS) {
+        localNode.measurements.count(Metric.HOOKS_SLOW);
         var text = hook + " took more than 10 ms on the protocol thread, which delays acks";
         logs.state().log(Level.WARN, text);
       }
@@ -119,7 +119,7 @@ final class GuardedHooks implements Hooks {
 
   @Override
   public boolean mayHaveSeeds() {
-    return !member.seeds.isEmpty() || member.config().rejoinSeeds() != null;
+    return !localNode.seeds.isEmpty() || localNode.config().rejoinSeeds() != null;
   }
 
   @Override
@@ -150,26 +150,26 @@ final class GuardedHooks implements Hooks {
 
   @Override
   public int layerOverhead(boolean crc) {
-    return PacketEncoder.overhead(member.settings(), crc);
+    return PacketEncoder.overhead(localNode.settings(), crc);
   }
 
   @Override
   public NodeInfo shared(NodeInfo announced) {
-    return place.shared(announced);
+    return runtime.shared(announced);
   }
 
   @Override
   public NamedBroadcast shared(NamedBroadcast rumour) {
-    return place.shared(rumour);
+    return runtime.shared(rumour);
   }
 
   @Override
   public long nanos() {
-    return place.nanos();
+    return runtime.nanos();
   }
 
   @Override
   public Instant instant(long nanos) {
-    return place.instant(nanos);
+    return runtime.instant(nanos);
   }
 }

@@ -149,13 +149,13 @@ final class JoinRun {
       return true;
     }
     var contacted =
-        Steps.of(() -> contact.pushPull(address))
+        Async.call(() -> contact.pushPull(address))
             .handle(
                 (other, e) -> {
                   if (e == null) {
                     finish(item, null, other);
                   } else {
-                    failed(item, Steps.cause(e));
+                    failed(item, Async.cause(e));
                   }
                   return true;
                 });

@@ -52,16 +52,16 @@ public final class Joiner {
    */
   private static final Duration REJOIN_LIMIT = Duration.ofMinutes(5);
 
-  private final Member member;
-  private final Place place;
+  private final LocalNode localNode;
+  private final NodeRuntime runtime;
   private final KnownSeeds seeds;
   private final Set<JoinRun> running = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
 
-  Joiner(Member member) {
-    this.member = member;
-    place = member.place;
-    seeds = member.seeds;
+  Joiner(LocalNode localNode) {
+    this.localNode = localNode;
+    runtime = localNode.runtime;
+    seeds = localNode.seeds;
   }
 
   /**
@@ -71,7 +71,7 @@ public final class Joiner {
    */
   Join join(Collection<String> texts, Duration limit, Callable<CompletableFuture<Boolean>> before) {
     var join = new Join(limit);
-    join.result = Steps.of(before).thenCompose(ready -> join.contactAll(SeedList.of(texts)));
+    join.result = Async.call(before).thenCompose(ready -> join.contactAll(SeedList.of(texts)));
     return join;
   }
 
@@ -85,7 +85,7 @@ public final class Joiner {
 
     private Join(Duration limit) {
       this.limit = limit;
-      end = place.nanos() + Steps.nanos(limit);
+      end = runtime.nanos() + Async.nanos(limit);
     }
 
     /** What came of it, at the latest when the limit is over; also if nobody was reached. */
@@ -107,7 +107,7 @@ public final class Joiner {
         return CompletableFuture.completedFuture(new JoinResult(0, 0, List.of()));
       }
       seeds.add(wanted);
-      member.wake();
+      localNode.wake();
       return contact(wanted)
           .thenCompose(first -> underAnotherName(wanted, first))
           .thenApply(Joiner.this::ended);
@@ -145,7 +145,7 @@ public final class Joiner {
         Collection<String> wanted, JoinRun.Resolution resolution) {
       var enough = new CompletableFuture<Duration>();
       var answers = new AtomicInteger();
-      long begin = place.nanos();
+      long begin = runtime.nanos();
       JoinRun.Contact contact =
           to ->
               Joiner.this
@@ -157,14 +157,14 @@ public final class Joiner {
                         }
                         return other;
                       });
-      var run = new JoinRun(resolution, contact, place);
+      var run = new JoinRun(resolution, contact, runtime);
       wanted.forEach(run::addSeed);
       current = run;
       var why = cancelled;
       if (why != null) {
         run.cancel(why);
       }
-      return Joiner.this.run(run, Math.max(1, end - place.nanos()), limit, enough);
+      return Joiner.this.run(run, Math.max(1, end - runtime.nanos()), limit, enough);
     }
 
     /**
@@ -174,8 +174,8 @@ public final class Joiner {
     private void waitForMore(
         AtomicInteger answers, long begin, CompletableFuture<Duration> enough) {
       int now = answers.incrementAndGet();
-      long waited = 2 * (place.nanos() - begin) + SECOND;
-      place.later(
+      long waited = 2 * (runtime.nanos() - begin) + SECOND;
+      runtime.later(
           begin + waited,
           () -> {
             if (answers.get() == now) {
@@ -187,7 +187,7 @@ public final class Joiner {
     private CompletableFuture<JoinResult> underAnotherName(
         Collection<String> wanted, JoinResult first) {
       var taken = first.nameTaken();
-      return taken.isEmpty() || Config.keepsName(member.config())
+      return taken.isEmpty() || Config.keepsName(localNode.config())
           ? CompletableFuture.completedFuture(first)
           : rename(taken.get())
               .thenCompose(
@@ -197,20 +197,20 @@ public final class Joiner {
 
   /** Goes on under a name that nobody has; false if the node cannot. */
   private CompletableFuture<Boolean> rename(NameTakenException taken) {
-    var unique = String.format(Locale.ROOT, "%s-%08x", taken.name(), place.random().nextInt());
-    return member
-        .core
-        .ask((renaming, now) -> renaming.rename(taken.name(), unique, now))
+    var unique = String.format(Locale.ROOT, "%s-%08x", taken.name(), runtime.random().nextInt());
+    return localNode
+        .runner
+        .ask((protocol, now) -> protocol.rename(taken.name(), unique, now))
         .thenApply(done -> done && goOn(taken));
   }
 
   private boolean goOn(NameTakenException taken) {
-    var name = member.core.view().local().name();
-    member.renamed(name);
+    var name = localNode.runner.view().local().name();
+    localNode.renamed(name);
     var text =
         "The name %s is taken by %s; it was only a default, so this node is now called %s"
             .formatted(taken.name(), LogText.of(taken.holder()), name);
-    place.logs().state().unlimited(Level.INFO, text, Map.of("node", name));
+    runtime.logs().state().unlimited(Level.INFO, text, Map.of("node", name));
     return true;
   }
 
@@ -220,29 +220,29 @@ public final class Joiner {
       var level = failure.address() == null && result.others() > 0 ? Level.WARN : Level.DEBUG;
       var address = failure.address() == null ? "" : " (" + LogText.of(failure.address()) + ")";
       var text = "Could not join " + failure.seed() + address + ": " + failure.reason();
-      place.logs().pushPull().log(level, text);
+      runtime.logs().pushPull().log(level, text);
     }
     boolean success = result.reached() > 0 && result.nameTaken().isEmpty();
-    member.measurements.count(success ? Metric.JOINS_SUCCESS : Metric.JOINS_FAILURE);
+    localNode.measurements.count(success ? Metric.JOINS_SUCCESS : Metric.JOINS_FAILURE);
     return result;
   }
 
   private CompletableFuture<Boolean> contact(Address to) {
-    if (member.config().requireNodeNames() && to.nodeName() == null) {
+    if (localNode.config().requireNodeNames() && to.nodeName() == null) {
       var reason =
           "not an address: a node name is required (requireNodeNames), as in name/host:port";
       throw new StreamFailedException(reason, new MemberlistException(reason), false);
     }
-    return member
+    return localNode
         .client
         .join(to)
-        .thenApply(meeting -> meeting.others() && !member.isOwn(to) && joined(to));
+        .thenApply(meeting -> meeting.others() && !localNode.isOwn(to) && joined(to));
   }
 
   private boolean joined(Address to) {
     var name = to.nodeName() == null ? "" : to.nodeName();
     var peer = new PeerAddress(name, Addresses.of(to.socketAddress()));
-    member.core.tell((told, now) -> told.onJoined(peer, now));
+    localNode.runner.tell((protocol, now) -> protocol.onJoined(peer, now));
     return true;
   }
 
@@ -255,9 +255,9 @@ public final class Joiner {
       JoinRun run, long nanos, Duration limit, CompletableFuture<Duration> enough) {
     running.add(run);
     if (closed) {
-      run.cancel(CoreRunner.stopped());
+      run.cancel(ProtocolRunner.stopped());
     }
-    var timer = nanos >= FOR_EVER ? null : place.later(place.nanos() + nanos, run::timeOut);
+    var timer = nanos >= FOR_EVER ? null : runtime.later(runtime.nanos() + nanos, run::timeOut);
     run.start()
         .whenComplete(
             (done, failure) -> {
@@ -290,7 +290,7 @@ public final class Joiner {
     var news = new AtomicBoolean();
     JoinRun.Contact contact =
         to ->
-            member
+            localNode
                 .client
                 .join(to)
                 .thenApply(
@@ -298,7 +298,7 @@ public final class Joiner {
                       news.compareAndSet(false, meeting.differ());
                       return meeting.others();
                     });
-    var run = new JoinRun(seeds::resolve, contact, place);
+    var run = new JoinRun(seeds::resolve, contact, runtime);
     addresses.forEach(run::addAddress);
     return run(run, REJOIN_LIMIT.toNanos(), REJOIN_LIMIT, new CompletableFuture<>())
         .thenApply(result -> rejoined(result, addresses.size(), news.get()));
@@ -306,24 +306,24 @@ public final class Joiner {
 
   private boolean rejoined(JoinResult result, int addresses, boolean news) {
     for (var failure : result.failures()) {
-      place
+      runtime
           .logs()
           .pushPull()
           .log(Level.DEBUG, "Rejoin did not reach " + failure.seed() + ": " + failure.reason());
     }
     if (news) {
       var reached = "Rejoin reached " + result.reached() + " of " + addresses + " addresses";
-      place.logs().pushPull().log(Level.INFO, reached);
-      place.rejoined(result);
-      member.callbacks.addRejoin(result);
+      runtime.logs().pushPull().log(Level.INFO, reached);
+      runtime.rejoined(result);
+      localNode.callbacks.addRejoin(result);
     }
     return news;
   }
 
   /** Whether an address is neither the own one nor that of a live member, in whichever form. */
   private boolean isNews(Address address) {
-    return !member.isOwn(address)
-        && !member.core.view().hasMemberAt(Addresses.of(address.socketAddress()));
+    return !localNode.isOwn(address)
+        && !localNode.runner.view().hasMemberAt(Addresses.of(address.socketAddress()));
   }
 
   /**
@@ -332,10 +332,10 @@ public final class Joiner {
    * the slowness of name servers.
    */
   private List<Address> addresses() {
-    long end = place.nanos() + RESOLVING.toNanos();
+    long end = runtime.nanos() + RESOLVING.toNanos();
     var found = new LinkedHashSet<Address>();
     for (var seed : shuffled(rejoinSeeds())) {
-      if (found.size() >= REJOIN_SEEDS || place.nanos() - end > 0) {
+      if (found.size() >= REJOIN_SEEDS || runtime.nanos() - end > 0) {
         break;
       }
       found.addAll(shuffled(resolve(seed).stream().filter(this::isNews).toList()));
@@ -346,19 +346,19 @@ public final class Joiner {
   private <T> List<T> shuffled(Collection<T> items) {
     var shuffled = new ArrayList<>(items);
     for (int left = shuffled.size(); left > 1; left--) {
-      Collections.swap(shuffled, left - 1, place.random().nextInt(left));
+      Collections.swap(shuffled, left - 1, runtime.random().nextInt(left));
     }
     return shuffled;
   }
 
   private Collection<String> rejoinSeeds() {
     var all = new LinkedHashSet<>(seeds.all());
-    var source = member.config().rejoinSeeds();
+    var source = localNode.config().rejoinSeeds();
     if (source != null) {
       try {
         all.addAll(source.get());
       } catch (Throwable e) {
-        place.logs().pushPull().log(Level.WARN, "The source of rejoin seeds failed: " + e);
+        runtime.logs().pushPull().log(Level.WARN, "The source of rejoin seeds failed: " + e);
       }
     }
     return all;
@@ -368,7 +368,7 @@ public final class Joiner {
     try {
       return seeds.resolve(seed);
     } catch (UnknownHostException | IllegalArgumentException e) {
-      place
+      runtime
           .logs()
           .pushPull()
           .log(Level.DEBUG, "Seed " + seed + " cannot be resolved: " + LogText.of(e));
@@ -379,6 +379,6 @@ public final class Joiner {
   /** Ends all joins in progress. */
   void close() {
     closed = true;
-    running.forEach(run -> run.cancel(CoreRunner.stopped()));
+    running.forEach(run -> run.cancel(ProtocolRunner.stopped()));
   }
 }

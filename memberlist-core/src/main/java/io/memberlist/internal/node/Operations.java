@@ -5,9 +5,9 @@ import io.memberlist.NoPingResponseException;
 import io.memberlist.NodeMetadataException;
 import io.memberlist.TransportException;
 import io.memberlist.VetoException;
-import io.memberlist.internal.core.Core;
-import io.memberlist.internal.core.Core.PingCallback;
 import io.memberlist.internal.core.Output.SendResult;
+import io.memberlist.internal.core.Protocol;
+import io.memberlist.internal.core.Protocol.PingCallback;
 import io.memberlist.internal.log.LogText;
 import io.memberlist.internal.net.IpAddress;
 import io.memberlist.internal.table.PeerAddress;
@@ -35,16 +35,16 @@ public final class Operations {
   static final int META_LIMIT = 512;
   private static final int CRC_VERSION = 5;
 
-  private final Member member;
-  private final Place place;
-  private final CoreRunner core;
+  private final LocalNode localNode;
+  private final NodeRuntime runtime;
+  private final ProtocolRunner runner;
   private final PacketSender sender;
 
-  Operations(Member member) {
-    this.member = member;
-    place = member.place;
-    core = member.core;
-    sender = member.sender;
+  Operations(LocalNode localNode) {
+    this.localNode = localNode;
+    runtime = localNode.runtime;
+    runner = localNode.runner;
+    sender = localNode.sender;
   }
 
   /** The delegate's metadata, null for none. */
@@ -60,7 +60,7 @@ public final class Operations {
   /** Joins; who has left is announced anew first. The result says so if nobody was reached. */
   public Joiner.Join join(Collection<String> seeds, Duration limit) {
     var entries = List.copyOf(seeds);
-    return member.joiner.join(
+    return localNode.joiner.join(
         entries,
         limit,
         () ->
@@ -71,15 +71,16 @@ public final class Operations {
 
   /** Asks the core, since a leave may be on its way to it. */
   private CompletableFuture<Boolean> hasLeft(String operation) {
-    return place.outside(core.ask((asked, now) -> asked.hasLeft()), operation);
+    return runtime.resumeOnWorker(runner.ask((asked, now) -> asked.hasLeft()), operation);
   }
 
   private CompletableFuture<Boolean> announceAnewIfLeft(boolean left) {
     if (!left) {
       return CompletableFuture.completedFuture(true);
     }
-    var meta = meta(member.config());
-    return core.ask((asked, now) -> asked.announceAnew(meta, now))
+    var meta = meta(localNode.config());
+    return runner
+        .ask((asked, now) -> asked.announceAnew(meta, now))
         .thenApply(
             announced -> {
               if (!announced) {
@@ -92,7 +93,8 @@ public final class Operations {
 
   /** Says goodbye; ends when that is spread. */
   public CompletableFuture<Boolean> leave() {
-    return core.command((leaving, done, now) -> leaving.leave(() -> core.finish(done, true), now));
+    return runner.command(
+        (leaving, done, now) -> leaving.leave(() -> runner.finish(done, true), now));
   }
 
   /** Announces the delegate's metadata; ends when they are spread. */
@@ -102,16 +104,16 @@ public final class Operations {
             left -> {
               if (left) {
                 throw new IllegalStateException(
-                    "node \"" + member.config().name() + "\" has left; join announces it again");
+                    "node \"" + localNode.config().name() + "\" has left; join announces it again");
               }
-              var meta = meta(member.config());
-              return core.command((updated, done, now) -> updateNode(updated, meta, done, now));
+              var meta = meta(localNode.config());
+              return runner.command((updated, done, now) -> updateNode(updated, meta, done, now));
             });
   }
 
   private void updateNode(
-      Core updated, byte @Nullable [] meta, CompletableFuture<Boolean> done, long now) {
-    if (!updated.updateNode(meta, () -> core.finish(done, true), now)) {
+      Protocol updated, byte @Nullable [] meta, CompletableFuture<Boolean> done, long now) {
+    if (!updated.updateNode(meta, () -> runner.finish(done, true), now)) {
       throw new VetoException("the alive delegate refused the new metadata");
     }
   }
@@ -121,7 +123,7 @@ public final class Operations {
     var to = new Address(resolved(address), nodeName.isEmpty() ? null : nodeName);
     sender.requireName(to);
     NodeAddress target = Addresses.of(to.socketAddress());
-    return core.command(
+    return runner.command(
         (asked, done, now) ->
             asked.ping(
                 nodeName,
@@ -129,16 +131,17 @@ public final class Operations {
                 new PingCallback() {
                   @Override
                   public void answered(long rttNanos) {
-                    core.finish(done, Duration.ofNanos(rttNanos));
+                    runner.finish(done, Duration.ofNanos(rttNanos));
                   }
 
                   @Override
                   public void failed(SendResult sent) {
                     var why =
                         sent == SendResult.SENT
-                            ? new NoPingResponseException(nodeName, member.config().probeTimeout())
+                            ? new NoPingResponseException(
+                                nodeName, localNode.config().probeTimeout())
                             : new TransportException("could not send a ping to " + to, to, null);
-                    core.afterwards((told, at) -> done.completeExceptionally(why));
+                    runner.afterwards((protocol, at) -> done.completeExceptionally(why));
                   }
                 },
                 now));
@@ -146,8 +149,8 @@ public final class Operations {
 
   /** Holds a push/pull with a random member. */
   public CompletableFuture<Boolean> sync() {
-    return place
-        .outside(core.ask((asked, now) -> Optional.ofNullable(asked.randomPeer())), "sync")
+    return runtime
+        .resumeOnWorker(runner.ask((asked, now) -> Optional.ofNullable(asked.randomPeer())), "sync")
         .thenCompose(
             peer ->
                 sync(
@@ -160,19 +163,20 @@ public final class Operations {
   /** Holds a push/pull with a peer. */
   public CompletableFuture<Boolean> sync(PeerAddress peer) {
     var to = Addresses.target(peer.address(), peer.name());
-    return stream(to, "sync", () -> member.client.pushPull(to));
+    return stream(to, "sync", () -> localNode.client.pushPull(to));
   }
 
   /** Drops the record of a dead or left node; false if there is none. */
   public CompletableFuture<Boolean> forget(String name) {
-    return core.ask((asked, now) -> asked.forget(name, now))
+    return runner
+        .ask((asked, now) -> asked.forget(name, now))
         .thenApply(
             outcome -> {
-              if (outcome == Core.Forgotten.REFUSED) {
+              if (outcome == Protocol.Forgotten.REFUSED) {
                 throw new IllegalStateException(
                     "node \"" + name + "\" is alive or suspect and cannot be forgotten");
               }
-              return outcome == Core.Forgotten.DONE;
+              return outcome == Protocol.Forgotten.DONE;
             });
   }
 
@@ -190,7 +194,7 @@ public final class Operations {
   /** Only an address is known, so the version comes from a member named after that IP, if any. */
   private boolean understandsCrc(Address to) {
     var host = IpAddress.text(to.socketAddress().getAddress());
-    return core.view().node(host).map(node -> node.versions().max() >= CRC_VERSION).orElse(false);
+    return runner.view().node(host).map(node -> node.versions().max() >= CRC_VERSION).orElse(false);
   }
 
   private void send(Address to, byte[] message, boolean crc) {
@@ -223,7 +227,7 @@ public final class Operations {
     var address = Addresses.target(to.address(), to.name());
     sender.requireName(address);
     var copy = message.clone();
-    return stream(address, "sendReliable", () -> member.client.user(address, copy));
+    return stream(address, "sendReliable", () -> localNode.client.user(address, copy));
   }
 
   /**
@@ -233,11 +237,11 @@ public final class Operations {
   private CompletableFuture<Boolean> stream(
       Address to, String operation, Callable<CompletableFuture<Boolean>> steps) {
     try {
-      return Steps.failingAs(
-          Steps.beside(place, steps),
+      return Async.mapFailure(
+          Async.runOnWorker(runtime, steps),
           e -> e instanceof StreamFailedException failure ? failure.typed() : e);
     } catch (RejectedExecutionException e) {
-      throw place.closed()
+      throw runtime.closed()
           ? new IllegalStateException("the node was shut down", e)
           : new TransportException(operation + " to " + to + " failed: " + LogText.of(e), to, e);
     }

@@ -7,7 +7,7 @@ import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.log.LogText;
 import io.memberlist.internal.log.Logs;
 import io.memberlist.internal.net.IpAddress;
-import io.memberlist.internal.node.Place.Urgency;
+import io.memberlist.internal.node.NodeRuntime.Urgency;
 import io.memberlist.internal.wire.Alive;
 import io.memberlist.internal.wire.Dead;
 import io.memberlist.internal.wire.MalformedMessageException;
@@ -25,18 +25,18 @@ final class PacketReceiver {
   /** What a queued message takes besides its variable parts, roughly. */
   private static final int MESSAGE_BYTES = 96;
 
-  private final Member member;
-  private final Place place;
+  private final LocalNode localNode;
+  private final NodeRuntime runtime;
   private final Measurements measurements;
   private final Logs logs;
   private final CodecPool<PacketDecoder> decoders;
 
-  PacketReceiver(Member member) {
-    this.member = member;
-    place = member.place;
-    measurements = member.measurements;
-    logs = place.logs();
-    decoders = new CodecPool<>(() -> new PacketDecoder(member::settings, place.reader()));
+  PacketReceiver(LocalNode localNode) {
+    this.localNode = localNode;
+    runtime = localNode.runtime;
+    measurements = localNode.measurements;
+    logs = runtime.logs();
+    decoders = new CodecPool<>(() -> new PacketDecoder(localNode::settings, runtime.reader()));
   }
 
   /** Takes a packet; the buffer belongs to the caller again afterwards. */
@@ -128,15 +128,16 @@ final class PacketReceiver {
     }
 
     private void enter(Message message, Urgency urgency, int size, String type) {
-      Place.Input input = (core, now) -> core.onMessage(message, source, receivedNanos, now);
-      if (!place.enter(input, urgency, MESSAGE_BYTES + size)) {
+      NodeRuntime.Input input =
+          (protocol, now) -> protocol.onMessage(message, source, receivedNanos, now);
+      if (!runtime.enter(input, urgency, MESSAGE_BYTES + size)) {
         measurements.count(Metric.PACKETS_DROPPED_QUEUE_FULL);
         warn("Queue full, dropped " + type + " message from " + LogText.of(from()));
       }
     }
 
     private void deliver(byte[] payload) {
-      if (member.messages != null && !member.messages.offer(payload)) {
+      if (localNode.messages != null && !localNode.messages.offer(payload)) {
         warn("Queue of user messages full, dropped one from " + LogText.of(from()));
       }
     }

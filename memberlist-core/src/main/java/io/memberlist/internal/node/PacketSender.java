@@ -13,16 +13,16 @@ import java.util.List;
 /** Encodes packets on the caller's thread and hands them to the network. */
 final class PacketSender {
 
-  private final Place place;
+  private final NodeRuntime runtime;
   private final boolean requireNodeNames;
   private final Measurements measurements;
   private final CodecPool<PacketEncoder> encoders;
 
-  PacketSender(Member member) {
-    place = member.place;
-    requireNodeNames = member.config().requireNodeNames();
-    measurements = member.measurements;
-    encoders = new CodecPool<>(() -> new PacketEncoder(member::settings, place.nonces()));
+  PacketSender(LocalNode localNode) {
+    runtime = localNode.runtime;
+    requireNodeNames = localNode.config().requireNodeNames();
+    measurements = localNode.measurements;
+    encoders = new CodecPool<>(() -> new PacketEncoder(localNode::settings, runtime.nonces()));
   }
 
   /**
@@ -38,7 +38,7 @@ final class PacketSender {
     var encoder = encoders.borrow();
     try {
       int length = encode(encoder, messages, crc, kind);
-      place.send(encoder.buffer(), length, to);
+      runtime.send(encoder.buffer(), length, to);
       measurements.packetSent(kind, messages.get(0), to, length);
     } finally {
       encoders.release(encoder);
@@ -55,7 +55,7 @@ final class PacketSender {
     var encoder = encoders.borrow();
     try {
       int length = encode(encoder, messages, crc, kind);
-      place.send(encoder.buffer(), length, to, name);
+      runtime.send(encoder.buffer(), length, to, name);
     } finally {
       encoders.release(encoder);
     }

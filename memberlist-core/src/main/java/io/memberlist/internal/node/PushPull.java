@@ -3,7 +3,7 @@ package io.memberlist.internal.node;
 import io.memberlist.Delegate;
 import io.memberlist.MergeDelegate;
 import io.memberlist.NameTakenException;
-import io.memberlist.internal.core.Core;
+import io.memberlist.internal.core.Protocol;
 import io.memberlist.internal.guard.Guard;
 import io.memberlist.internal.net.IpAddress;
 import io.memberlist.internal.table.PushPullChecks;
@@ -20,29 +20,29 @@ final class PushPull {
 
   private static final String MERGING = "merging a peer's state";
 
-  private final Member member;
-  private final Place place;
-  private final CoreRunner core;
+  private final LocalNode localNode;
+  private final NodeRuntime runtime;
+  private final ProtocolRunner runner;
   private final @Nullable Delegate delegate;
   private final @Nullable MergeDelegate mergeDelegate;
 
-  PushPull(Member member) {
-    this.member = member;
-    place = member.place;
-    core = member.core;
-    delegate = member.config().delegate();
-    mergeDelegate = member.config().merge();
+  PushPull(LocalNode localNode) {
+    this.localNode = localNode;
+    runtime = localNode.runtime;
+    runner = localNode.runner;
+    delegate = localNode.config().delegate();
+    mergeDelegate = localNode.config().merge();
   }
 
   /** The own state as it goes on the wire. */
   byte[] encodeLocal(boolean join) {
-    var records = core.view().records();
+    var records = runner.view().records();
     byte[] userState = delegate == null ? null : delegate.localState(join);
     Guard.restoreInterrupt(false);
     var bytes =
-        member.codec.encodePushPull(
+        localNode.codec.encodePushPull(
             join, records, userState == null || userState.length == 0 ? null : userState);
-    member.measurements.gauge(Metric.SIZE_LOCAL, bytes.length);
+    localNode.measurements.gauge(Metric.SIZE_LOCAL, bytes.length);
     return bytes;
   }
 
@@ -51,29 +51,30 @@ final class PushPull {
    * when the published view has it.
    */
   CompletableFuture<Boolean> merge(RemoteState received, boolean join) {
-    return Steps.of(
+    return Async.call(
         () -> {
           var remote = accepted(received, join);
           return join
               ? join(remote, false)
                   .thenApply(namesake -> namesake.isPresent() || takeUserState(remote, true))
-              : place
-                  .outside(core.ask((merging, now) -> merged(merging, remote, now)), MERGING)
+              : runtime
+                  .resumeOnWorker(
+                      runner.ask((protocol, now) -> merged(protocol, remote, now)), MERGING)
                   .thenApply(done -> takeUserState(remote, false));
         });
   }
 
-  private static boolean merged(Core merging, RemoteState remote, long now) {
-    merging.merge(remote, now);
+  private static boolean merged(Protocol protocol, RemoteState remote, long now) {
+    protocol.merge(remote, now);
     return true;
   }
 
   /** As {@link #merge}, for the answer to a join of this node; fails if its name is taken. */
   CompletableFuture<Meeting> join(RemoteState received) {
-    return Steps.of(
+    return Async.call(
         () -> {
           var remote = accepted(received, true);
-          var view = core.view();
+          var view = runner.view();
           return join(remote, true)
               .thenApply(
                   namesake -> {
@@ -89,11 +90,11 @@ final class PushPull {
   /** Who else has the own name, if anybody. */
   private CompletableFuture<Optional<NodeAddress>> join(RemoteState remote, boolean own) {
     CompletableFuture<Optional<NodeAddress>> decided =
-        core.command(
-            (joined, done, now) ->
-                joined.join(
-                    remote, own, taken -> core.finish(done, Optional.ofNullable(taken)), now));
-    return place.outside(decided, MERGING);
+        runner.command(
+            (protocol, done, now) ->
+                protocol.join(
+                    remote, own, taken -> runner.finish(done, Optional.ofNullable(taken)), now));
+    return runtime.resumeOnWorker(decided, MERGING);
   }
 
   private static StreamFailedException nameTaken(String name, NodeAddress holder) {
@@ -104,14 +105,15 @@ final class PushPull {
 
   /** What a peer sent, if its versions fit and the merge delegate does not object. */
   private RemoteState accepted(RemoteState received, boolean join) {
-    var remote = PushPullChecks.prepare(received, member.config());
-    var mismatch = PushPullChecks.verify(core.view(), remote);
+    var remote = PushPullChecks.prepare(received, localNode.config());
+    var mismatch = PushPullChecks.verify(runner.view(), remote);
     if (mismatch != null) {
       throw new StreamFailedException("incompatible protocol version", mismatch, true);
     }
     if (join && mergeDelegate != null) {
       try {
-        mergeDelegate.notifyMerge(PushPullChecks.mergeNodes(remote, place.instant(place.nanos())));
+        mergeDelegate.notifyMerge(
+            PushPullChecks.mergeNodes(remote, runtime.instant(runtime.nanos())));
       } catch (Throwable e) {
         throw StreamFailedException.vetoed(e);
       } finally {

@@ -3,7 +3,7 @@ package io.memberlist.internal.node;
 import io.memberlist.TrafficObserver.Kind;
 import io.memberlist.internal.codec.InboundFrame;
 import io.memberlist.internal.codec.StreamCodec;
-import io.memberlist.internal.node.Place.Conversation;
+import io.memberlist.internal.node.NodeRuntime.Conversation;
 import io.memberlist.internal.table.PushPullChecks.Meeting;
 import io.memberlist.internal.wire.MessageType;
 import io.memberlist.internal.wire.Ping;
@@ -23,18 +23,18 @@ import java.util.function.Function;
  */
 final class StreamClient {
 
-  private final Place place;
+  private final NodeRuntime runtime;
   private final Duration timeout;
   private final StreamCodec codec;
   private final PushPull pushPull;
   private final Measurements measurements;
 
-  StreamClient(Member member) {
-    place = member.place;
-    timeout = member.config().tcpTimeout();
-    codec = member.codec;
-    pushPull = member.pushPull;
-    measurements = member.measurements;
+  StreamClient(LocalNode localNode) {
+    runtime = localNode.runtime;
+    timeout = localNode.config().tcpTimeout();
+    codec = localNode.codec;
+    pushPull = localNode.pushPull;
+    measurements = localNode.measurements;
   }
 
   /** A regular push/pull with a peer. */
@@ -49,13 +49,13 @@ final class StreamClient {
 
   private <T> CompletableFuture<T> pushPull(
       Address to, boolean join, Function<RemoteState, CompletableFuture<T>> merging) {
-    long start = place.nanos();
+    long start = runtime.nanos();
     var asking =
         new Request<RemoteState>(to, Kind.EXCHANGE, Metric.MESSAGES_SENT_EXCHANGE) {
           @Override
           byte[] message() {
             measurements.count(Metric.TCP_CONNECT);
-            place.introduce(to, true);
+            runtime.introduce(to, true);
             return pushPull.encodeLocal(join);
           }
 
@@ -65,9 +65,9 @@ final class StreamClient {
           }
         };
     var merged =
-        Steps.of(
+        Async.call(
                 () -> {
-                  place.introduce(to, false);
+                  runtime.introduce(to, false);
                   return asking.hold(start + timeout.toNanos()).thenCompose(merging);
                 })
             .whenComplete(
@@ -76,8 +76,8 @@ final class StreamClient {
                         failure == null
                             ? Metric.PUSH_PULL_NODE_SUCCESS
                             : Metric.PUSH_PULL_NODE_FAILURE,
-                        place.nanos() - start));
-    return Steps.failingAs(merged, e -> StreamFailedException.of(to, e, true, timeout));
+                        runtime.nanos() - start));
+    return Async.mapFailure(merged, e -> StreamFailedException.of(to, e, true, timeout));
   }
 
   /** A user message; ends when it was handed to the operating system. */
@@ -98,7 +98,7 @@ final class StreamClient {
       public Boolean answer(InputStream in) {
         return true;
       }
-    }.hold(place.nanos() + timeout.toNanos());
+    }.hold(runtime.nanos() + timeout.toNanos());
   }
 
   /**
@@ -178,7 +178,7 @@ final class StreamClient {
 
     @Override
     public long deadline() {
-      return place.nanos() + timeout.toNanos();
+      return runtime.nanos() + timeout.toNanos();
     }
 
     @Override
@@ -200,8 +200,8 @@ final class StreamClient {
     }
 
     final CompletableFuture<T> hold(long dialDeadline) {
-      return Steps.failingAs(
-          place.dial(to, dialDeadline, this),
+      return Async.mapFailure(
+          runtime.dial(to, dialDeadline, this),
           e -> StreamFailedException.of(to, e, connected, timeout));
     }
   }

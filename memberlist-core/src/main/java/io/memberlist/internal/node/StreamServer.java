@@ -8,7 +8,7 @@ import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.log.LogText;
 import io.memberlist.internal.log.Logs;
 import io.memberlist.internal.log.RateLimitedLog;
-import io.memberlist.internal.node.Place.IncomingStream;
+import io.memberlist.internal.node.NodeRuntime.IncomingStream;
 import io.memberlist.internal.wire.Ack;
 import io.memberlist.internal.wire.MalformedMessageException;
 import io.memberlist.internal.wire.MalformedMessageException.Reason;
@@ -32,21 +32,21 @@ final class StreamServer {
 
   private static final CompletableFuture<Boolean> ENDED = CompletableFuture.completedFuture(true);
 
-  private final Member member;
-  private final Place place;
+  private final LocalNode localNode;
+  private final NodeRuntime runtime;
   private final Duration timeout;
   private final StreamCodec codec;
   private final Measurements measurements;
   private final Logs logs;
   private final AtomicInteger pushPulls = new AtomicInteger();
 
-  StreamServer(Member member) {
-    this.member = member;
-    place = member.place;
-    timeout = member.config().tcpTimeout();
-    codec = member.codec;
-    measurements = member.measurements;
-    logs = place.logs();
+  StreamServer(LocalNode localNode) {
+    this.localNode = localNode;
+    runtime = localNode.runtime;
+    timeout = localNode.config().tcpTimeout();
+    codec = localNode.codec;
+    measurements = localNode.measurements;
+    logs = runtime.logs();
   }
 
   /** Serves a stream; whoever has accepted it closes it at the end, which is never a failure. */
@@ -65,10 +65,10 @@ final class StreamServer {
       failed(stream, e);
       return ENDED;
     }
-    return Steps.of(() -> answer(stream, input, frame))
+    return Async.call(() -> answer(stream, input, frame))
         .exceptionally(
             e -> {
-              failed(stream, Steps.cause(e));
+              failed(stream, Async.cause(e));
               return true;
             });
   }
@@ -129,7 +129,7 @@ final class StreamServer {
 
   /** Logs and counts a failure that cannot be reported to the peer. */
   private void failed(IncomingStream stream, Throwable e) {
-    if (place.closed()) {
+    if (runtime.closed()) {
       return;
     }
     if (e instanceof MalformedMessageException malformed) {
@@ -172,7 +172,7 @@ final class StreamServer {
       var before = "Too many push/pulls at once, refused the one from ";
       log(logs.pushPull(), Level.ERROR, before, stream, "");
     } else {
-      end = Steps.of(() -> pushPull(stream, frame));
+      end = Async.call(() -> pushPull(stream, frame));
     }
     return end.whenComplete((done, e) -> pushPulls.decrementAndGet());
   }
@@ -182,11 +182,11 @@ final class StreamServer {
       throws IOException {
     var remote = frame.readPushPull();
     observe(Kind.EXCHANGE, null, stream, frame);
-    place.introduce(new Address(stream.remoteAddress(), null), true);
-    stream.deadline(place.nanos() + timeout.toNanos());
+    runtime.introduce(new Address(stream.remoteAddress(), null), true);
+    stream.deadline(runtime.nanos() + timeout.toNanos());
     measurements.count(Metric.MESSAGES_SENT_EXCHANGE);
-    var sent = send(stream, member.pushPull.encodeLocal(remote.join()));
-    return member
+    var sent = send(stream, localNode.pushPull.encodeLocal(remote.join()));
+    return localNode
         .pushPull
         .merge(remote, remote.join())
         .thenCombine(sent, (merged, nothing) -> merged);
@@ -196,7 +196,7 @@ final class StreamServer {
   private void user(IncomingStream stream, InboundFrame frame) throws IOException {
     var payload = frame.readUser();
     observe(Kind.APPLICATION, null, stream, frame);
-    var messages = member.messages;
+    var messages = localNode.messages;
     if (payload.length == 0 || messages == null) {
       return;
     }
@@ -214,10 +214,10 @@ final class StreamServer {
   private void ping(IncomingStream stream, InboundFrame frame) throws IOException {
     var ping = frame.readPing();
     observe(Kind.PING, ping.sourceNode(), stream, frame);
-    if (ping.node().isEmpty() || ping.node().equals(member.config().name())) {
+    if (ping.node().isEmpty() || ping.node().equals(localNode.config().name())) {
       measurements.count(Metric.MESSAGES_SENT_PROBE);
       send(stream, codec.encodeAck(new Ack(ping.seqNo(), null)));
-      if (ping.seqNo() == Ping.STAY && member.config().detection().crashEvidence()) {
+      if (ping.seqNo() == Ping.STAY && localNode.config().detection().crashEvidence()) {
         stream.stay();
       }
     } else {

@@ -31,10 +31,10 @@ public final class Watchdog {
 
   private final Activity core;
   private final DoubleSupplier packets;
-  private final Lane callbacks;
-  private final @Nullable Lane messages;
+  private final DeliveryQueue callbacks;
+  private final @Nullable DeliveryQueue messages;
   private final LongSupplier droppedPackets;
-  private final Place place;
+  private final NodeRuntime runtime;
   private final RateLimitedLog log;
   private final Map<String, Long> filling = new HashMap<>();
   private final Set<Code> logged = EnumSet.noneOf(Code.class);
@@ -50,24 +50,24 @@ public final class Watchdog {
   public Watchdog(
       Activity core,
       DoubleSupplier packets,
-      Lane callbacks,
-      @Nullable Lane messages,
+      DeliveryQueue callbacks,
+      @Nullable DeliveryQueue messages,
       LongSupplier droppedPackets,
-      Place place) {
+      NodeRuntime runtime) {
     this.core = core;
     this.packets = packets;
     this.callbacks = callbacks;
     this.messages = messages;
     this.droppedPackets = droppedPackets;
-    this.place = place;
-    this.log = place.logs().state();
+    this.runtime = runtime;
+    this.log = runtime.logs().state();
   }
 
   /** Asks the transport for lost packets, which may be too slow for {@link #problems}. */
   public void lookAtSocket() {
     long dropped = droppedPackets.getAsLong();
     synchronized (this) {
-      loss.update(dropped, place.nanos());
+      loss.update(dropped, runtime.nanos());
     }
   }
 
@@ -77,7 +77,7 @@ public final class Watchdog {
   }
 
   private synchronized List<Problem> news() {
-    var found = problems(place.nanos());
+    var found = problems(runtime.nanos());
     var news = found.stream().filter(problem -> !logged.contains(problem.code())).toList();
     logged.clear();
     found.forEach(problem -> logged.add(problem.code()));
@@ -98,7 +98,7 @@ public final class Watchdog {
         && (messages == null || isIdle(messages));
   }
 
-  private static boolean isIdle(Lane lane) {
+  private static boolean isIdle(DeliveryQueue lane) {
     return lane.size() == 0 && !lane.activity().goesOn();
   }
 
@@ -163,7 +163,7 @@ public final class Watchdog {
   }
 
   private Problem problem(Code code, String text, long since) {
-    return new Problem(code, text, place.instant(since));
+    return new Problem(code, text, runtime.instant(since));
   }
 
   private static String seconds(long nanos) {

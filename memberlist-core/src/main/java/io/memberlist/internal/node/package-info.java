@@ -3,8 +3,9 @@
  * push/pull, what is asked of the application and told to it, and the {@code Memberlist} that it
  * holds.
  *
- * <p>Start at {@link io.memberlist.internal.node.Member}; {@link io.memberlist.internal.node.Place}
- * is what it needs to live. May use everything but {@code driver}.
+ * <p>Start at {@link io.memberlist.internal.node.LocalNode}; {@link
+ * io.memberlist.internal.node.NodeRuntime} is what it needs to live. May use everything but {@code
+ * driver}.
  */
 @NullMarked
 package io.memberlist.internal.node;

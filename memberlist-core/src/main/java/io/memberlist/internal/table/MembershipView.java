@@ -67,7 +67,7 @@ public final class MembershipView {
     var own = table.find(self);
     numMembers = table.members();
     othersAlive = own != null && own.isMember() ? numMembers - 1 : numMembers;
-    this.members = new MemberList(table.edition(), () -> nodes(MemberRecord::isMember));
+    this.members = new MemberSnapshot(table.edition(), () -> nodes(MemberRecord::isMember));
   }
 
   /** A view of nothing. */

@@ -406,7 +406,7 @@ class AliveTest {
     node.learns(alive("test", 5, where, null));
     assertThat(node.output.packets).hasSize(1);
     assertThat(node.output.packets.get(0).to()).isEqualTo(where);
-    assertThat(WholeCore.messages(node.output.packets.get(0)))
+    assertThat(ProtocolFixture.messages(node.output.packets.get(0)))
         .containsExactly(new Dead(5, "test", "me"));
     node.pass(Duration.ofSeconds(1));
     node.learns(alive("test", 1, where, null));

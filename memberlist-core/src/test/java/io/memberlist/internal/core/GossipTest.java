@@ -2,7 +2,7 @@ package io.memberlist.internal.core;
 
 import static io.memberlist.internal.core.MembershipFixture.alive;
 import static io.memberlist.internal.core.MembershipFixture.bytes;
-import static io.memberlist.internal.core.WholeCore.messages;
+import static io.memberlist.internal.core.ProtocolFixture.messages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Config;
@@ -26,8 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Rounds every 10 ms; no probes, no state streams. */
 class GossipTest {
 
-  private static WholeCore gossiping(UnaryOperator<Config.Builder> settings) {
-    return WholeCore.quiet(c -> settings.apply(c.gossipInterval(Duration.ofMillis(10))));
+  private static ProtocolFixture gossiping(UnaryOperator<Config.Builder> settings) {
+    return ProtocolFixture.quiet(c -> settings.apply(c.gossipInterval(Duration.ofMillis(10))));
   }
 
   @Test
@@ -41,7 +41,7 @@ class GossipTest {
     assertThat(node.gossip()).noneMatch(packet -> packet.toName().equals("me"));
   }
 
-  private static Set<String> learned(WholeCore node, String receiver) {
+  private static Set<String> learned(ProtocolFixture node, String receiver) {
     var names = new TreeSet<String>();
     for (var packet : node.gossip()) {
       if (packet.toName().equals(receiver)) {
@@ -114,10 +114,10 @@ class GossipTest {
 
     node.passMillis(1000);
 
-    assertThat(node.core.queuedBroadcasts()).isZero();
+    assertThat(node.protocol.queuedBroadcasts()).isZero();
     assertThat(node.gossip()).hasSize(4).allMatch(packet -> messages(packet).size() == 2);
     assertThat(node.output.samples(Metric.GOSSIP)).hasSize(4);
-    assertThat(node.core.nextDeadline()).isEqualTo(Long.MAX_VALUE);
+    assertThat(node.protocol.nextDeadline()).isEqualTo(Long.MAX_VALUE);
   }
 
   @Test
@@ -127,22 +127,22 @@ class GossipTest {
 
     node.hears(alive("m2", 1));
 
-    assertThat(node.core.nextDeadline()).isEqualTo(node.start + millis(1010));
+    assertThat(node.protocol.nextDeadline()).isEqualTo(node.start + millis(1010));
   }
 
   @Test
   void aloneThereIsNobodyToGossipWith() {
     var node = gossiping(c -> c);
 
-    assertThat(node.core.queuedBroadcasts()).isEqualTo(1);
-    assertThat(node.core.nextDeadline()).isEqualTo(Long.MAX_VALUE);
+    assertThat(node.protocol.queuedBroadcasts()).isEqualTo(1);
+    assertThat(node.protocol.nextDeadline()).isEqualTo(Long.MAX_VALUE);
   }
 
   @Test
   void withoutFanOutThereIsNoGossip() {
     var node = gossiping(c -> c.gossipNodes(0)).knowing("m2");
 
-    assertThat(node.core.nextDeadline()).isEqualTo(Long.MAX_VALUE);
+    assertThat(node.protocol.nextDeadline()).isEqualTo(Long.MAX_VALUE);
   }
 
   @Test
@@ -150,7 +150,7 @@ class GossipTest {
     var node = gossiping(c -> c).knowing("m2").drained();
     node.hooks.broadcasts.add(bytes("hello"));
 
-    node.core.wake(node.now);
+    node.protocol.wake(node.now);
     node.passMillis(10);
 
     assertThat(messages(node.gossip().get(0)))
@@ -198,7 +198,7 @@ class GossipTest {
       node.hears(alive("node-" + i, 1));
     }
 
-    node.core.leave(() -> {}, node.now);
+    node.protocol.leave(() -> {}, node.now);
     node.passMillis(30);
 
     assertThat(node.gossip()).hasSize(3);
@@ -212,10 +212,10 @@ class GossipTest {
   void d36_copiesOfTheGoodbyeThatRideWithAcksDoNotCount() {
     var node = gossiping(c -> c.retransmitMult(2)).knowing("m2", "m3", "m4").drained();
     var done = new ArrayList<String>();
-    node.core.leave(() -> done.add("left"), node.now);
+    node.protocol.leave(() -> done.add("left"), node.now);
 
     for (int i = 0; i < 5; i++) {
-      node.hears(new Ping(i, "me", WholeCore.addressOf("m2"), "m2"));
+      node.hears(new Ping(i, "me", ProtocolFixture.addressOf("m2"), "m2"));
     }
 
     assertThat(done).isEmpty();
@@ -229,13 +229,13 @@ class GossipTest {
 
   @Test
   void withoutGossipTheGoodbyeIsSpreadByWhatItRidesWith() {
-    var node = WholeCore.quiet(c -> c.retransmitMult(2)).knowing("m2");
+    var node = ProtocolFixture.quiet(c -> c.retransmitMult(2)).knowing("m2");
     var done = new ArrayList<String>();
-    node.core.leave(() -> done.add("left"), node.now);
+    node.protocol.leave(() -> done.add("left"), node.now);
 
     node.drained();
-    node.hears(new Ping(1, "me", WholeCore.addressOf("m2"), "m2"));
-    node.hears(new Ping(2, "me", WholeCore.addressOf("m2"), "m2"));
+    node.hears(new Ping(1, "me", ProtocolFixture.addressOf("m2"), "m2"));
+    node.hears(new Ping(2, "me", ProtocolFixture.addressOf("m2"), "m2"));
 
     assertThat(done).hasSize(1);
   }
@@ -266,7 +266,7 @@ class GossipTest {
       node.hooks.broadcasts.add(new byte[] {1});
     }
 
-    node.core.wake(node.now);
+    node.protocol.wake(node.now);
     node.passMillis(10);
 
     assertThat(node.gossip()).extracting(p -> p.messages().size()).containsExactly(255, 45);
@@ -280,13 +280,13 @@ class GossipTest {
   void aStoppedCoreIsSilent() {
     var node = gossiping(c -> c).knowing("m2");
 
-    node.core.stop();
+    node.protocol.stop();
     node.hears(alive("m3", 1));
-    node.core.onTime(node.now + millis(10));
+    node.protocol.onTime(node.now + millis(10));
 
     assertThat(node.output.packets).isEmpty();
-    assertThat(node.core.nextDeadline()).isEqualTo(Long.MAX_VALUE);
-    assertThat(node.core.view().node("m3")).isEmpty();
-    assertThat(node.core.view().numMembers()).isEqualTo(2);
+    assertThat(node.protocol.nextDeadline()).isEqualTo(Long.MAX_VALUE);
+    assertThat(node.protocol.view().node("m3")).isEmpty();
+    assertThat(node.protocol.view().numMembers()).isEqualTo(2);
   }
 }

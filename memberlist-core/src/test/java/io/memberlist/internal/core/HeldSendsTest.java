@@ -11,10 +11,11 @@ import org.junit.jupiter.api.Test;
 /** A send call of a task of §10.1 waits, as it does in simulations: every 200 ms a probe. */
 class HeldSendsTest {
 
-  private final WholeCore node = WholeCore.probing(c -> c).knowing("m2", "m3", "m4", "m5");
+  private final ProtocolFixture node =
+      ProtocolFixture.probing(c -> c).knowing("m2", "m3", "m4", "m5");
 
   private String heldPing() {
-    node.core.holdSends();
+    node.protocol.holdSends();
     node.pass(Duration.ZERO);
     node.passMillis(2000);
     assertThat(node.output.packets).hasSize(1);
@@ -26,7 +27,7 @@ class HeldSendsTest {
   void aProbeGoesOnWhereItWasAndItsTimeIsOver() {
     var target = heldPing();
 
-    node.core.releaseSends(node.now);
+    node.protocol.releaseSends(node.now);
 
     assertThat(node.sent(IndirectPing.class)).hasSize(3);
     assertThat(node.output.streamPings).hasSize(1);
@@ -38,7 +39,7 @@ class HeldSendsTest {
   void theTickThatCameMeanwhileFollows() {
     heldPing();
 
-    node.core.releaseSends(node.now);
+    node.protocol.releaseSends(node.now);
     node.streamFails();
     node.pass(Duration.ZERO);
 
@@ -49,8 +50,8 @@ class HeldSendsTest {
   void aStepThatHasComeMeanwhileIsNotTakenByAStoppedCore() {
     heldPing();
 
-    node.core.stop();
-    node.core.releaseSends(node.now);
+    node.protocol.stop();
+    node.protocol.releaseSends(node.now);
 
     assertThat(node.output.packets).hasSize(1);
   }

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 /** How many lost members are remembered for rejoining (§21.1). */
 class LostMembersTest {
 
-  private static WholeCore rejoining(UnaryOperator<Config.Builder> settings) {
-    return WholeCore.quiet(
+  private static ProtocolFixture rejoining(UnaryOperator<Config.Builder> settings) {
+    return ProtocolFixture.quiet(
         c ->
             settings.apply(
                 c.rejoin(
@@ -30,11 +30,11 @@ class LostMembersTest {
   }
 
   /** Ends the last round, so that the next one can come. */
-  private static Rejoin round(WholeCore node) {
+  private static Rejoin round(ProtocolFixture node) {
     int before = node.output.rejoins.size();
     if (before > 0) {
       long id = node.output.rejoins.get(before - 1).streamId();
-      node.core.onStreamEnded(id, StreamResult.FAILURE, node.now);
+      node.protocol.onStreamEnded(id, StreamResult.FAILURE, node.now);
     }
     node.pass(Duration.ofSeconds(30));
     assertThat(node.output.rejoins).hasSize(before + 1);
@@ -43,9 +43,9 @@ class LostMembersTest {
 
   @Test
   void byDefaultThereIsNone() {
-    var node = WholeCore.quiet(c -> c).knowing("m2");
+    var node = ProtocolFixture.quiet(c -> c).knowing("m2");
 
-    assertThat(node.core.nextDeadline()).isEqualTo(Long.MAX_VALUE);
+    assertThat(node.protocol.nextDeadline()).isEqualTo(Long.MAX_VALUE);
   }
 
   @Test

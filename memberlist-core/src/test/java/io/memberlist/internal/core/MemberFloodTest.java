@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class MemberFloodTest {
   private static final int FLOOD = 20_000;
 
-  private final WholeCore node = WholeCore.probing(c -> c);
+  private final ProtocolFixture node = ProtocolFixture.probing(c -> c);
   private int announced;
 
   private void announce(int members) {
@@ -30,7 +30,7 @@ class MemberFloodTest {
   }
 
   private int othersASecondLater() {
-    return node.pass(Duration.ofSeconds(1)).core.view().allNodes().size() - 1;
+    return node.pass(Duration.ofSeconds(1)).protocol.view().allNodes().size() - 1;
   }
 
   @Test
@@ -47,10 +47,12 @@ class MemberFloodTest {
       }
     }
     assertThat(told)
-        .isEqualTo(new HashSet<>(node.core.view().members().stream().map(Node::name).toList()));
-    assertThat(node.core.view().missing()).isEmpty();
-    assertThat(node.core.queuedBroadcasts()).isLessThanOrEqualTo(1_001);
-    assertThat(node.output.packets).flatMap(WholeCore::messages).noneMatch(Dead.class::isInstance);
+        .isEqualTo(new HashSet<>(node.protocol.view().members().stream().map(Node::name).toList()));
+    assertThat(node.protocol.view().missing()).isEmpty();
+    assertThat(node.protocol.queuedBroadcasts()).isLessThanOrEqualTo(1_001);
+    assertThat(node.output.packets)
+        .flatMap(ProtocolFixture::messages)
+        .noneMatch(Dead.class::isInstance);
   }
 
   @Test
@@ -69,15 +71,15 @@ class MemberFloodTest {
     announce(FLOOD);
     node.knowing("m3", "m4", "m5");
 
-    node.core.onJoined(new PeerAddress("", WholeCore.addressOf("m3")), node.now);
+    node.protocol.onJoined(new PeerAddress("", ProtocolFixture.addressOf("m3")), node.now);
     node.hearsFrom("m4", new Ping(1, "me", null, ""));
     node.pass(Duration.ofSeconds(1));
 
-    assertThat(node.core.view().members())
+    assertThat(node.protocol.view().members())
         .map(Node::name)
         .contains("m2", "m3", "m4")
         .doesNotContain("m5");
-    assertThat(node.knowing("m5").core.view().node("m5")).as("announced again").isPresent();
+    assertThat(node.knowing("m5").protocol.view().node("m5")).as("announced again").isPresent();
   }
 
   @Test

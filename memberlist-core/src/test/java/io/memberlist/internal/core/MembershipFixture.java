@@ -33,7 +33,7 @@ final class MembershipFixture {
 
   final RecordingOutput output = new RecordingOutput();
   final FakeHooks hooks = new FakeHooks();
-  final Self self;
+  final ProtocolContext context;
   final RecordingRumours rumours;
   final TimerQueue timers;
   final MemberTable table;
@@ -43,24 +43,26 @@ final class MembershipFixture {
   long now = Duration.ofHours(100).toNanos();
 
   /** A node that was not announced yet. */
-  MembershipFixture(Core.Options options, UnaryOperator<Config.Builder> settings) {
+  MembershipFixture(Protocol.Options options, UnaryOperator<Config.Builder> settings) {
     this("me", OWN_ADDRESS, options, settings);
   }
 
   private MembershipFixture(
       String name,
       NodeAddress address,
-      Core.Options options,
+      Protocol.Options options,
       UnaryOperator<Config.Builder> settings) {
     var usual = Config.lan().name(name);
     usual.rejoin(usual.build().rejoin().withEnabled(true));
-    self = new Self(settings.apply(usual).build(), options, address, output, hooks, new Random(1));
-    table = self.table;
-    timers = self.timers;
-    health = self.health;
-    rumours = new RecordingRumours(self);
-    rejoin = new Rejoin(self, rumours, new PushPullScheduler(self));
-    membership = new Membership(self, rumours, rejoin);
+    context =
+        new ProtocolContext(
+            settings.apply(usual).build(), options, address, output, hooks, new Random(1));
+    table = context.table;
+    timers = context.timers;
+    health = context.health;
+    rumours = new RecordingRumours(context);
+    rejoin = new Rejoin(context, rumours, new PushPullScheduler(context));
+    membership = new Membership(context, rumours, rejoin);
   }
 
   /** A node with default settings that announced itself; nothing of that is left in the records. */
@@ -70,11 +72,11 @@ final class MembershipFixture {
 
   /** A node of another name and address that was not announced yet. */
   static MembershipFixture called(String name, NodeAddress address) {
-    return new MembershipFixture(name, address, Core.Options.DEFAULT, settings -> settings);
+    return new MembershipFixture(name, address, Protocol.Options.DEFAULT, settings -> settings);
   }
 
   static MembershipFixture node(UnaryOperator<Config.Builder> settings) {
-    var node = new MembershipFixture(Core.Options.DEFAULT, settings);
+    var node = new MembershipFixture(Protocol.Options.DEFAULT, settings);
     node.membership.announce(null, null, node.now);
     node.forgetRecords();
     return node;

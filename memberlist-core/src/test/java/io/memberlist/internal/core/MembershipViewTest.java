@@ -176,22 +176,22 @@ class MembershipViewTest {
 
   @Test
   void preloadedNodesAreSimplyThere() {
-    var warm = WholeCore.quiet(settings -> settings);
+    var warm = ProtocolFixture.quiet(settings -> settings);
     warm.output.events.clear();
     var infos =
         IntStream.range(0, 1000)
             .mapToObj(
                 i -> new NodeInfo("n" + i, addressOf("n" + i), null, MembershipFixture.VERSIONS))
             .toList();
-    int rumours = warm.core.queuedBroadcasts();
+    int rumours = warm.protocol.queuedBroadcasts();
 
-    warm.core.preload(infos, warm.now);
+    warm.protocol.preload(infos, warm.now);
 
-    assertThat(warm.core.view().numMembers()).isEqualTo(1001);
-    assertThat(warm.core.state().incarnation("n999")).isEqualTo(1);
+    assertThat(warm.protocol.view().numMembers()).isEqualTo(1001);
+    assertThat(warm.protocol.state().incarnation("n999")).isEqualTo(1);
     assertThat(warm.output.takeEvents()).isEmpty();
-    assertThat(warm.core.queuedBroadcasts()).isEqualTo(rumours);
-    assertThat(warm.core.state().info("n7")).isSameAs(infos.get(7));
+    assertThat(warm.protocol.queuedBroadcasts()).isEqualTo(rumours);
+    assertThat(warm.protocol.state().info("n7")).isSameAs(infos.get(7));
   }
 
   @Test

@@ -1,6 +1,6 @@
 package io.memberlist.internal.core;
 
-import static io.memberlist.internal.core.WholeCore.addressOf;
+import static io.memberlist.internal.core.ProtocolFixture.addressOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.NodeState;
@@ -19,7 +19,7 @@ class NameConflictCheckTest {
   private static final PushNodeState OTHER_ME = record("me", "elsewhere", NodeState.ALIVE);
   private static final PushNodeState PEER = record("peer", "peer", NodeState.ALIVE);
 
-  private final WholeCore node = WholeCore.quiet(c -> c);
+  private final ProtocolFixture node = ProtocolFixture.quiet(c -> c);
   private final List<String> endings = new ArrayList<>();
 
   private static PushNodeState record(String name, String place, NodeState state) {
@@ -29,7 +29,7 @@ class NameConflictCheckTest {
 
   private void joins(PushNodeState... answer) {
     node.output.takeEvents();
-    node.core.join(
+    node.protocol.join(
         new RemoteState(true, List.of(answer), null),
         true,
         namesake -> endings.add(Objects.toString(namesake, "joined")),
@@ -37,7 +37,7 @@ class NameConflictCheckTest {
   }
 
   private boolean knowsPeer() {
-    return node.core.view().node("peer").isPresent();
+    return node.protocol.view().node("peer").isPresent();
   }
 
   @Test
@@ -117,7 +117,7 @@ class NameConflictCheckTest {
   void whoWasThereFirstSaysWhoClaimsItsName() {
     node.output.logs.clear();
 
-    node.core.join(new RemoteState(true, List.of(OTHER_ME), null), false, at -> {}, node.now);
+    node.protocol.join(new RemoteState(true, List.of(OTHER_ME), null), false, at -> {}, node.now);
 
     assertThat(node.output.logs)
         .singleElement()
@@ -129,14 +129,14 @@ class NameConflictCheckTest {
   void aNodeGoesOnUnderAnotherNameAsLongAsNobodyKnowsIt() {
     node.output.takeEvents();
 
-    assertThat(node.core.rename("me", "me-2", node.now)).isTrue();
+    assertThat(node.protocol.rename("me", "me-2", node.now)).isTrue();
 
     assertThat(node.output.takeEvents()).containsExactly("LEAVE me", "REAP me", "JOIN me-2");
-    assertThat(node.core.view().members()).singleElement().extracting("name").isEqualTo("me-2");
-    assertThat(node.core.view().local().name()).isEqualTo("me-2");
+    assertThat(node.protocol.view().members()).singleElement().extracting("name").isEqualTo("me-2");
+    assertThat(node.protocol.view().local().name()).isEqualTo("me-2");
 
     node.knowing("friend");
-    assertThat(node.core.rename("me-2", "me-3", node.now)).isFalse();
-    assertThat(node.core.view().local().name()).isEqualTo("me-2");
+    assertThat(node.protocol.rename("me-2", "me-3", node.now)).isFalse();
+    assertThat(node.protocol.view().local().name()).isEqualTo("me-2");
   }
 }

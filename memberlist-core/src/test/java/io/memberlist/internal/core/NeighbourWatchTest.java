@@ -13,29 +13,29 @@ import org.junit.jupiter.api.Test;
 
 class NeighbourWatchTest {
 
-  private static WholeCore watching(String... names) {
+  private static ProtocolFixture watching(String... names) {
     var node =
-        WholeCore.probing(c -> c.detection(c.build().detection().withCrashEvidence(true)))
+        ProtocolFixture.probing(c -> c.detection(c.build().detection().withCrashEvidence(true)))
             .knowing(names);
     node.passMillis(0);
     return node;
   }
 
   /** Lets time pass in which everybody answers. */
-  private static void calm(WholeCore node, Duration time) {
+  private static void calm(ProtocolFixture node, Duration time) {
     long end = node.now + time.toNanos();
     int seen = 0;
     while (node.now < end) {
       node.passMillis(1);
       for (; seen < node.output.packets.size(); seen++) {
-        if (WholeCore.first(node.output.packets.get(seen)) instanceof Ping ping) {
+        if (ProtocolFixture.first(node.output.packets.get(seen)) instanceof Ping ping) {
           node.acks(ping);
         }
       }
     }
   }
 
-  private static List<String> watched(WholeCore node) {
+  private static List<String> watched(ProtocolFixture node) {
     return node.output.streamPings.stream()
         .filter(stream -> stream.ping().seqNo() == Ping.STAY)
         .map(RecordingOutput.StreamPing::peerName)
@@ -53,7 +53,7 @@ class NeighbourWatchTest {
 
   @Test
   void withoutCrashEvidenceThereIsNone() {
-    var node = WholeCore.probing(c -> c).knowing("m2");
+    var node = ProtocolFixture.probing(c -> c).knowing("m2");
 
     calm(node, Duration.ofSeconds(2));
 
@@ -126,7 +126,8 @@ class NeighbourWatchTest {
     node.hears(new Dead(1, "m2", "x"));
     calm(node, Duration.ofSeconds(1));
 
-    node.hears(new Alive(2, "m2", WholeCore.addressOf("m2"), null, new byte[] {1, 5, 2, 0, 0, 0}));
+    node.hears(
+        new Alive(2, "m2", ProtocolFixture.addressOf("m2"), null, new byte[] {1, 5, 2, 0, 0, 0}));
     calm(node, Duration.ofSeconds(1));
 
     assertThat(watched(node)).containsExactly("m2", "m2");

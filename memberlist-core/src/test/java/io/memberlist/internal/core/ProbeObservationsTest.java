@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
  */
 class ProbeObservationsTest {
 
-  private static WholeCore node(boolean crashEvidence) {
-    return WholeCore.random(
+  private static ProtocolFixture node(boolean crashEvidence) {
+    return ProtocolFixture.random(
         c ->
             c.detection(c.build().detection().withCrashEvidence(crashEvidence))
                 .pushPullInterval(Duration.ZERO));
@@ -30,13 +30,13 @@ class ProbeObservationsTest {
     node.nextPing();
     node.pass(Duration.ofMillis(600)).streamEnds(StreamResult.SUCCESS);
     node.pass(Duration.ofMillis(400));
-    assertThat(node.core.view().details("b").orElseThrow().streamOnly()).isTrue();
+    assertThat(node.protocol.view().details("b").orElseThrow().streamOnly()).isTrue();
     assertThat(node.output.gauge(Metric.MEMBERS_STREAM_ONLY)).isEqualTo(1);
 
     var next = node.sent(Ping.class);
     node.pass(Duration.ofMillis(1)).acks(next.get(next.size() - 1));
 
-    assertThat(node.core.view().details("b").orElseThrow().streamOnly()).isFalse();
+    assertThat(node.protocol.view().details("b").orElseThrow().streamOnly()).isFalse();
     assertThat(node.output.gauge(Metric.MEMBERS_STREAM_ONLY)).isZero();
   }
 
@@ -46,13 +46,13 @@ class ProbeObservationsTest {
     node.nextPing();
     node.pass(Duration.ofMillis(500)).streamEnds(StreamResult.FAILURE);
     node.pass(Duration.ofMillis(500));
-    assertThat(node.core.view().details("b").orElseThrow().failedProbes()).isEqualTo(1);
+    assertThat(node.protocol.view().details("b").orElseThrow().failedProbes()).isEqualTo(1);
 
     var pings = node.sent(Ping.class);
     node.pass(Duration.ofMillis(700)).acks(pings.get(pings.size() - 1));
 
-    assertThat(node.core.view().details("b").orElseThrow().failedProbes()).isZero();
-    assertThat(node.core.view().details("b").orElseThrow().lastAck()).isNull();
+    assertThat(node.protocol.view().details("b").orElseThrow().failedProbes()).isZero();
+    assertThat(node.protocol.view().details("b").orElseThrow().lastAck()).isNull();
   }
 
   @Test
@@ -66,7 +66,7 @@ class ProbeObservationsTest {
     node.pass(Duration.ofMillis(250));
 
     assertThat(node.state(victim)).isEqualTo(NodeState.DEAD);
-    assertThat(node.core.view().healthScore()).isZero();
+    assertThat(node.protocol.view().healthScore()).isZero();
   }
 
   @Test
@@ -79,14 +79,14 @@ class ProbeObservationsTest {
 
     assertThat(node.state(victim)).isEqualTo(NodeState.ALIVE);
     node.pass(Duration.ofMillis(500));
-    assertThat(node.core.view().details(victim).orElseThrow().suspicionDeadline())
+    assertThat(node.protocol.view().details(victim).orElseThrow().suspicionDeadline())
         .isEqualTo(node.hooks.instant(node.now + Duration.ofSeconds(24).toNanos()));
   }
 
   @Test
   void evidenceThatComesTooLateToBeCheckedCountsAsSilence() {
     var node =
-        WholeCore.random(
+        ProtocolFixture.random(
                 c ->
                     c.detection(c.build().detection().withCrashEvidence(true))
                         .pushPullInterval(Duration.ZERO)
@@ -97,7 +97,7 @@ class ProbeObservationsTest {
 
     node.streamEnds(StreamResult.REFUSED);
 
-    assertThat(node.core.view().details(victim).orElseThrow().suspicionDeadline())
+    assertThat(node.protocol.view().details(victim).orElseThrow().suspicionDeadline())
         .isEqualTo(node.hooks.instant(node.now + Duration.ofSeconds(24).toNanos()));
   }
 

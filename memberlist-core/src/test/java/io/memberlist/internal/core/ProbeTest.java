@@ -1,9 +1,9 @@
 package io.memberlist.internal.core;
 
 import static io.memberlist.internal.core.MembershipFixture.alive;
-import static io.memberlist.internal.core.WholeCore.addressOf;
-import static io.memberlist.internal.core.WholeCore.first;
-import static io.memberlist.internal.core.WholeCore.messages;
+import static io.memberlist.internal.core.ProtocolFixture.addressOf;
+import static io.memberlist.internal.core.ProtocolFixture.first;
+import static io.memberlist.internal.core.ProtocolFixture.messages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.NodeState;
@@ -29,7 +29,7 @@ class ProbeTest {
 
   @Test
   void probe_01_anAckEndsTheProbe() {
-    var node = WholeCore.probing(c -> c).knowing("m2");
+    var node = ProtocolFixture.probing(c -> c).knowing("m2");
 
     node.pass(Duration.ZERO);
     node.passMillis(3);
@@ -52,7 +52,7 @@ class ProbeTest {
     assertThat(node.health()).isZero();
     assertThat(node.output.samples(Metric.PROBE_RTT)).containsExactly(millis(3));
     assertThat(node.output.samples(Metric.PROBE_NODE)).containsExactly(millis(3));
-    assertThat(node.core.view().node("m2").orElseThrow().lastRtt()).isEqualTo(ofMillis(3));
+    assertThat(node.protocol.view().node("m2").orElseThrow().lastRtt()).isEqualTo(ofMillis(3));
     var complete = (MemberEvent.PingComplete) node.output.events.get(0);
     assertThat(complete.rtt()).isEqualTo(ofMillis(3));
     assertThat(complete.payload()).containsExactly(7);
@@ -60,18 +60,21 @@ class ProbeTest {
 
   @Test
   void def_23_def_49_aRoundTripTimeIsNeverBelowOneNanosecond() {
-    var node = WholeCore.probing(c -> c).knowing("m2");
+    var node = ProtocolFixture.probing(c -> c).knowing("m2");
 
     node.pass(Duration.ZERO);
-    node.core.onMessage(
-        new Ack(1, null), WholeCore.SOMEWHERE, node.now - 5, node.now); // clocks of two threads
+    node.protocol.onMessage(
+        new Ack(1, null),
+        ProtocolFixture.SOMEWHERE,
+        node.now - 5,
+        node.now); // clocks of two threads
 
     assertThat(node.output.samples(Metric.PROBE_RTT)).containsExactly(1L);
   }
 
   @Test
   void probe_02_aNodeWithoutVersionsIsProbedAsWell() {
-    var node = WholeCore.probing(c -> c).knowingOfVersion(0, "m2");
+    var node = ProtocolFixture.probing(c -> c).knowingOfVersion(0, "m2");
 
     node.acks(node.awaitPing("m2"));
 
@@ -81,7 +84,7 @@ class ProbeTest {
 
   @Test
   void probe_03_withoutAnAckTheOthersAreAskedAndThenTheNodeIsSuspected() {
-    var node = WholeCore.probing(c -> c).knowing("m2", "m3", "m4");
+    var node = ProtocolFixture.probing(c -> c).knowing("m2", "m3", "m4");
 
     var ping = node.awaitPing("m4");
     node.passMillis(9);
@@ -110,7 +113,7 @@ class ProbeTest {
 
   @Test
   void aLateOrRelayedAckSavesTheNodeButSaysNothingAboutTheRoundTrip() {
-    var node = WholeCore.probing(c -> c).knowing("m2", "m4");
+    var node = ProtocolFixture.probing(c -> c).knowing("m2", "m4");
 
     var ping = node.awaitPing("m4");
     int measured = node.output.samples(Metric.PROBE_RTT).size();
@@ -129,7 +132,7 @@ class ProbeTest {
   @ParameterizedTest
   @CsvSource({"5,true", "4,false"})
   void probe_04_aSuspectIsToldWithItsPing(int version, boolean crc) {
-    var node = WholeCore.probing(c -> c).knowingOfVersion(version, "m2");
+    var node = ProtocolFixture.probing(c -> c).knowingOfVersion(version, "m2");
     node.hears(new Suspect(1, "m2", "x"));
 
     node.pass(Duration.ZERO);
@@ -142,14 +145,14 @@ class ProbeTest {
 
   @Test
   void probe_04_ref_05_whoIsToldSoObjectsWithoutARoundOfGossip() {
-    var accused = WholeCore.quiet(c -> c).drained();
+    var accused = ProtocolFixture.quiet(c -> c).drained();
 
-    accused.hears(new Ping(1, "me", WholeCore.SOMEWHERE, "m1"));
+    accused.hears(new Ping(1, "me", ProtocolFixture.SOMEWHERE, "m1"));
     accused.hears(new Suspect(1, "me", "m1"));
 
     assertThat(accused.sent(Ack.class)).extracting(Ack::seqNo).containsExactly(1);
-    assertThat(accused.core.queuedBroadcasts()).isEqualTo(1);
-    accused.hears(new Ping(2, "me", WholeCore.SOMEWHERE, "m1"));
+    assertThat(accused.protocol.queuedBroadcasts()).isEqualTo(1);
+    accused.hears(new Ping(2, "me", ProtocolFixture.SOMEWHERE, "m1"));
     var refutation = (Alive) messages(accused.output.packets.get(1)).get(1);
     assertThat(refutation.incarnation()).isEqualTo(2);
     assertThat(refutation.node()).isEqualTo("me");
@@ -157,7 +160,7 @@ class ProbeTest {
 
   @Test
   void probe_05_whoDoesNotAnswerDiesAfterTheSuspicionTime() {
-    var node = WholeCore.probing(c -> c.suspicionMult(5).disableTcpPings(true)).knowing("m4");
+    var node = ProtocolFixture.probing(c -> c.suspicionMult(5).disableTcpPings(true)).knowing("m4");
 
     node.awaitPing("m4");
     node.passMillis(200);
@@ -172,7 +175,7 @@ class ProbeTest {
 
   @Test
   void probe_06_health_03_aDegradedNodeWaitsLongerAndAllNacksCostNothing() {
-    var node = WholeCore.probing(c -> c).knowing("m2", "m3", "m4");
+    var node = ProtocolFixture.probing(c -> c).knowing("m2", "m3", "m4");
     var ping = node.awaitPing("m4");
     node.acks(ping);
     node.degraded();
@@ -196,7 +199,7 @@ class ProbeTest {
 
   @Test
   void probe_07_health_03_anAnswerHeals() {
-    var node = WholeCore.probing(c -> c).knowing("m2").degraded();
+    var node = ProtocolFixture.probing(c -> c).knowing("m2").degraded();
 
     node.pass(Duration.ZERO);
     assertThat(node.health()).isEqualTo(1);
@@ -209,7 +212,7 @@ class ProbeTest {
 
   @Test
   void probe_08_health_03_eachMissingNackCostsAPoint() {
-    var node = WholeCore.probing(c -> c).knowing("m2", "m3", "m4");
+    var node = ProtocolFixture.probing(c -> c).knowing("m2", "m3", "m4");
 
     var ping = node.awaitPing("m4");
     node.passMillis(10);
@@ -224,7 +227,7 @@ class ProbeTest {
 
   @Test
   void moreNacksThanHelpersDoNotHeal() {
-    var node = WholeCore.probing(c -> c).knowing("m2", "m4");
+    var node = ProtocolFixture.probing(c -> c).knowing("m2", "m4");
     node.acks(node.awaitPing("m4"));
     node.degraded();
 
@@ -241,7 +244,7 @@ class ProbeTest {
 
   @Test
   void probe_09_health_03_withoutAnyExpectedNackAFailureCostsAPoint() {
-    var node = WholeCore.probing(c -> c).knowingOfVersion(0, "m2", "m3", "m4");
+    var node = ProtocolFixture.probing(c -> c).knowingOfVersion(0, "m2", "m3", "m4");
 
     node.awaitPing("m4");
     node.passMillis(200);
@@ -254,7 +257,7 @@ class ProbeTest {
 
   @Test
   void probe_10_def_51_whoAnswersAStreamStaysAlive() {
-    var node = WholeCore.probing(c -> c).knowing("m2", "m3", "m4");
+    var node = ProtocolFixture.probing(c -> c).knowing("m2", "m3", "m4");
 
     var ping = node.awaitPing("m4");
     node.passMillis(10);
@@ -262,7 +265,7 @@ class ProbeTest {
     assertThat(stream.peer()).isEqualTo(addressOf("m4"));
     assertThat(stream.ping()).isEqualTo(ping);
     assertThat(stream.deadline()).isEqualTo(node.now + millis(190));
-    node.core.onStreamEnded(stream.streamId(), StreamResult.SUCCESS, node.now);
+    node.protocol.onStreamEnded(stream.streamId(), StreamResult.SUCCESS, node.now);
     node.passMillis(190);
 
     assertThat(node.state("m4")).isEqualTo(NodeState.ALIVE);
@@ -279,21 +282,21 @@ class ProbeTest {
 
   @Test
   void probe_10_theVerdictWaitsForTheStream() {
-    var node = WholeCore.probing(c -> c).knowing("m2", "m4");
+    var node = ProtocolFixture.probing(c -> c).knowing("m2", "m4");
 
     node.awaitPing("m4");
     node.passMillis(10);
     var stream = node.output.streamPings.get(0).streamId();
     node.passMillis(195);
     assertThat(node.state("m4")).isEqualTo(NodeState.ALIVE);
-    node.core.onStreamEnded(stream, StreamResult.FAILURE, node.now);
+    node.protocol.onStreamEnded(stream, StreamResult.FAILURE, node.now);
 
     assertThat(node.state("m4")).isEqualTo(NodeState.SUSPECT);
   }
 
   @Test
   void probe_11_withoutStreamPingsThereIsNone() {
-    var node = WholeCore.probing(c -> c.disableTcpPings(true)).knowing("m2", "m3", "m4");
+    var node = ProtocolFixture.probing(c -> c.disableTcpPings(true)).knowing("m2", "m3", "m4");
 
     node.awaitPing("m4");
     node.passMillis(200);
@@ -305,7 +308,7 @@ class ProbeTest {
 
   @Test
   void probe_12_whoDoesNotUnderstandStreamPingsGetsNone() {
-    var node = WholeCore.probing(c -> c).knowing("m2").knowingOfVersion(2, "m4");
+    var node = ProtocolFixture.probing(c -> c).knowing("m2").knowingOfVersion(2, "m4");
 
     node.awaitPing("m4");
     node.passMillis(200);
@@ -318,7 +321,7 @@ class ProbeTest {
   @CsvSource({"m4,0", "other,1"})
   void probe_13_streamPingsCanBeSwitchedOffForOneNode(String without, int expected) {
     var node =
-        WholeCore.probing(c -> c.disableTcpPingsForNode(without::equals)).knowing("m2", "m4");
+        ProtocolFixture.probing(c -> c.disableTcpPingsForNode(without::equals)).knowing("m2", "m4");
 
     node.awaitPing("m4");
     node.passMillis(10);
@@ -329,7 +332,7 @@ class ProbeTest {
   @Test
   void probe_13_aPredicateThatFailsChangesNothing() {
     var node =
-        WholeCore.probing(
+        ProtocolFixture.probing(
                 c ->
                     c.disableTcpPingsForNode(
                         name -> {
@@ -347,7 +350,7 @@ class ProbeTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
   void probe_15_frm_09_def_63_theOnlyHelperIsAlwaysFound(long rounds) {
-    var node = WholeCore.probing(c -> c).knowing("m2", "m4");
+    var node = ProtocolFixture.probing(c -> c).knowing("m2", "m4");
     for (long i = 0; i < rounds; i++) {
       node.acks(node.awaitPing("m4"));
     }
@@ -360,7 +363,7 @@ class ProbeTest {
 
   @Test
   void whatThisNodeCannotSendIsNobodysFault() {
-    var node = WholeCore.probing(c -> c).knowing("m2", "m4").degraded();
+    var node = ProtocolFixture.probing(c -> c).knowing("m2", "m4").degraded();
     node.output.sendResult = SendResult.LOCAL_FAILURE;
 
     node.passMillis(1000);
@@ -373,7 +376,7 @@ class ProbeTest {
 
   @Test
   void pp_04_def_42_whatTheNetworkRefusesIsAsGoodAsLost() {
-    var node = WholeCore.probing(c -> c.disableTcpPings(true)).knowing("m2", "m4");
+    var node = ProtocolFixture.probing(c -> c.disableTcpPings(true)).knowing("m2", "m4");
     node.output.sendResult = SendResult.REMOTE_FAILURE;
 
     node.pass(Duration.ZERO);
@@ -385,7 +388,7 @@ class ProbeTest {
 
   @Test
   void def_12_d38_theStreamGetsAWholeProbeTimeoutAlsoIfTheIntervalIsShorter() {
-    var node = WholeCore.probing(c -> c.probeTimeout(ofMillis(500))).knowing("m2", "m4");
+    var node = ProtocolFixture.probing(c -> c.probeTimeout(ofMillis(500))).knowing("m2", "m4");
 
     node.awaitPing("m4");
     node.passMillis(200);
@@ -394,13 +397,13 @@ class ProbeTest {
     assertThat(stream.deadline()).isEqualTo(node.now + millis(500));
     assertThat(node.sent(IndirectPing.class)).hasSize(1);
     assertThat(node.state("m4")).isEqualTo(NodeState.ALIVE);
-    node.core.onStreamEnded(stream.streamId(), StreamResult.FAILURE, node.now);
+    node.protocol.onStreamEnded(stream.streamId(), StreamResult.FAILURE, node.now);
     assertThat(node.state("m4")).isEqualTo(NodeState.SUSPECT);
   }
 
   @Test
   void d18_def_30_whoHasTakenTheNameOverMeanwhileIsNotAccused() {
-    var node = WholeCore.probing(c -> c.disableTcpPings(true)).knowing("m2", "m4");
+    var node = ProtocolFixture.probing(c -> c.disableTcpPings(true)).knowing("m2", "m4");
 
     node.awaitPing("m4");
     node.hears(new Dead(1, "m4", "m4"));
@@ -412,7 +415,7 @@ class ProbeTest {
 
   @Test
   void whoHasAnnouncedItselfAnewMeanwhileIsNotAccused() {
-    var node = WholeCore.probing(c -> c.disableTcpPings(true)).knowing("m2", "m4");
+    var node = ProtocolFixture.probing(c -> c.disableTcpPings(true)).knowing("m2", "m4");
 
     node.awaitPing("m4");
     node.hears(alive("m4", 2));
@@ -421,20 +424,20 @@ class ProbeTest {
     assertThat(node.state("m4")).isEqualTo(NodeState.ALIVE);
   }
 
-  private static WholeCore refused(boolean evidence) {
+  private static ProtocolFixture refused(boolean evidence) {
     var node =
-        WholeCore.probing(c -> c.detection(c.build().detection().withCrashEvidence(evidence)))
+        ProtocolFixture.probing(c -> c.detection(c.build().detection().withCrashEvidence(evidence)))
             .knowing("m2", "m4", "m5");
     refuse(node);
     return node;
   }
 
   /** Lets the next probe of m4 go unanswered until its machine refuses the stream. */
-  private static Ping refuse(WholeCore node) {
+  private static Ping refuse(ProtocolFixture node) {
     var ping = node.awaitPing("m4");
     node.passMillis(10);
     int last = node.output.streamPings.size() - 1;
-    node.core.onStreamEnded(
+    node.protocol.onStreamEnded(
         node.output.streamPings.get(last).streamId(), StreamResult.REFUSED, node.now);
     return ping;
   }
@@ -452,7 +455,7 @@ class ProbeTest {
 
     assertThat(without.state("m4")).isEqualTo(NodeState.ALIVE);
     assertThat(with.state("m4")).isEqualTo(NodeState.DEAD);
-    var sent = with.output.packets.stream().skip(before).map(WholeCore::first).toList();
+    var sent = with.output.packets.stream().skip(before).map(ProtocolFixture::first).toList();
     assertThat(sent).filteredOn(Ping.class::isInstance).hasSize(6);
     assertThat(sent).filteredOn(Dead.class::isInstance).as("m2 and m5 are told").hasSize(2);
     assertThat(with.health()).as("the refusal came through the network").isZero();
@@ -463,7 +466,7 @@ class ProbeTest {
   @Test
   void whoAnswersInSpiteOfARefusalIsAliveAndNotSuspectedForOneAgain() {
     var node =
-        WholeCore.probing(c -> c.detection(c.build().detection().withCrashEvidence(true)))
+        ProtocolFixture.probing(c -> c.detection(c.build().detection().withCrashEvidence(true)))
             .knowing("m2", "m4", "m5");
     var ping = refuse(node);
     node.passMillis(3);
@@ -479,12 +482,12 @@ class ProbeTest {
 
   @Test
   void def_44_d39_aProcessThatWasStoppedAccusesNobody() {
-    var node = WholeCore.probing(c -> c.disableTcpPings(true)).knowing("m2", "m4").degraded();
+    var node = ProtocolFixture.probing(c -> c.disableTcpPings(true)).knowing("m2", "m4").degraded();
 
     node.awaitPing("m4");
     int score = node.health();
     node.now += millis(60_000);
-    node.core.onTime(node.now);
+    node.protocol.onTime(node.now);
 
     assertThat(node.state("m4")).isEqualTo(NodeState.ALIVE);
     assertThat(node.state("m2")).isEqualTo(NodeState.ALIVE);
@@ -494,7 +497,7 @@ class ProbeTest {
 
   @Test
   void rumoursRideAlongWithAPing() {
-    var node = WholeCore.probing(c -> c).drained();
+    var node = ProtocolFixture.probing(c -> c).drained();
     node.hears(alive("m2", 1));
 
     node.pass(Duration.ZERO);

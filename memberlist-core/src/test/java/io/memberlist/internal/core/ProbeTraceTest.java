@@ -17,13 +17,13 @@ import org.junit.jupiter.api.Test;
 /** What an observer is told of probes: 10 ms for the direct ping, 200 ms for all. */
 class ProbeTraceTest {
 
-  private static WholeCore observed(String... members) {
-    var node = WholeCore.probing(c -> c).knowing(members);
+  private static ProtocolFixture observed(String... members) {
+    var node = ProtocolFixture.probing(c -> c).knowing(members);
     node.output.observed = true;
     return node;
   }
 
-  private static ProbeTrace last(WholeCore node) {
+  private static ProbeTrace last(ProtocolFixture node) {
     return node.output.traces.get(node.output.traces.size() - 1);
   }
 
@@ -74,7 +74,7 @@ class ProbeTraceTest {
     stream.awaitPing("m4");
     stream.passMillis(10);
     var id = stream.output.streamPings.get(0).streamId();
-    stream.core.onStreamEnded(id, StreamResult.SUCCESS, stream.now);
+    stream.protocol.onStreamEnded(id, StreamResult.SUCCESS, stream.now);
     stream.passMillis(190);
     assertThat(last(stream).outcome()).isEqualTo(Outcome.REACHED_BY_STREAM);
   }
@@ -92,7 +92,7 @@ class ProbeTraceTest {
 
   @Test
   void withoutAnObserverNothingIsTold() {
-    var node = WholeCore.probing(c -> c).knowing("m2");
+    var node = ProtocolFixture.probing(c -> c).knowing("m2");
 
     node.acks(node.awaitPing("m2"));
 

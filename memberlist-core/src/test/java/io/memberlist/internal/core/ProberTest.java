@@ -16,14 +16,14 @@ import org.junit.jupiter.api.Test;
 class ProberTest {
 
   /** Answers every ping at once for so many ticks; names in the order of probing. */
-  private static List<String> probed(WholeCore node, int ticks) {
+  private static List<String> probed(ProtocolFixture node, int ticks) {
     var names = new ArrayList<String>();
     for (int i = 0; i < ticks; i++) {
       int before = node.output.packets.size();
       node.pass(Duration.ZERO);
       for (var packet :
           List.copyOf(node.output.packets).subList(before, node.output.packets.size())) {
-        if (WholeCore.first(packet) instanceof Ping ping) {
+        if (ProtocolFixture.first(packet) instanceof Ping ping) {
           names.add(ping.node());
           node.acks(ping);
         }
@@ -36,7 +36,7 @@ class ProberTest {
 
   @Test
   void everybodyIsProbedOncePerRound() {
-    var node = WholeCore.probing(c -> c).knowing("m2", "m3", "m4", "m5", "m6");
+    var node = ProtocolFixture.probing(c -> c).knowing("m2", "m3", "m4", "m5", "m6");
 
     var names = probed(node, 50);
 
@@ -48,7 +48,7 @@ class ProberTest {
 
   @Test
   void roundsDifferInTheirOrder() {
-    var node = WholeCore.probing(c -> c).knowing("m2", "m3", "m4", "m5", "m6");
+    var node = ProtocolFixture.probing(c -> c).knowing("m2", "m3", "m4", "m5", "m6");
 
     var names = probed(node, 50);
 
@@ -61,14 +61,14 @@ class ProberTest {
 
   @Test
   void d14_inAClusterOfTwoNoTickIsWasted() {
-    var node = WholeCore.probing(c -> c).knowing("m2");
+    var node = ProtocolFixture.probing(c -> c).knowing("m2");
 
     assertThat(probed(node, 10)).hasSize(10).containsOnly("m2");
   }
 
   @Test
   void probe_16_def_58_neitherTheOwnNodeNorDeadNorLeftOnesAreProbed() {
-    var node = WholeCore.probing(c -> c).knowing("m2", "dead", "left");
+    var node = ProtocolFixture.probing(c -> c).knowing("m2", "dead", "left");
     node.hears(new Dead(1, "dead", "m2"));
     node.hears(new Dead(1, "left", "left"));
 
@@ -77,7 +77,7 @@ class ProberTest {
 
   @Test
   void probe_16_aTickWithNobodyToProbeEndsWithoutAPing() {
-    var node = WholeCore.probing(c -> c).knowing("dead");
+    var node = ProtocolFixture.probing(c -> c).knowing("dead");
     node.hears(new Dead(1, "dead", "x"));
 
     assertThat(probed(node, 10)).isEmpty();
@@ -86,19 +86,19 @@ class ProberTest {
 
   @Test
   void withoutAnIntervalNobodyIsProbed() {
-    var node = WholeCore.quiet(c -> c).knowing("m2");
+    var node = ProtocolFixture.quiet(c -> c).knowing("m2");
 
-    assertThat(node.core.nextDeadline()).isEqualTo(Long.MAX_VALUE);
+    assertThat(node.protocol.nextDeadline()).isEqualTo(Long.MAX_VALUE);
   }
 
   @Test
   void aProbeSwallowsTicksOfWhichOneIsMadeUpFor() {
-    var node = WholeCore.probing(c -> c.disableTcpPings(true)).knowing("m2", "m3").degraded();
+    var node = ProtocolFixture.probing(c -> c.disableTcpPings(true)).knowing("m2", "m3").degraded();
     var times = new ArrayList<Long>();
     for (int before = 0; times.size() < 2; ) {
       node.passMillis(1);
       for (; before < node.output.packets.size(); before++) {
-        if (WholeCore.first(node.output.packets.get(before)) instanceof Ping) {
+        if (ProtocolFixture.first(node.output.packets.get(before)) instanceof Ping) {
           times.add(node.sinceStart().toMillis());
         }
       }
@@ -110,9 +110,9 @@ class ProberTest {
 
   @Test
   void def_11_d34_whoseAddressAnotherNodeClaimsIsProbedNext() {
-    var node = WholeCore.probing(c -> c).knowing("m2", "m3", "m4", "m5", "m6");
+    var node = ProtocolFixture.probing(c -> c).knowing("m2", "m3", "m4", "m5", "m6");
     probed(node, 2);
-    var contested = WholeCore.addressOf("m4");
+    var contested = ProtocolFixture.addressOf("m4");
 
     node.hears(alive("newcomer", 1, contested, null));
 
@@ -121,7 +121,7 @@ class ProberTest {
 
   @Test
   void onlyAMissedAckCallsForACheckOfTheOwnAddress() {
-    var node = WholeCore.probing(c -> c).knowing("m2");
+    var node = ProtocolFixture.probing(c -> c).knowing("m2");
     node.acks(node.nextPing());
     node.nextPing();
     assertThat(node.output.missedAcks).isZero();
@@ -133,9 +133,9 @@ class ProberTest {
 
   @Test
   void aLoneNodeSleepsUntilItMeetsAnotherAndThenKeepsItsRhythm() {
-    var node = WholeCore.probing(c -> c.probeInterval(Duration.ofSeconds(1)));
+    var node = ProtocolFixture.probing(c -> c.probeInterval(Duration.ofSeconds(1)));
     node.passMillis(10_300);
-    assertThat(node.core.nextDeadline()).isEqualTo(Long.MAX_VALUE);
+    assertThat(node.protocol.nextDeadline()).isEqualTo(Long.MAX_VALUE);
 
     node.knowing("m2").awaitPing("m2");
 

@@ -19,10 +19,10 @@ class PromptRefutationTest {
   /** Anything that changes nothing here. */
   private static final Message ANYTHING = new Ack(4711, null);
 
-  private final WholeCore node = node(true);
+  private final ProtocolFixture node = node(true);
 
-  private static WholeCore node(boolean enabled) {
-    return WholeCore.quiet(c -> c.detection(set -> set.withPromptRefutation(enabled)))
+  private static ProtocolFixture node(boolean enabled) {
+    return ProtocolFixture.quiet(c -> c.detection(set -> set.withPromptRefutation(enabled)))
         .knowing("b", "c");
   }
 
@@ -30,9 +30,9 @@ class PromptRefutationTest {
   private List<Message> toldTo(String name) {
     var told =
         node.output.packets.stream()
-            .filter(packet -> packet.to().equals(WholeCore.addressOf(name)))
+            .filter(packet -> packet.to().equals(ProtocolFixture.addressOf(name)))
             .filter(packet -> packet.toName().equals(name))
-            .flatMap(packet -> WholeCore.messages(packet).stream())
+            .flatMap(packet -> ProtocolFixture.messages(packet).stream())
             .toList();
     node.output.packets.clear();
     return told;
@@ -61,7 +61,7 @@ class PromptRefutationTest {
   /** Q1: Go nodes that are bound to all addresses announce theirs in 16 bytes. */
   @Test
   void theFormInWhichAnAddressWasAnnouncedDoesNotMatter() {
-    node.hears(new Alive(1, "d", WholeCore.addressOf("d").mapped(), null, new byte[0]))
+    node.hears(new Alive(1, "d", ProtocolFixture.addressOf("d").mapped(), null, new byte[0]))
         .hears(new Suspect(1, "d", "c"))
         .hears(alive("b", 3));
 
@@ -75,7 +75,7 @@ class PromptRefutationTest {
   @Test
   void ofSeveralAtOneAddressTheOneThatWasThereLastIsMeant() {
     node.hears(new Dead(1, "b", "x"))
-        .hears(new Alive(1, "new", WholeCore.addressOf("b"), null, new byte[0]))
+        .hears(new Alive(1, "new", ProtocolFixture.addressOf("b"), null, new byte[0]))
         .hears(new Suspect(1, "new", "x"))
         .hearsFrom("b", ANYTHING);
 
@@ -122,7 +122,7 @@ class PromptRefutationTest {
   @Test
   void aNewNodeAtTheAddressOfADeadOneIsToldNothing() {
     node.hears(new Dead(1, "b", "c"))
-        .hears(new Alive(1, "new", WholeCore.addressOf("b"), null, new byte[0]));
+        .hears(new Alive(1, "new", ProtocolFixture.addressOf("b"), null, new byte[0]));
 
     node.hearsFrom("b", ANYTHING);
 
@@ -182,7 +182,7 @@ class PromptRefutationTest {
   @Test
   void whoHasLeftTellsNobody() {
     node.hears(new Suspect(1, "b", "c"));
-    node.core.leave(() -> {}, node.now);
+    node.protocol.leave(() -> {}, node.now);
     node.output.packets.clear();
 
     node.hearsFrom("b", ANYTHING).hearsFrom("b", new Suspect(1, "me", "b"));

@@ -152,11 +152,11 @@ class PruningTest {
     node.forgetRecords();
     assertThat(node.missing()).containsExactly("test1");
 
-    assertThat(node.membership.forget("test1")).isEqualTo(Core.Forgotten.DONE);
-    assertThat(node.membership.forget("test2")).isEqualTo(Core.Forgotten.DONE);
-    assertThat(node.membership.forget("test3")).isEqualTo(Core.Forgotten.REFUSED);
-    assertThat(node.membership.forget("me")).isEqualTo(Core.Forgotten.REFUSED);
-    assertThat(node.membership.forget("nobody")).isEqualTo(Core.Forgotten.UNKNOWN);
+    assertThat(node.membership.forget("test1")).isEqualTo(Protocol.Forgotten.DONE);
+    assertThat(node.membership.forget("test2")).isEqualTo(Protocol.Forgotten.DONE);
+    assertThat(node.membership.forget("test3")).isEqualTo(Protocol.Forgotten.REFUSED);
+    assertThat(node.membership.forget("me")).isEqualTo(Protocol.Forgotten.REFUSED);
+    assertThat(node.membership.forget("nobody")).isEqualTo(Protocol.Forgotten.UNKNOWN);
 
     assertThat(node.output.takeEvents()).containsExactly("REAP test1", "REAP test2");
     assertThat(node.missing()).isEmpty();

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 /** Whom a node streams its state with (§10.9), every 30 s. */
 class PushPullPeersTest {
 
-  private static WholeCore exchanging(UnaryOperator<Config.Builder> settings) {
-    return WholeCore.quiet(c -> settings.apply(c.pushPullInterval(Duration.ofSeconds(30))));
+  private static ProtocolFixture exchanging(UnaryOperator<Config.Builder> settings) {
+    return ProtocolFixture.quiet(c -> settings.apply(c.pushPullInterval(Duration.ofSeconds(30))));
   }
 
   @Test
@@ -26,9 +26,9 @@ class PushPullPeersTest {
     node.hears(new Dead(1, "left", "left"));
 
     for (int i = 0; i < 100; i++) {
-      assertThat(node.core.randomPeer())
+      assertThat(node.protocol.randomPeer())
           .as("the only one is never missed")
-          .isEqualTo(new PeerAddress("m2", WholeCore.addressOf("m2")));
+          .isEqualTo(new PeerAddress("m2", ProtocolFixture.addressOf("m2")));
     }
   }
 
@@ -37,7 +37,7 @@ class PushPullPeersTest {
     var node = exchanging(c -> c);
     node.pass(Duration.ofSeconds(300));
     assertThat(node.output.pushPulls).isEmpty();
-    assertThat(node.core.randomPeer()).isNull();
+    assertThat(node.protocol.randomPeer()).isNull();
 
     node.hears(alive("m2", 1));
     node.pass(Duration.ofSeconds(30));
@@ -47,8 +47,8 @@ class PushPullPeersTest {
 
   @Test
   void withoutAnIntervalThereIsNone() {
-    var node = WholeCore.quiet(c -> c).knowing("m2");
+    var node = ProtocolFixture.quiet(c -> c).knowing("m2");
 
-    assertThat(node.core.nextDeadline()).isEqualTo(Long.MAX_VALUE);
+    assertThat(node.protocol.nextDeadline()).isEqualTo(Long.MAX_VALUE);
   }
 }

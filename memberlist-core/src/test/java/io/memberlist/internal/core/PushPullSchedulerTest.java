@@ -10,22 +10,22 @@ import org.junit.jupiter.api.Test;
 class PushPullSchedulerTest {
 
   /** LAN: every 30 s, without probes, which would find out that nobody is there. */
-  private final WholeCore node = WholeCore.random(c -> c.probeInterval(Duration.ZERO));
+  private final ProtocolFixture node = ProtocolFixture.random(c -> c.probeInterval(Duration.ZERO));
 
   private Duration untilExchange() {
     int seen = node.output.pushPulls.size();
     long start = node.now;
     while (node.output.pushPulls.size() == seen) {
       assertThat(node.now - start).as("waited").isLessThan(Duration.ofHours(1).toNanos());
-      node.now = Math.max(node.now, node.core.nextDeadline());
-      node.core.onTime(node.now);
+      node.now = Math.max(node.now, node.protocol.nextDeadline());
+      node.protocol.onTime(node.now);
     }
     return Duration.ofNanos(node.now - start);
   }
 
   private void exchangeEnds() {
     var last = node.output.pushPulls.get(node.output.pushPulls.size() - 1);
-    node.core.onStreamEnded(last.streamId(), StreamResult.FAILURE, node.now);
+    node.protocol.onStreamEnded(last.streamId(), StreamResult.FAILURE, node.now);
   }
 
   private void knowing(int others) {
@@ -35,7 +35,7 @@ class PushPullSchedulerTest {
   @Test
   void theTimerRestsWhileTheNodeIsAlone() {
     node.pass(Duration.ofMinutes(2));
-    assertThat(node.core.nextDeadline()).isEqualTo(Long.MAX_VALUE);
+    assertThat(node.protocol.nextDeadline()).isEqualTo(Long.MAX_VALUE);
 
     knowing(1);
 

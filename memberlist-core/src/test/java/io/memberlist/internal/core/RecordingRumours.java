@@ -15,8 +15,8 @@ final class RecordingRumours extends Broadcasts {
   final List<String> dropped = new ArrayList<>();
   @Nullable Message goodbye;
 
-  RecordingRumours(Self self) {
-    super(self);
+  RecordingRumours(ProtocolContext context) {
+    super(context);
   }
 
   @Override

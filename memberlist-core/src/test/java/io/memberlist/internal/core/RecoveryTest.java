@@ -22,8 +22,8 @@ class RecoveryTest {
 
   /** A cluster of three in which {@code c} does not answer any more. */
   private static final class Run {
-    private final WholeCore node =
-        WholeCore.random(
+    private final ProtocolFixture node =
+        ProtocolFixture.random(
                 c ->
                     c.pushPullInterval(Duration.ofSeconds(5))
                         .rejoin(RejoinOptions.DEFAULT.withEnabled(true)))
@@ -51,15 +51,15 @@ class RecoveryTest {
       try {
         input.run();
       } catch (OutOfMemoryError e) {
-        attempt(() -> node.core.recover(node.now));
+        attempt(() -> node.protocol.recover(node.now));
       }
     }
 
     private void pass(Duration time) {
       long end = node.now + time.toNanos();
-      while (node.core.nextDeadline() <= end) {
-        node.now = Math.max(node.now, node.core.nextDeadline());
-        attempt(() -> node.core.onTime(node.now));
+      while (node.protocol.nextDeadline() <= end) {
+        node.now = Math.max(node.now, node.protocol.nextDeadline());
+        attempt(() -> node.protocol.onTime(node.now));
         answer();
       }
       node.now = end;
@@ -68,7 +68,7 @@ class RecoveryTest {
     private void answer() {
       while (packets < node.output.packets.size()) {
         var packet = node.output.packets.get(packets++);
-        if (WholeCore.first(packet) instanceof Ping ping && !packet.toName().equals("c")) {
+        if (ProtocolFixture.first(packet) instanceof Ping ping && !packet.toName().equals("c")) {
           attempt(() -> node.hears(new Ack(ping.seqNo(), null)));
         }
       }
@@ -84,7 +84,7 @@ class RecoveryTest {
     }
 
     private void end(long exchange, StreamResult result) {
-      attempt(() -> node.core.onStreamEnded(exchange, result, node.now));
+      attempt(() -> node.protocol.onStreamEnded(exchange, result, node.now));
     }
   }
 
@@ -101,11 +101,11 @@ class RecoveryTest {
       run.pass(Duration.ofMinutes(2));
 
       assertThat(run.calls).isGreaterThan(moment + 3);
-      assertThat(run.node.core.view().node("c").map(Node::state))
+      assertThat(run.node.protocol.view().node("c").map(Node::state))
           .as("the dead one, after a shortage at call %d", moment)
           .isNotEqualTo(Optional.of(NodeState.SUSPECT))
           .isNotEqualTo(Optional.of(NodeState.ALIVE));
-      assertThat(run.node.core.view().numMembers()).as("members, %d", moment).isEqualTo(3);
+      assertThat(run.node.protocol.view().numMembers()).as("members, %d", moment).isEqualTo(3);
       assertThat(run.node.sent(Ping.class).size() - probes)
           .as("probes in two minutes after a shortage at call %d", moment)
           .isBetween(100, 140);

@@ -26,7 +26,7 @@ class RefuteTest {
 
   @Test
   void announcementIsAJoinWithIncarnationOne() {
-    var fresh = new MembershipFixture(Core.Options.DEFAULT, settings -> settings);
+    var fresh = new MembershipFixture(Protocol.Options.DEFAULT, settings -> settings);
 
     assertThat(fresh.membership.announce(bytes("m"), null, fresh.now)).isTrue();
 
@@ -43,7 +43,7 @@ class RefuteTest {
 
   @Test
   void def_66_ownRecordIsAliveFromTheBeginning() {
-    var fresh = new MembershipFixture(Core.Options.DEFAULT, settings -> settings);
+    var fresh = new MembershipFixture(Protocol.Options.DEFAULT, settings -> settings);
     assertThat(fresh.membership.view().local().state()).isEqualTo(NodeState.ALIVE);
 
     fresh.learns(alive("me", 4, OWN_ADDRESS, "foreign"));
@@ -58,11 +58,11 @@ class RefuteTest {
 
   @Test
   void refusedAnnouncementIsReported() {
-    var foreign = new MembershipFixture(Core.Options.DEFAULT, settings -> settings);
+    var foreign = new MembershipFixture(Protocol.Options.DEFAULT, settings -> settings);
     foreign.hooks.allowList = allowed -> false;
     assertThat(foreign.membership.announce(null, null, foreign.now)).as("cidr_09").isFalse();
 
-    var vetoed = new MembershipFixture(Core.Options.DEFAULT, settings -> settings);
+    var vetoed = new MembershipFixture(Protocol.Options.DEFAULT, settings -> settings);
     vetoed.hooks.aliveDelegate = candidate -> false;
     assertThat(vetoed.membership.announce(null, null, vetoed.now)).isFalse();
     assertThat(vetoed.output.takeEvents()).isEmpty();
@@ -249,7 +249,7 @@ class RefuteTest {
 
     assertThat(node.membership.announceAnew(bytes("again"), node.now)).isTrue();
 
-    assertThat(node.self.left).isFalse();
+    assertThat(node.context.left).isFalse();
     assertThat(node.output.takeEvents()).containsExactly("JOIN me");
     assertThat(node.incarnation("me")).isEqualTo(2);
     assertThat(node.state("me")).isEqualTo(NodeState.ALIVE);
@@ -261,7 +261,7 @@ class RefuteTest {
     node.hooks.allowList = allowed -> false;
 
     assertThat(node.membership.announceAnew(null, node.now)).isFalse();
-    assertThat(node.self.left).isTrue();
+    assertThat(node.context.left).isTrue();
     assertThat(node.state("me")).isEqualTo(NodeState.LEFT);
   }
 

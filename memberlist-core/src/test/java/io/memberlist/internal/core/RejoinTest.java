@@ -21,10 +21,10 @@ class RejoinTest {
   /** From then on gossip does not tell a dead member any more. */
   private static final Duration SILENCE = Duration.ofSeconds(31);
 
-  private final WholeCore node = rejoining(1);
+  private final ProtocolFixture node = rejoining(1);
 
-  private static WholeCore rejoining(int number) {
-    return WholeCore.random(
+  private static ProtocolFixture rejoining(int number) {
+    return ProtocolFixture.random(
         number,
         c ->
             c.rejoin(c.build().rejoin().withEnabled(true))
@@ -39,7 +39,7 @@ class RejoinTest {
 
   /** A round ends, whatever it found. */
   private void roundEnds() {
-    node.core.onStreamEnded(lastRound().streamId(), StreamResult.FAILURE, node.now);
+    node.protocol.onStreamEnded(lastRound().streamId(), StreamResult.FAILURE, node.now);
   }
 
   private void dies(String name) {
@@ -75,8 +75,8 @@ class RejoinTest {
     long start = node.now;
     while (!reached.getAsBoolean()) {
       assertThat(node.now - start).as("waited").isLessThan(HOUR.toNanos());
-      node.now = Math.max(node.now, node.core.nextDeadline());
-      node.core.onTime(node.now);
+      node.now = Math.max(node.now, node.protocol.nextDeadline());
+      node.protocol.onTime(node.now);
     }
     return Duration.ofNanos(node.now - start);
   }
@@ -85,7 +85,7 @@ class RejoinTest {
   void roundsRestUntilThereIsASeedOrALostMember() {
     node.hooks.seeds = false;
     node.pass(Duration.ofMinutes(1));
-    assertThat(node.core.nextDeadline()).isEqualTo(Long.MAX_VALUE);
+    assertThat(node.protocol.nextDeadline()).isEqualTo(Long.MAX_VALUE);
 
     dies("m2");
     node.pass(Duration.ofSeconds(30));
@@ -117,7 +117,8 @@ class RejoinTest {
     var first =
         IntStream.range(0, 200)
             .mapToObj(RejoinTest::rejoining)
-            .mapToLong(each -> Duration.ofNanos(each.core.nextDeadline() - each.now).toSeconds())
+            .mapToLong(
+                each -> Duration.ofNanos(each.protocol.nextDeadline() - each.now).toSeconds())
             .summaryStatistics();
 
     assertThat(first.getMin()).isBetween(15L, 17L);
@@ -148,12 +149,12 @@ class RejoinTest {
   void def_01_whoDiedIsTriedAgainAlsoWhenItsRecordIsPruned() {
     dies("b");
     passWithRounds(Duration.ofSeconds(50));
-    assertThat(node.core.view().node("b")).isEmpty();
+    assertThat(node.protocol.view().node("b")).isEmpty();
 
     untilRound();
 
     assertThat(lastRound())
-        .matches(round -> WholeCore.addressOf("b").equals(round.lost()))
+        .matches(round -> ProtocolFixture.addressOf("b").equals(round.lost()))
         .matches(round -> round.lostName().equals("b"));
   }
 
@@ -187,7 +188,7 @@ class RejoinTest {
   }
 
   private List<String> missing() {
-    return node.core.view().missing().stream().map(Node::name).toList();
+    return node.protocol.view().missing().stream().map(Node::name).toList();
   }
 
   @Test
@@ -199,12 +200,12 @@ class RejoinTest {
     assertThat(missing()).as("e has said goodbye").containsExactly("b", "c", "d");
 
     passWithRounds(HOUR);
-    assertThat(node.core.view().node("b")).as("record").isEmpty();
+    assertThat(node.protocol.view().node("b")).as("record").isEmpty();
     assertThat(missing()).containsExactly("b", "c", "d");
 
     node.hears(MembershipFixture.alive("b", 2));
     assertThat(missing()).containsExactly("c", "d");
-    node.core.forget("c", node.now);
+    node.protocol.forget("c", node.now);
     assertThat(missing()).containsExactly("d");
     passWithRounds(Duration.ofHours(73));
     assertThat(missing()).isEmpty();
@@ -214,7 +215,7 @@ class RejoinTest {
   void whoIsForgottenIsNotTriedAgain() {
     dies("b");
 
-    assertThat(node.core.forget("b", node.now)).isEqualTo(Core.Forgotten.DONE);
+    assertThat(node.protocol.forget("b", node.now)).isEqualTo(Protocol.Forgotten.DONE);
     untilRound();
 
     assertThat(node.output.rejoins.get(0).lost()).isNull();
@@ -224,10 +225,10 @@ class RejoinTest {
   void aLostMemberCanBeForgottenWhenItsRecordIsPruned() {
     dies("b");
     passWithRounds(Duration.ofSeconds(50));
-    assertThat(node.core.view().node("b")).isEmpty();
+    assertThat(node.protocol.view().node("b")).isEmpty();
 
-    assertThat(node.core.forget("b", node.now)).isEqualTo(Core.Forgotten.DONE);
-    assertThat(node.core.forget("b", node.now)).isEqualTo(Core.Forgotten.UNKNOWN);
+    assertThat(node.protocol.forget("b", node.now)).isEqualTo(Protocol.Forgotten.DONE);
+    assertThat(node.protocol.forget("b", node.now)).isEqualTo(Protocol.Forgotten.UNKNOWN);
   }
 
   @Test
@@ -269,7 +270,7 @@ class RejoinTest {
   @Test
   void whoeverHasTheAddressOfALostMemberNowIsNotTakenForIt() {
     List.of("b", "c").forEach(this::dies);
-    node.hears(MembershipFixture.alive("new", 1, WholeCore.addressOf("c"), null));
+    node.hears(MembershipFixture.alive("new", 1, ProtocolFixture.addressOf("c"), null));
     areBack(List.of("b"));
 
     passWithRounds(HOUR);
@@ -323,7 +324,7 @@ class RejoinTest {
     passWithRounds(HOUR);
 
     assertThat(names.subList(1, 1000))
-        .allMatch(name -> node.core.forget(name, node.now) == Core.Forgotten.DONE);
+        .allMatch(name -> node.protocol.forget(name, node.now) == Protocol.Forgotten.DONE);
   }
 
   private static List<String> names(int count) {
@@ -340,7 +341,7 @@ class RejoinTest {
   }
 
   private boolean alive(String name) {
-    return node.core.view().node(name).filter(it -> !it.state().deadOrLeft()).isPresent();
+    return node.protocol.view().node(name).filter(it -> !it.state().deadOrLeft()).isPresent();
   }
 
   private void areBack(List<String> names) {
@@ -348,7 +349,7 @@ class RejoinTest {
   }
 
   private void pings(String name) {
-    node.hears(new Ping(1, "me", WholeCore.addressOf(name), name));
+    node.hears(new Ping(1, "me", ProtocolFixture.addressOf(name), name));
   }
 
   @Test
@@ -363,7 +364,7 @@ class RejoinTest {
 
     assertThat(node.output.pushPulls)
         .extracting(RecordingOutput.PushPull::peer, RecordingOutput.PushPull::peerName)
-        .containsExactly(tuple(WholeCore.addressOf("b"), "b"));
+        .containsExactly(tuple(ProtocolFixture.addressOf("b"), "b"));
   }
 
   @Test
@@ -383,7 +384,7 @@ class RejoinTest {
   @Test
   void whoHasLeftAsksNobodyThatPings() {
     dies("b");
-    node.core.leave(() -> {}, node.now);
+    node.protocol.leave(() -> {}, node.now);
     node.pass(SILENCE);
 
     pings("b");
@@ -395,7 +396,7 @@ class RejoinTest {
   void whoHasLeftDoesNotPingTheLost() {
     List.of("b", "c").forEach(this::dies);
     areBack(List.of("b"));
-    node.core.leave(() -> {}, node.now);
+    node.protocol.leave(() -> {}, node.now);
 
     node.pass(HOUR);
 
@@ -416,11 +417,11 @@ class RejoinTest {
 
   @Test
   void whoHasLeftSearchesForNobodyUntilItJoinsAnew() {
-    node.core.leave(() -> {}, node.now);
+    node.protocol.leave(() -> {}, node.now);
     node.pass(HOUR);
     assertThat(node.output.rejoins).isEmpty();
 
-    node.core.announceAnew(null, node.now);
+    node.protocol.announceAnew(null, node.now);
 
     assertThat(untilRound()).isLessThanOrEqualTo(Duration.ofSeconds(33));
   }

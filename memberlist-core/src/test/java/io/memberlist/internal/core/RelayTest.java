@@ -2,9 +2,9 @@ package io.memberlist.internal.core;
 
 import static io.memberlist.internal.core.MembershipFixture.OWN_ADDRESS;
 import static io.memberlist.internal.core.MembershipFixture.alive;
-import static io.memberlist.internal.core.WholeCore.SOMEWHERE;
-import static io.memberlist.internal.core.WholeCore.addressOf;
-import static io.memberlist.internal.core.WholeCore.messages;
+import static io.memberlist.internal.core.ProtocolFixture.SOMEWHERE;
+import static io.memberlist.internal.core.ProtocolFixture.addressOf;
+import static io.memberlist.internal.core.ProtocolFixture.messages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.internal.core.Output.SendResult;
@@ -27,8 +27,8 @@ class RelayTest {
   private static final NodeAddress REQUESTER = addressOf("requester");
   private static final NodeAddress TARGET = addressOf("target");
 
-  private final WholeCore node =
-      WholeCore.quiet(c -> c.probeTimeout(Duration.ofMillis(100))).drained();
+  private final ProtocolFixture node =
+      ProtocolFixture.quiet(c -> c.probeTimeout(Duration.ofMillis(100))).drained();
 
   @Test
   void ack_01_aPingIsAnsweredToWhereItSays() {
@@ -158,7 +158,7 @@ class RelayTest {
     node.passMillis(50);
     node.hears(new Ack(1, null));
 
-    assertThat(node.core.nextDeadline()).as("nothing left to do").isEqualTo(Long.MAX_VALUE);
+    assertThat(node.protocol.nextDeadline()).as("nothing left to do").isEqualTo(Long.MAX_VALUE);
     assertThat(node.sent(Nack.class)).isEmpty();
   }
 

@@ -16,8 +16,8 @@ class ResyncTest {
 
   private static final PeerAddress PEER = new PeerAddress("b", MembershipFixture.addressOf("b"));
 
-  private static WholeCore node(boolean resync) {
-    return WholeCore.random(
+  private static ProtocolFixture node(boolean resync) {
+    return ProtocolFixture.random(
         c -> c.join(c.build().join().withResync(resync)).pushPullInterval(Duration.ZERO));
   }
 
@@ -25,7 +25,7 @@ class ResyncTest {
   void aJoinIsFollowedByOneMoreExchangeWithTheSamePeer() {
     var node = node(true);
 
-    node.core.onJoined(PEER, node.now);
+    node.protocol.onJoined(PEER, node.now);
     node.pass(Duration.ofMillis(999));
     assertThat(node.output.pushPulls).isEmpty();
     node.pass(Duration.ofMillis(1001));
@@ -33,7 +33,7 @@ class ResyncTest {
     assertThat(node.output.pushPulls).hasSize(1);
     assertThat(node.output.pushPulls.get(0).peer()).isEqualTo(PEER.address());
     assertThat(node.output.pushPulls.get(0).peerName()).isEqualTo("b");
-    node.core.onStreamEnded(
+    node.protocol.onStreamEnded(
         node.output.pushPulls.get(0).streamId(), StreamResult.FAILURE, node.now);
     node.pass(Duration.ofHours(1));
     assertThat(node.output.pushPulls).hasSize(1);
@@ -44,7 +44,7 @@ class ResyncTest {
     var node = node(true);
 
     for (int i = 0; i < 200; i++) {
-      node.core.onJoined(PEER, node.now);
+      node.protocol.onJoined(PEER, node.now);
     }
 
     node.pass(Duration.ofMillis(1500));
@@ -57,7 +57,7 @@ class ResyncTest {
   void itIsOffUnlessWished() {
     var node = node(false);
 
-    node.core.onJoined(PEER, node.now);
+    node.protocol.onJoined(PEER, node.now);
     node.pass(Duration.ofHours(1));
 
     assertThat(node.output.pushPulls).isEmpty();
@@ -67,8 +67,8 @@ class ResyncTest {
   void aNewcomerAnnouncesItselfToAllButTheSeedOnceHoweverManySeedsAnswer() {
     var node = node(true).knowing("b", "c", "d");
 
-    node.core.onJoined(PEER, node.now);
-    node.core.onJoined(PEER, node.now);
+    node.protocol.onJoined(PEER, node.now);
+    node.protocol.onJoined(PEER, node.now);
 
     assertThat(node.receivers(Alive.class)).containsExactlyInAnyOrder("c", "d");
     assertThat(node.sent(Alive.class)).extracting(Alive::node).containsOnly("me");
@@ -77,9 +77,9 @@ class ResyncTest {
   @Test
   void aLaterSeedThatKnowsTheRealClusterMakesItAnnounceItselfThere() {
     var node = node(true).knowing("b");
-    node.core.onJoined(PEER, node.now);
+    node.protocol.onJoined(PEER, node.now);
 
-    node.knowing("c", "d").core.onJoined(PEER, node.now);
+    node.knowing("c", "d").protocol.onJoined(PEER, node.now);
 
     assertThat(node.receivers(Alive.class)).contains("c", "d");
   }
@@ -88,8 +88,8 @@ class ResyncTest {
   void aNodeThatLeavesTellsEveryMemberOnce() {
     var node = node(true).knowing("b", "c", "d");
 
-    node.core.leave(() -> {}, node.now);
-    node.core.leave(() -> {}, node.now);
+    node.protocol.leave(() -> {}, node.now);
+    node.protocol.leave(() -> {}, node.now);
 
     assertThat(node.receivers(Dead.class)).containsExactlyInAnyOrder("b", "c", "d");
     assertThat(node.sent(Dead.class))
@@ -102,8 +102,8 @@ class ResyncTest {
     var node = node(resync);
     IntStream.range(0, others).forEach(i -> node.knowing("m" + i));
 
-    node.core.onJoined(PEER, node.now);
-    node.core.leave(() -> {}, node.now);
+    node.protocol.onJoined(PEER, node.now);
+    node.protocol.leave(() -> {}, node.now);
 
     assertThat(node.output.packets).isEmpty();
   }

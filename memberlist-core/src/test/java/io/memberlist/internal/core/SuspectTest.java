@@ -211,9 +211,9 @@ class SuspectTest {
 
   @Test
   void suspicionsOfAStoppedNodeEndWithoutVerdict() {
-    var stopped = WholeCore.quiet(c -> c).knowing("test").hears(new Suspect(1, "test", "x"));
+    var stopped = ProtocolFixture.quiet(c -> c).knowing("test").hears(new Suspect(1, "test", "x"));
 
-    stopped.core.stop();
+    stopped.protocol.stop();
     stopped.pass(Duration.ofMinutes(5));
 
     assertThat(stopped.state("test")).isEqualTo(NodeState.SUSPECT);
@@ -237,7 +237,8 @@ class SuspectTest {
 
   @Test
   void withoutSuspicionConfirmationsTheMinimumApplies() {
-    var plain = new MembershipFixture(new Core.Options(true, false, true), settings -> settings);
+    var plain =
+        new MembershipFixture(new Protocol.Options(true, false, true), settings -> settings);
     plain.membership.announce(null, null, plain.now);
     plain.knowing("a", "b", "c", "d");
 

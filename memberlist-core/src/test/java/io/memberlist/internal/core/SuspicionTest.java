@@ -15,14 +15,14 @@ class SuspicionTest {
 
   private static final long START = Duration.ofHours(1).toNanos();
 
-  private final Self self = MembershipFixture.node().self;
-  private final TimerQueue timers = self.timers;
+  private final ProtocolContext context = MembershipFixture.node().context;
+  private final TimerQueue timers = context.timers;
   private final List<String> fired = new ArrayList<>();
   private long now = START;
 
   private final Suspicions suspicions =
       new Suspicions(
-          self,
+          context,
           (name, suspicion, at) ->
               fired.add(
                   name
@@ -176,11 +176,11 @@ class SuspicionTest {
   void snapshotShowsAccusersAndDeadline() {
     start(3, 500, 2000);
     var before = suspicions.snapshot();
-    long version = self.table.version();
+    long version = context.table.version();
     confirm("foo");
 
     assertThat(before.get("a").accusers()).containsExactly("me");
-    assertThat(self.table.version()).isGreaterThan(version);
+    assertThat(context.table.version()).isGreaterThan(version);
     assertThat(suspicions.snapshot().get("a"))
         .isEqualTo(new MembershipView.Accused(List.of("me", "foo"), START + 1_250_000_000));
   }

@@ -3,9 +3,9 @@ package io.memberlist.internal.driver;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.memberlist.internal.core.Core;
-import io.memberlist.internal.node.Place.Input;
-import io.memberlist.internal.node.Place.Urgency;
+import io.memberlist.internal.core.Protocol;
+import io.memberlist.internal.node.NodeRuntime.Input;
+import io.memberlist.internal.node.NodeRuntime.Urgency;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -147,13 +147,13 @@ class InboxTest {
   }
 
   private Input task(String name) {
-    return (core, now) -> ran.add(name);
+    return (protocol, now) -> ran.add(name);
   }
 
   private static Input discardable(String name, List<String> discarded) {
     return new Input() {
       @Override
-      public void run(Core core, long now) {
+      public void run(Protocol protocol, long now) {
         throw new AssertionError("must not run");
       }
 

@@ -36,7 +36,7 @@ class GuardedHooksTest {
 
   private static GuardedHooks hooks(@Nullable Delegate delegate) {
     var config = Config.lan().name("a").delegate(delegate).build();
-    return new GuardedHooks(new Member(new TestPlace(), config, null, new Measurements(null)));
+    return new GuardedHooks(new LocalNode(new TestRuntime(), config, null, new Measurements(null)));
   }
 
   @Test

@@ -29,7 +29,7 @@ class ObserverBenchmark {
 
   private final Measurements measurements = new Measurements(null);
   private final PacketSender sender =
-      new Member(new TestPlace(), Config.lan().name("a").build(), null, measurements).sender;
+      new LocalNode(new TestRuntime(), Config.lan().name("a").build(), null, measurements).sender;
   private final Address to = new Address(new InetSocketAddress("127.0.0.1", 7946), "b");
   private final byte[] news = new byte[60];
 

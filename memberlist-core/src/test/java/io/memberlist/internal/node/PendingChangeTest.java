@@ -6,7 +6,7 @@ import io.memberlist.EventDelegate;
 import io.memberlist.Node;
 import io.memberlist.internal.core.MemberEvent.Change;
 import io.memberlist.internal.core.MemberEvent.Kind;
-import io.memberlist.internal.node.CallbackLane.PendingChange;
+import io.memberlist.internal.node.CallbackQueue.PendingChange;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,7 +77,7 @@ class PendingChangeTest {
       var change =
           new Change(
               Kind.valueOf(name),
-              CallbackLaneTest.node("a"),
+              CallbackQueueTest.node("a"),
               name.equals("SUSPECT") ? List.of("x") : List.of());
       if (pending == null) {
         pending = new PendingChange(change);

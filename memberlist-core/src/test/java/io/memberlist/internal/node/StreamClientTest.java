@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.memberlist.Config;
 import io.memberlist.internal.codec.StreamCodec;
 import io.memberlist.internal.core.Output.StreamResult;
-import io.memberlist.internal.node.Place.Conversation;
+import io.memberlist.internal.node.NodeRuntime.Conversation;
 import io.memberlist.internal.wire.Ack;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.internal.wire.Ping;
@@ -25,16 +25,16 @@ class StreamClientTest {
   private static final Ping PING =
       new Ping(23, "mongo", new NodeAddress(new byte[] {127, 0, 0, 1}, 7946), "me");
 
-  private final TestPlace place = new TestPlace();
-  private final StreamClient client = client(place);
-  private final StreamCodec codec = member(place).codec;
+  private final TestRuntime runtime = new TestRuntime();
+  private final StreamClient client = client(runtime);
+  private final StreamCodec codec = member(runtime).codec;
 
-  private static Member member(Place place) {
-    return new Member(place, Config.lan().name("me").build(), null, new Measurements(null));
+  private static LocalNode member(NodeRuntime runtime) {
+    return new LocalNode(runtime, Config.lan().name("me").build(), null, new Measurements(null));
   }
 
-  private static StreamClient client(Place place) {
-    return member(place).client;
+  private static StreamClient client(NodeRuntime runtime) {
+    return member(runtime).client;
   }
 
   private StreamFailedException failure() {
@@ -49,7 +49,7 @@ class StreamClientTest {
 
   @Test
   void ack_11_aPeerThatAnswersIsReached() {
-    place.peer =
+    runtime.peer =
         request -> {
           var asked = codec.accept(new ByteArrayInputStream(request)).readPing();
           assertThat(asked.node()).isEqualTo("mongo");
@@ -63,7 +63,7 @@ class StreamClientTest {
 
   @Test
   void ack_12_anotherSequenceNumberIsNoAnswer() {
-    place.peer = request -> codec.encodeAck(new Ack(24, null));
+    runtime.peer = request -> codec.encodeAck(new Ack(24, null));
 
     assertThat(failure().result()).isEqualTo(StreamResult.FAILURE);
     assertThat(failure().typed()).hasMessageContaining("sequence number 24 instead of 23");
@@ -71,7 +71,7 @@ class StreamClientTest {
 
   @Test
   void ack_13_anotherMessageIsNoAnswer() {
-    place.peer = request -> new byte[] {1, (byte) 0x80};
+    runtime.peer = request -> new byte[] {1, (byte) 0x80};
 
     assertThat(failure().typed()).hasMessageContaining("unexpected message type 1");
   }
@@ -79,7 +79,7 @@ class StreamClientTest {
   @Test
   void ack_14_whereNobodyListensTheConnectionIsRefused() {
     var refusing =
-        new TestPlace() {
+        new TestRuntime() {
           @Override
           public <T> CompletableFuture<T> dial(
               Address to, long deadline, Conversation<T> conversation) {
@@ -89,7 +89,7 @@ class StreamClientTest {
 
     var end = client(refusing).ping(MONGO, PING, 1);
 
-    assertThat(end.handle((done, e) -> ((StreamFailedException) Steps.cause(e)).result()))
+    assertThat(end.handle((done, e) -> ((StreamFailedException) Async.cause(e)).result()))
         .isCompletedWithValue(StreamResult.REFUSED);
   }
 }

@@ -24,8 +24,8 @@ class WatchdogTest {
   private final CountDownLatch entered = new CountDownLatch(1);
   private final CountDownLatch goOn = new CountDownLatch(1);
   private final AtomicLong dropped = new AtomicLong();
-  private final TestPlace clock =
-      new TestPlace() {
+  private final TestRuntime clock =
+      new TestRuntime() {
         @Override
         public long nanos() {
           return System.nanoTime(); // as for activities
@@ -34,8 +34,8 @@ class WatchdogTest {
 
   private final Measurements measurements = new Measurements(null);
   private final Activity core = new Activity();
-  private final CallbackLane callbacks =
-      CallbackLaneTest.lane(
+  private final CallbackQueue callbacks =
+      CallbackQueueTest.lane(
           new EventDelegate() {
             @Override
             public void notifyJoin(Node node) {
@@ -43,8 +43,8 @@ class WatchdogTest {
             }
           },
           measurements);
-  private final MessageLane messages =
-      new MessageLane(
+  private final MessageQueue messages =
+      new MessageQueue(
           clock,
           new Delegate() {
             @Override
@@ -86,8 +86,8 @@ class WatchdogTest {
   @Test
   void aCallbackThatDoesNotReturnIsNamed() throws Exception {
     new Thread(callbacks).start();
-    callbacks.add(new Change(Kind.JOIN, CallbackLaneTest.node("a"), List.of()));
-    callbacks.add(new Change(Kind.JOIN, CallbackLaneTest.node("b"), List.of()));
+    callbacks.add(new Change(Kind.JOIN, CallbackQueueTest.node("a"), List.of()));
+    callbacks.add(new Change(Kind.JOIN, CallbackQueueTest.node("b"), List.of()));
     entered.await();
 
     assertThat(after(1)).isEmpty();

@@ -1,6 +1,6 @@
 package io.memberlist.research.experiment;
 
-import io.memberlist.internal.core.Core;
+import io.memberlist.internal.core.Protocol;
 
 /** Which of the three mechanisms of Lifeguard are active. */
 public enum Lifeguard {
@@ -24,8 +24,8 @@ public enum Lifeguard {
   }
 
   /** The switches of the core. */
-  public Core.Options options() {
-    return new Core.Options(awareness, confirmations, buddy);
+  public Protocol.Options options() {
+    return new Protocol.Options(awareness, confirmations, buddy);
   }
 
   @Override

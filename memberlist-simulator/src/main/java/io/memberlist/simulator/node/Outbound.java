@@ -1,6 +1,6 @@
 package io.memberlist.simulator.node;
 
-import io.memberlist.internal.node.Place.Conversation;
+import io.memberlist.internal.node.NodeRuntime.Conversation;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.simulator.network.SimStream;
 import io.memberlist.simulator.network.StreamCaller;
@@ -19,14 +19,14 @@ final class Outbound {
 
   private static final int LIMIT = 64;
 
-  private final SimPlace place;
+  private final SimRuntime runtime;
   private final SimNode node;
   private final World world;
   private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
   private int open;
 
-  Outbound(SimPlace place, SimNode node, World world) {
-    this.place = place;
+  Outbound(SimRuntime runtime, SimNode node, World world) {
+    this.runtime = runtime;
     this.node = node;
     this.world = world;
   }
@@ -34,7 +34,7 @@ final class Outbound {
   /** Opens a virtual stream, and completes with the result of the conversation on it. */
   <T> CompletableFuture<T> dial(NodeAddress to, long deadline, Conversation<T> conversation) {
     var call = new Call<>(conversation);
-    Runnable dial = () -> world.network().dial(node, to, place.global(deadline), call);
+    Runnable dial = () -> world.network().dial(node, to, runtime.global(deadline), call);
     if (open >= LIMIT) {
       waiting.add(dial);
     } else {
@@ -63,7 +63,7 @@ final class Outbound {
 
     @Override
     public void connected(SimStream stream) {
-      place.input(() -> ask(stream));
+      runtime.input(() -> ask(stream));
     }
 
     private void ask(SimStream stream) {
@@ -75,7 +75,7 @@ final class Outbound {
         fail(e);
         return;
       }
-      stream.deadline(place.global(conversation.deadline()));
+      stream.deadline(runtime.global(conversation.deadline()));
       stream.write(request);
       if (!conversation.expectsAnswer()) {
         stream.finish();
@@ -85,7 +85,7 @@ final class Outbound {
 
     @Override
     public void answered(byte[] bytes) {
-      place.input(() -> read(bytes));
+      runtime.input(() -> read(bytes));
     }
 
     private void read(byte[] bytes) {
@@ -103,7 +103,7 @@ final class Outbound {
 
     @Override
     public void failed(StreamFailure why) {
-      place.input(() -> fail(exception(why)));
+      runtime.input(() -> fail(exception(why)));
     }
 
     private void fail(Throwable e) {

@@ -6,14 +6,14 @@ import io.memberlist.Memberlist;
 import io.memberlist.NodeState;
 import io.memberlist.OperationInterruptedException;
 import io.memberlist.TrafficObserver;
-import io.memberlist.internal.core.Core.PingCallback;
-import io.memberlist.internal.core.CoreState;
+import io.memberlist.internal.core.Protocol.PingCallback;
+import io.memberlist.internal.core.ProtocolState;
 import io.memberlist.internal.net.IpAddress;
 import io.memberlist.internal.node.Addresses;
-import io.memberlist.internal.node.LocalMemberlist;
+import io.memberlist.internal.node.DefaultMemberlist;
 import io.memberlist.internal.node.Measurements;
+import io.memberlist.internal.node.NodeRuntime.Input;
 import io.memberlist.internal.node.Operations;
-import io.memberlist.internal.node.Place.Input;
 import io.memberlist.internal.table.MembershipView;
 import io.memberlist.internal.table.NodeInfo;
 import io.memberlist.internal.table.PeerAddress;
@@ -66,7 +66,7 @@ public final class SimNode implements NetworkEndpoint {
   private Behaviour behaviour = Behaviour.DEFAULT;
   private Reach reach = Reach.REFUSING;
   private Measurements measurements;
-  private @Nullable SimPlace life;
+  private @Nullable SimRuntime life;
   private long delegateFailures;
   private int lives;
   private List<String> memory = List.of();
@@ -152,25 +152,25 @@ public final class SimNode implements NetworkEndpoint {
    * time pass, for all nodes.
    */
   public Memberlist memberlist(Config with) {
-    return new LocalMemberlist(
+    return new DefaultMemberlist(
         with,
         (present, counts, onFailure) -> {
           config = present;
           measurements = counts;
-          return new SimLife(this, world, prepare());
+          return new SimSession(this, world, prepare());
         });
   }
 
-  private SimPlace prepare() {
+  private SimRuntime prepare() {
     requireNotRunning();
-    return new SimPlace(this, world, config, behaviour, lives, measurements);
+    return new SimRuntime(this, world, config, behaviour, lives, measurements);
   }
 
   /** Starts the process; it knows nobody. False if its own alive delegate refused it. */
   public boolean start() {
-    var place = prepare();
-    if (!begin(place).isCompletedExceptionally()) {
-      place.deliverRest();
+    var runtime = prepare();
+    if (!begin(runtime).isCompletedExceptionally()) {
+      runtime.deliverRest();
       return true;
     }
     end(Reach.REFUSING);
@@ -178,12 +178,12 @@ public final class SimNode implements NetworkEndpoint {
   }
 
   /** The process begins; ends when the application was told of that. */
-  CompletableFuture<Boolean> begin(SimPlace place) {
+  CompletableFuture<Boolean> begin(SimRuntime runtime) {
     world.action(this, "start");
     reach = Reach.LISTENING;
     lives++;
-    life = place;
-    return place.start();
+    life = runtime;
+    return runtime.start();
   }
 
   private void requireNotRunning() {
@@ -210,7 +210,7 @@ public final class SimNode implements NetworkEndpoint {
     reach = afterwards;
     stoppage.clear();
     if (ended != null) {
-      memory = otherMembers(ended.member().core().view());
+      memory = otherMembers(ended.member().runner().view());
       ended.stop();
       if (afterwards == Reach.REFUSING) {
         world.network().ended(this);
@@ -265,7 +265,7 @@ public final class SimNode implements NetworkEndpoint {
   }
 
   /** An input for one life; waits while the process is stopped. */
-  void input(SimPlace receiver, Runnable action) {
+  void input(SimRuntime receiver, Runnable action) {
     if (life == receiver) {
       stoppage.take(action);
     }
@@ -315,7 +315,8 @@ public final class SimNode implements NetworkEndpoint {
     return join;
   }
 
-  private void joined(SimPlace joining, SimJoin join, JoinResult result, Consumer<JoinResult> end) {
+  private void joined(
+      SimRuntime joining, SimJoin join, JoinResult result, Consumer<JoinResult> end) {
     if (joining.running()) {
       world.action(this, "joined " + result.reached());
       join.end(result, world.clock().now());
@@ -335,7 +336,7 @@ public final class SimNode implements NetworkEndpoint {
   }
 
   private void tell(Input input) {
-    requireLife().member().core().tell(input);
+    requireLife().member().runner().tell(input);
   }
 
   /**
@@ -370,7 +371,7 @@ public final class SimNode implements NetworkEndpoint {
 
   /** Drops the record of a dead or left node here. */
   public void forget(String node) {
-    tell((core, now) -> core.forget(node, now));
+    tell((protocol, now) -> protocol.forget(node, now));
   }
 
   /** Holds a push/pull with another node now. */
@@ -416,32 +417,32 @@ public final class SimNode implements NetworkEndpoint {
 
   /** Measures the time to another node. */
   public void ping(String node, NodeAddress to, PingCallback callback) {
-    tell((core, now) -> core.ping(node, to, callback, now));
+    tell((protocol, now) -> protocol.ping(node, to, callback, now));
   }
 
   /** Lets the core take a message as if it had come in a packet from that node. */
   public void learn(Message message, SimNode from) {
-    tell((core, now) -> core.onMessage(message, from.address(), now, now));
+    tell((protocol, now) -> protocol.onMessage(message, from.address(), now, now));
   }
 
   /** Warm start: makes other nodes known as Alive with incarnation 1, without events or rumours. */
   public void preload(List<NodeInfo> others) {
-    tell((core, now) -> core.preload(others, now));
+    tell((protocol, now) -> protocol.preload(others, now));
   }
 
   /** What the tables hold now; cheap. Only while it runs. */
-  public CoreState state() {
+  public ProtocolState state() {
     return requireLife().state();
   }
 
   /** Changes whenever {@link #view()} would; starts anew with every life. */
   public long version() {
-    return requireLife().member().core().core().version();
+    return requireLife().member().runner().core().version();
   }
 
   /** The member table as an application sees it. Only while it runs. */
   public MembershipView view() {
-    return requireLife().member().core().view();
+    return requireLife().member().runner().view();
   }
 
   /** State of a node as seen from here; null if it is unknown. */
@@ -454,7 +455,7 @@ public final class SimNode implements NetworkEndpoint {
     return state().incarnation(name());
   }
 
-  private SimPlace requireLife() {
+  private SimRuntime requireLife() {
     var current = life;
     if (current == null) {
       throw new IllegalStateException(name() + " is not running");

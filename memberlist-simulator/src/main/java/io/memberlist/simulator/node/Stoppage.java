@@ -1,6 +1,6 @@
 package io.memberlist.simulator.node;
 
-import io.memberlist.internal.core.Core;
+import io.memberlist.internal.core.Protocol;
 import io.memberlist.internal.wire.NodeAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -46,12 +46,12 @@ final class Stoppage {
   }
 
   /** Inputs and timers wait. */
-  void pause(SimPlace paused, Duration time) {
+  void pause(SimRuntime paused, Duration time) {
     inputs.stop();
     world.clock().after(time, () -> resume(paused));
   }
 
-  private void resume(SimPlace paused) {
+  private void resume(SimRuntime paused) {
     if (!paused.running() || !inputs.stopped() || blocked) {
       return;
     }
@@ -66,7 +66,7 @@ final class Stoppage {
     }
   }
 
-  private void fireWaiting(SimPlace paused) {
+  private void fireWaiting(SimRuntime paused) {
     if (timerWaits) {
       timerWaits = false;
       paused.onTime();
@@ -74,15 +74,15 @@ final class Stoppage {
   }
 
   /** Whoever sends or receives waits for the end of the call. */
-  void block(SimPlace current, Duration time) {
+  void block(SimRuntime current, Duration time) {
     blocked = true;
     inputs.stop();
-    current.member().core().tell((core, now) -> core.holdSends());
+    current.member().runner().tell((protocol, now) -> protocol.holdSends());
     world.clock().after(time, () -> unblock(current));
   }
 
   /** First the packets that wait, then what those who sent them do next, then what has come. */
-  private void unblock(SimPlace current) {
+  private void unblock(SimRuntime current) {
     if (!current.running() || !blocked) {
       return;
     }
@@ -91,7 +91,7 @@ final class Stoppage {
     for (var packet = held.poll(); packet != null; packet = held.poll()) {
       world.network().send(node, packet.to, packet.bytes, packet.bytes.length);
     }
-    current.member().core().tell(Core::releaseSends);
+    current.member().runner().tell(Protocol::releaseSends);
     inputs.resume();
   }
 
@@ -100,7 +100,7 @@ final class Stoppage {
     inputs.take(input);
   }
 
-  void packet(SimPlace receiver, byte[] packet, NodeAddress source) {
+  void packet(SimRuntime receiver, byte[] packet, NodeAddress source) {
     if (inputs.immediate()) {
       receiver.packet(packet, source);
     } else {
@@ -121,7 +121,7 @@ final class Stoppage {
     }
   }
 
-  void timerDue(SimPlace due) {
+  void timerDue(SimRuntime due) {
     if (inputs.stopped() && !blocked) {
       timerWaits = true;
     } else {

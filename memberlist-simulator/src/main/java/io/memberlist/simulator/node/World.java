@@ -1,7 +1,7 @@
 package io.memberlist.simulator.node;
 
-import io.memberlist.internal.core.Core;
 import io.memberlist.internal.core.MemberEvent;
+import io.memberlist.internal.core.Protocol;
 import io.memberlist.internal.log.LogEvent;
 import io.memberlist.internal.wire.MessageReader;
 import io.memberlist.simulator.network.SimNetwork;
@@ -26,14 +26,14 @@ public final class World {
   private final SimNames names = new SimNames();
   private final Announcements announcements = new Announcements();
   private final MessageReader reader = new MessageReader(1 << 13);
-  private final Core.Options options;
+  private final Protocol.Options options;
   private final List<NodeObserver> observers = new ArrayList<>();
   private final List<StepObserver> stepObservers = new ArrayList<>();
   private @Nullable ReentrantLock lock;
   private int busyCores;
 
   /** A world without nodes. */
-  public World(long seed, SimClock clock, SimNetwork network, Core.Options options) {
+  public World(long seed, SimClock clock, SimNetwork network, Protocol.Options options) {
     this.seed = seed;
     this.clock = clock;
     this.network = network;
@@ -134,7 +134,7 @@ public final class World {
     return announcements;
   }
 
-  Core.Options options() {
+  Protocol.Options options() {
     return options;
   }
 

@@ -7,8 +7,8 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.NodeState;
-import io.memberlist.internal.core.Core;
 import io.memberlist.internal.core.MemberEvent.Kind;
+import io.memberlist.internal.core.Protocol;
 import io.memberlist.internal.log.LogEvent;
 import io.memberlist.internal.wire.Dead;
 import io.memberlist.internal.wire.IndirectPing;
@@ -26,15 +26,15 @@ import org.junit.jupiter.api.Test;
 /** Sends and receives of a node wait, as in a process that gets no processor time. */
 class BlockedNodeTest {
 
-  private static final Core.Options FIXED_SUSPICION = new Core.Options(true, false, true);
+  private static final Protocol.Options FIXED_SUSPICION = new Protocol.Options(true, false, true);
 
-  private static final Core.Options UNAWARE = new Core.Options(false, true, false);
+  private static final Protocol.Options UNAWARE = new Protocol.Options(false, true, false);
 
   private static SimCluster calm(long seed) {
     return calm(seed, FIXED_SUSPICION);
   }
 
-  private static SimCluster calm(long seed, Core.Options options) {
+  private static SimCluster calm(long seed, Protocol.Options options) {
     var cluster =
         SimCluster.of(seed).nodes(8).options(options).config(c -> c.disableTcpPings(true)).warm();
     cluster.run(ofSeconds(5));

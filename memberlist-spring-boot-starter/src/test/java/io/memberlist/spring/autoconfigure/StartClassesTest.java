@@ -40,7 +40,8 @@ class StartClassesTest {
     assertThat(names())
         .hasSizeGreaterThan(300)
         .doesNotHaveDuplicates()
-        .contains(MemberlistLifecycle.class.getName(), "io.memberlist.internal.driver.Engine");
+        .contains(
+            MemberlistLifecycle.class.getName(), "io.memberlist.internal.driver.ThreadedSession");
     assertThat(names())
         .filteredOn(name -> !ClassUtils.isPresent(name, getClass().getClassLoader()))
         .hasSizeLessThan(names().size() / 10);

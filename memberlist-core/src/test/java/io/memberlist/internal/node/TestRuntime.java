@@ -3,9 +3,9 @@ package io.memberlist.internal.node;
 import io.memberlist.internal.codec.NonceSource;
 import io.memberlist.internal.log.Logs;
 import io.memberlist.internal.net.Resolver;
-import io.memberlist.internal.node.Place.Conversation;
-import io.memberlist.internal.node.Place.Input;
-import io.memberlist.internal.node.Place.Urgency;
+import io.memberlist.internal.node.NodeRuntime.Conversation;
+import io.memberlist.internal.node.NodeRuntime.Input;
+import io.memberlist.internal.node.NodeRuntime.Urgency;
 import io.memberlist.transport.Address;
 import io.memberlist.transport.AdvertisedAddress;
 import java.io.ByteArrayInputStream;
@@ -22,7 +22,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** A place in which everything happens at once, and time stands still unless a test moves it. */
-class TestPlace implements Place {
+class TestRuntime implements NodeRuntime {
 
   /** What a peer answers to the bytes of a request. */
   @FunctionalInterface
@@ -54,7 +54,7 @@ class TestPlace implements Place {
   }
 
   @Override
-  public boolean inCore() {
+  public boolean inProtocolThread() {
     return false;
   }
 
@@ -64,7 +64,7 @@ class TestPlace implements Place {
   }
 
   @Override
-  public void coreFailed(Throwable why) {
+  public void protocolFailed(Throwable why) {
     throw new AssertionError(why);
   }
 
@@ -79,7 +79,7 @@ class TestPlace implements Place {
   }
 
   @Override
-  public <T> CompletableFuture<T> outside(CompletableFuture<T> answer, String what) {
+  public <T> CompletableFuture<T> resumeOnWorker(CompletableFuture<T> answer, String what) {
     return answer;
   }
 
@@ -89,14 +89,14 @@ class TestPlace implements Place {
   }
 
   @Override
-  public void deliver(Lane lane) {}
+  public void deliver(DeliveryQueue lane) {}
 
   @Override
   public void send(byte[] packet, int length, Address to) {}
 
   @Override
   public <T> CompletableFuture<T> dial(Address to, long deadline, Conversation<T> conversation) {
-    return Steps.of(
+    return Async.call(
         () -> {
           var answer = peer.answer(conversation.request());
           return CompletableFuture.completedFuture(

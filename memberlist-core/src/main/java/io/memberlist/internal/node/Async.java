@@ -9,12 +9,12 @@ import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
 
 /** Helpers for chaining futures. */
-final class Steps {
+final class Async {
 
-  private Steps() {}
+  private Async() {}
 
   /** Starts the steps, and turns an exception of the first one into a failed future. */
-  static <T> CompletableFuture<T> of(Callable<CompletableFuture<T>> steps) {
+  static <T> CompletableFuture<T> call(Callable<CompletableFuture<T>> steps) {
     try {
       return steps.call();
     } catch (Throwable e) {
@@ -23,7 +23,7 @@ final class Steps {
   }
 
   /** Maps the failure of a future, and leaves its result alone. */
-  static <T> CompletableFuture<T> failingAs(
+  static <T> CompletableFuture<T> mapFailure(
       CompletableFuture<T> steps, UnaryOperator<Throwable> failure) {
     return steps.exceptionallyCompose(e -> CompletableFuture.failedFuture(failure.apply(cause(e))));
   }
@@ -39,12 +39,13 @@ final class Steps {
    *
    * @throws java.util.concurrent.RejectedExecutionException if the executor refuses
    */
-  static <T> CompletableFuture<T> beside(Executor executor, Callable<CompletableFuture<T>> steps) {
+  static <T> CompletableFuture<T> runOnWorker(
+      Executor executor, Callable<CompletableFuture<T>> steps) {
     var end = new CompletableFuture<T>();
     executor.execute(
         () -> {
           try {
-            of(steps)
+            call(steps)
                 .whenComplete(
                     (result, e) -> {
                       if (e == null) {

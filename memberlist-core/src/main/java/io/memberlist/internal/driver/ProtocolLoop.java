@@ -4,8 +4,8 @@ import io.memberlist.MemberlistException;
 import io.memberlist.internal.guard.Guard;
 import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.log.RateLimitedLog;
-import io.memberlist.internal.node.CoreRunner;
-import io.memberlist.internal.node.Place.Input;
+import io.memberlist.internal.node.NodeRuntime.Input;
+import io.memberlist.internal.node.ProtocolRunner;
 import io.memberlist.internal.node.Watchdog.Activity;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The core thread: the only one that touches the core. */
-final class CoreLoop {
+final class ProtocolLoop {
 
   private static final int URGENT_BATCH = 64;
   private static final int BULK_BATCH = 16;
@@ -29,7 +29,7 @@ final class CoreLoop {
   private @Nullable VirtualMachineError shortage;
   private volatile @Nullable Thread thread;
 
-  CoreLoop(Inbox inbox, RateLimitedLog log) {
+  ProtocolLoop(Inbox inbox, RateLimitedLog log) {
     this.inbox = inbox;
     this.log = log;
   }
@@ -45,60 +45,60 @@ final class CoreLoop {
   }
 
   /** Body of the core thread; ends when the inbox is closed. */
-  void run(CoreRunner core) {
+  void run(ProtocolRunner runner) {
     thread = Thread.currentThread();
-    Guard.repeat(() -> turn(core), bug);
-    Guard.repeat(() -> end(core), bug);
+    Guard.repeat(() -> turn(runner), bug);
+    Guard.repeat(() -> end(runner), bug);
   }
 
   /** Whoever still waits for an answer is told, even if that takes several attempts. */
-  private boolean end(CoreRunner core) {
+  private boolean end(ProtocolRunner runner) {
     inbox.close();
-    core.stop();
+    runner.stop();
     return false;
   }
 
   /** False if there will not be another one. */
-  private boolean turn(CoreRunner core) {
+  private boolean turn(ProtocolRunner runner) {
     if (inbox.isClosed()) {
       return false;
     }
     if (shortage != null) {
-      core.failPending(
+      runner.failPending(
           new MemberlistException("the node ran out of memory or stack space", shortage));
-      core.core().recover(System.nanoTime());
+      runner.core().recover(System.nanoTime());
       shortage = null;
     }
     activity.end();
-    inbox.await(untilDeadline(core));
+    inbox.await(untilDeadline(runner));
     activity.begin();
     minimumWait = 0;
     inbox.drainUrgent(batch, URGENT_BATCH);
-    runBatch(core);
-    if (due(core)) {
-      core.take((woken, now) -> woken.onTime(now));
+    runBatch(runner);
+    if (due(runner)) {
+      runner.take((protocol, now) -> protocol.onTime(now));
     }
     inbox.drainBulk(batch, BULK_BATCH);
-    runBatch(core);
-    core.publish();
+    runBatch(runner);
+    runner.publish();
     return true;
   }
 
-  private long untilDeadline(CoreRunner core) {
-    long deadline = core.core().nextDeadline();
+  private long untilDeadline(ProtocolRunner runner) {
+    long deadline = runner.core().nextDeadline();
     return deadline == Long.MAX_VALUE
         ? Long.MAX_VALUE
         : Math.max(minimumWait, deadline - System.nanoTime());
   }
 
-  private boolean due(CoreRunner core) {
-    long deadline = core.core().nextDeadline();
+  private boolean due(ProtocolRunner runner) {
+    long deadline = runner.core().nextDeadline();
     return deadline != Long.MAX_VALUE && deadline - System.nanoTime() <= 0;
   }
 
-  private void runBatch(CoreRunner core) {
+  private void runBatch(ProtocolRunner runner) {
     for (int i = 0; i < batch.size(); i++) { // without memory there is no iterator either
-      core.take(batch.get(i));
+      runner.take(batch.get(i));
     }
     batch.clear();
   }

@@ -19,15 +19,15 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class CallbackLaneTest {
+class CallbackQueueTest {
 
   private final List<String> told = Collections.synchronizedList(new ArrayList<>());
   private final Measurements measurements = new Measurements(null);
-  private final CallbackLane lane = lane(recorder(), measurements);
+  private final CallbackQueue lane = lane(recorder(), measurements);
 
-  static CallbackLane lane(EventDelegate events, Measurements measurements) {
+  static CallbackQueue lane(EventDelegate events, Measurements measurements) {
     var config = Config.lan().name("me").events(events).build();
-    return new CallbackLane(new TestPlace(), config, measurements);
+    return new CallbackQueue(new TestRuntime(), config, measurements);
   }
 
   @AfterEach
@@ -72,7 +72,7 @@ class CallbackLaneTest {
 
     deliver();
 
-    assertThat(told.subList(CallbackLane.LIMIT, told.size()))
+    assertThat(told.subList(CallbackQueue.LIMIT, told.size()))
         .containsExactly("join a", "update c", "leave d", "reap d");
     assertThat(measurements.statistics().get(Metric.EVENTS_DROPPED)).isEqualTo(5);
   }
@@ -122,7 +122,7 @@ class CallbackLaneTest {
 
   @Test
   void nothingOvertakesMergedEvents() {
-    var full = new AtomicReference<CallbackLane>();
+    var full = new AtomicReference<CallbackQueue>();
     var order = new ArrayList<String>();
     var busy =
         lane(
@@ -144,7 +144,7 @@ class CallbackLaneTest {
             },
             measurements);
     full.set(busy);
-    for (int i = 0; i <= CallbackLane.LIMIT; i++) {
+    for (int i = 0; i <= CallbackQueue.LIMIT; i++) {
       var kind = i == 0 ? Kind.UPDATE : Kind.JOIN;
       busy.add(new MemberEvent.Change(kind, node("n" + i), List.of()));
     }
@@ -152,7 +152,7 @@ class CallbackLaneTest {
 
     busy.run();
 
-    assertThat(order).hasSize(CallbackLane.LIMIT).doesNotContain("rejoin");
+    assertThat(order).hasSize(CallbackQueue.LIMIT).doesNotContain("rejoin");
     assertThat(measurements.statistics().get(Metric.EVENTS_DROPPED)).isEqualTo(1);
   }
 
@@ -167,7 +167,7 @@ class CallbackLaneTest {
   }
 
   private void fill() {
-    for (int i = 0; i < CallbackLane.LIMIT; i++) {
+    for (int i = 0; i < CallbackQueue.LIMIT; i++) {
       change(Kind.UPDATE, "first");
     }
   }

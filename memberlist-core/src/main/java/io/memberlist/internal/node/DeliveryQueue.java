@@ -10,21 +10,21 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /** Calls of the application, one at a time and in order, outside the protocol. */
-public abstract class Lane implements Runnable {
+public abstract class DeliveryQueue implements Runnable {
 
   private static final long COLLECT_NANOS = 100_000;
 
   final ReentrantLock lock = new ReentrantLock();
   private final Condition arrived = lock.newCondition();
-  private final Place place;
+  private final NodeRuntime runtime;
   private final RateLimitedLog log;
   private final String failure;
   private final Activity activity = new Activity();
   private boolean closed;
   private boolean burst;
 
-  Lane(Place place, RateLimitedLog log, String failure) {
-    this.place = place;
+  DeliveryQueue(NodeRuntime runtime, RateLimitedLog log, String failure) {
+    this.runtime = runtime;
     this.log = log;
     this.failure = failure;
   }
@@ -41,7 +41,7 @@ public abstract class Lane implements Runnable {
   /** With the lock: there is one more. */
   final void arrived() {
     arrived.signal();
-    place.deliver(this);
+    runtime.deliver(this);
   }
 
   /** With the lock: whether the lane takes nothing more. */

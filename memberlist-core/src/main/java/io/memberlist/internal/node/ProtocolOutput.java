@@ -1,18 +1,18 @@
 package io.memberlist.internal.node;
 
 import io.memberlist.ProbeTrace;
-import io.memberlist.internal.core.Core;
 import io.memberlist.internal.core.MemberEvent;
 import io.memberlist.internal.core.Output;
 import io.memberlist.internal.core.Output.SendResult;
 import io.memberlist.internal.core.Output.StreamResult;
+import io.memberlist.internal.core.Protocol;
 import io.memberlist.internal.guard.Guard;
 import io.memberlist.internal.log.LogEvent;
 import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.log.LogText;
 import io.memberlist.internal.log.Logs;
-import io.memberlist.internal.node.Place.Input;
-import io.memberlist.internal.node.Place.TooLongException;
+import io.memberlist.internal.node.NodeRuntime.Input;
+import io.memberlist.internal.node.NodeRuntime.TooLongException;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.internal.wire.Ping;
 import io.memberlist.metrics.Metric;
@@ -28,31 +28,31 @@ import org.jspecify.annotations.Nullable;
  * Carries out the core's output. It sends packets at once, runs streams outside the core, and
  * queues events after the core's turn.
  */
-final class CoreOutput implements Output {
+final class ProtocolOutput implements Output {
 
-  private final Member member;
-  private final Place place;
-  private final CoreRunner core;
+  private final LocalNode localNode;
+  private final NodeRuntime runtime;
+  private final ProtocolRunner runner;
   private final Measurements measurements;
   private final Logs logs;
 
-  CoreOutput(Member member) {
-    this.member = member;
-    place = member.place;
-    core = member.core;
-    measurements = member.measurements;
-    logs = place.logs();
+  ProtocolOutput(LocalNode localNode) {
+    this.localNode = localNode;
+    runtime = localNode.runtime;
+    runner = localNode.runner;
+    measurements = localNode.measurements;
+    logs = runtime.logs();
   }
 
   @Override
   public SendResult send(
       NodeAddress to, String toName, List<byte[]> messages, boolean crc, Metric kind) {
     try {
-      member.sender.send(to, toName, messages, crc, kind);
+      localNode.sender.send(to, toName, messages, crc, kind);
       return SendResult.SENT;
     } catch (Throwable e) {
       boolean network = e instanceof IOException;
-      if (!network || !place.closed()) {
+      if (!network || !runtime.closed()) {
         var why = network ? LogText.of(e) : e.toString();
         logs.transport().log(Level.ERROR, "Could not send a packet to " + to + ": " + why);
       }
@@ -68,11 +68,11 @@ final class CoreOutput implements Output {
     start(
         streamId,
         () -> {
-          member.sender.requireName(to);
-          return member.client.pushPull(to);
+          localNode.sender.requireName(to);
+          return localNode.client.pushPull(to);
         },
         e -> {
-          if (!place.closed()) { // otherwise this node has ended it itself
+          if (!runtime.closed()) { // otherwise this node has ended it itself
             var text = "Push/pull with " + to + " failed: " + e.reason();
             logs.pushPull().log(Level.ERROR, text);
           }
@@ -82,7 +82,7 @@ final class CoreOutput implements Output {
   @Override
   public void startRejoin(long streamId, @Nullable NodeAddress lost, String lostName) {
     var address = lost == null ? null : Addresses.target(lost, lostName);
-    start(streamId, () -> member.joiner.rejoin(address), e -> {});
+    start(streamId, () -> localNode.joiner.rejoin(address), e -> {});
   }
 
   @Override
@@ -92,8 +92,8 @@ final class CoreOutput implements Output {
     start(
         streamId,
         () -> {
-          member.sender.requireName(to);
-          return member.client.ping(to, ping, deadline);
+          localNode.sender.requireName(to);
+          return localNode.client.ping(to, ping, deadline);
         },
         e -> { // that nobody listens is no error; a wrong answer is
           var level = e.connected() ? Level.ERROR : Level.DEBUG;
@@ -108,9 +108,9 @@ final class CoreOutput implements Output {
       Consumer<StreamFailedException> failed) {
     var running = new Running(streamId, steps, failed);
     try {
-      place.execute(running);
+      runtime.execute(running);
     } catch (RejectedExecutionException | OutOfMemoryError e) {
-      core.afterwards(running); // not from within the core's own call
+      runner.afterwards(running); // not from within the core's own call
     }
   }
 
@@ -136,62 +136,62 @@ final class CoreOutput implements Output {
     @Override
     public void run() {
       try {
-        Steps.of(steps).whenComplete((done, e) -> ended(e));
+        Async.call(steps).whenComplete((done, e) -> ended(e));
       } catch (Throwable e) {
         ended(e);
       }
     }
 
     private void ended(@Nullable Throwable e) {
-      Guard.run(() -> result = result(e), CoreOutput.this::unexpected);
-      Guard.repeat(this::report, CoreOutput.this::unexpected);
+      Guard.run(() -> result = result(e), ProtocolOutput.this::unexpected);
+      Guard.repeat(this::report, ProtocolOutput.this::unexpected);
     }
 
     private StreamResult result(@Nullable Throwable e) {
       if (e == null) {
         return StreamResult.SUCCESS;
       }
-      if (Steps.cause(e) instanceof StreamFailedException failure) {
+      if (Async.cause(e) instanceof StreamFailedException failure) {
         failed.accept(failure);
         return failure.result();
       }
-      unexpected(Steps.cause(e));
+      unexpected(Async.cause(e));
       return StreamResult.FAILURE;
     }
 
     private boolean report() {
-      core.tell(this);
+      runner.tell(this);
       return false;
     }
 
     @Override
-    public void run(Core told, long now) {
-      told.onStreamEnded(id, result, now);
+    public void run(Protocol protocol, long now) {
+      protocol.onStreamEnded(id, result, now);
     }
   }
 
   private void unexpected(Throwable e) {
-    if (!place.closed()) {
+    if (!runtime.closed()) {
       logs.pushPull().log(Level.ERROR, "Push/pull failed: " + e);
     }
   }
 
   @Override
   public void ackMissed() {
-    place.checkAddress();
+    runtime.checkAddress();
   }
 
   @Override
   public boolean wantsPings() {
-    return member.config().ping() != null;
+    return localNode.config().ping() != null;
   }
 
   @Override
   public void event(MemberEvent event) {
-    core.afterwards(
-        (told, now) -> {
-          place.told(event);
-          member.callbacks.add(event);
+    runner.afterwards(
+        (protocol, now) -> {
+          runtime.told(event);
+          localNode.callbacks.add(event);
         });
   }
 
@@ -223,6 +223,6 @@ final class CoreOutput implements Output {
   @Override
   public void log(LogEvent event) {
     logs.write(event);
-    place.checkSoon(); // which also logs the summary of lines that were held back
+    runtime.checkSoon(); // which also logs the summary of lines that were held back
   }
 }

@@ -8,11 +8,11 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** One life of a node, from start to end. */
-public interface Life {
+public interface Session {
 
   /** Begins lives; each is another one. */
   @FunctionalInterface
-  interface Source {
+  interface Factory {
 
     /**
      * Makes everything ready; the node is no member yet.
@@ -20,11 +20,12 @@ public interface Life {
      * @param onFailure told if the life has ended by itself, on a thread that may begin another one
      * @throws io.memberlist.MemberlistException if it cannot work; nothing is left of it then
      */
-    Life open(Config config, Measurements measurements, BiConsumer<Life, Throwable> onFailure);
+    Session open(
+        Config config, Measurements measurements, BiConsumer<Session, Throwable> onFailure);
   }
 
   /** The node itself. */
-  Member member();
+  LocalNode localNode();
 
   /**
    * Announces the own node, and returns when the application was told of that. On failure

@@ -11,12 +11,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-class MessageLaneTest {
+class MessageQueueTest {
 
   private final List<Integer> received = new ArrayList<>();
   private final Measurements measurements = new Measurements(null);
-  private final MessageLane lane =
-      new MessageLane(new TestPlace(), new Recorder(), 2, 100, measurements);
+  private final MessageQueue lane =
+      new MessageQueue(new TestRuntime(), new Recorder(), 2, 100, measurements);
 
   @Test
   void def_39_messagesArriveInTheirOrder() {

@@ -39,28 +39,28 @@ import org.slf4j.LoggerFactory;
  * What applications hold of a node, wherever it runs. Methods that wait let the node proceed until
  * there is an answer.
  */
-public final class LocalMemberlist implements Memberlist {
+public final class DefaultMemberlist implements Memberlist {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.state");
 
   private static final Duration NO_DEADLINE = Duration.ofDays(365);
   private static final Duration NO_LIMIT = Duration.ofSeconds(60);
 
-  private final Lives lives;
+  private final NodeLifecycle lifecycle;
 
   /** A node that is not started. */
-  public LocalMemberlist(Config config, Life.Source source) {
-    lives = new Lives(config, source);
+  public DefaultMemberlist(Config config, Session.Factory source) {
+    lifecycle = new NodeLifecycle(config, source);
   }
 
   @Override
   public void start() {
-    lives.start();
+    lifecycle.start();
   }
 
   @Override
   public void shutdown() {
-    lives.shutdown();
+    lifecycle.shutdown();
   }
 
   @Override
@@ -74,43 +74,43 @@ public final class LocalMemberlist implements Memberlist {
 
   @Override
   public Status status() {
-    return lives.status();
+    return lifecycle.status();
   }
 
   @Override
   public Optional<Throwable> failure() {
-    return Optional.ofNullable(lives.failure()).map(Life.Failure::why);
+    return Optional.ofNullable(lifecycle.failure()).map(Session.Failure::why);
   }
 
   @Override
   public List<Problem> problems() {
-    return lives.problems();
+    return lifecycle.problems();
   }
 
   /** For what can be read until the last callback was delivered. */
-  private Member existing() {
-    var life = lives.present();
-    if (life == null) {
-      throw lives.notRunning();
+  private LocalNode existing() {
+    var session = lifecycle.present();
+    if (session == null) {
+      throw lifecycle.notRunning();
     }
-    return life.member();
+    return session.localNode();
   }
 
   /** For what waits for the protocol. */
-  private Member waitingFor(String operation) {
-    var member = lives.running().member();
-    if (member.place.inCore()) {
+  private LocalNode waitingFor(String operation) {
+    var localNode = lifecycle.running().localNode();
+    if (localNode.runtime.inProtocolThread()) {
       throw new IllegalStateException(
           operation
               + " waits for the protocol and cannot be called from AliveDelegate, getBroadcasts or"
               + " ackPayload");
     }
-    return member;
+    return localNode;
   }
 
-  private static <T> T await(Member member, CompletableFuture<T> end, String operation) {
+  private static <T> T await(LocalNode localNode, CompletableFuture<T> end, String operation) {
     try {
-      return member.place.await(end, Long.MAX_VALUE, operation);
+      return localNode.runtime.await(end, Long.MAX_VALUE, operation);
     } catch (TimeoutException e) {
       throw new IllegalStateException(e); // there is no limit
     }
@@ -123,15 +123,15 @@ public final class LocalMemberlist implements Memberlist {
 
   @Override
   public JoinResult join(Collection<String> seeds, Duration deadline) {
-    var member = waitingFor("join");
+    var localNode = waitingFor("join");
     if (deadline.isNegative() || deadline.isZero()) {
       throw new IllegalArgumentException(
           "the deadline of a join must be longer than 0, not " + deadline);
     }
-    var join = member.operations().join(seeds, deadline);
+    var join = localNode.operations().join(seeds, deadline);
     JoinResult result;
     try {
-      result = await(member, join.result(), "join");
+      result = await(localNode, join.result(), "join");
     } catch (OperationInterruptedException e) {
       join.cancel(e);
       throw e;
@@ -151,11 +151,11 @@ public final class LocalMemberlist implements Memberlist {
 
   @Override
   public void leave(Duration timeout) {
-    var member = waitingFor("leave");
+    var localNode = waitingFor("leave");
     requireNotNegative(timeout, "leave");
     finish(
-        member,
-        member.operations().leave(),
+        localNode,
+        localNode.operations().leave(),
         timeout,
         "leave",
         "left, not confirmed by others within ");
@@ -163,11 +163,11 @@ public final class LocalMemberlist implements Memberlist {
 
   @Override
   public void updateNode(Duration timeout) {
-    var member = waitingFor("updateNode");
+    var localNode = waitingFor("updateNode");
     requireNotNegative(timeout, "updateNode");
     finish(
-        member,
-        member.operations().updateNode(),
+        localNode,
+        localNode.operations().updateNode(),
         timeout,
         "updateNode",
         "announced the new metadata, but it had not reached all members within ");
@@ -181,14 +181,14 @@ public final class LocalMemberlist implements Memberlist {
   }
 
   private static void finish(
-      Member member,
+      LocalNode localNode,
       CompletableFuture<Boolean> done,
       Duration timeout,
       String operation,
       String reached) {
     var limit = timeout.isZero() ? NO_LIMIT : timeout;
     try {
-      member.place.await(done, Steps.nanos(limit), operation);
+      localNode.runtime.await(done, Async.nanos(limit), operation);
     } catch (TimeoutException e) {
       throw new OperationTimeoutException(reached + LogText.of(limit));
     } finally {
@@ -198,20 +198,20 @@ public final class LocalMemberlist implements Memberlist {
 
   @Override
   public Duration ping(String nodeName, InetSocketAddress address) {
-    var member = waitingFor("ping");
-    return await(member, member.operations().ping(nodeName, address), "ping");
+    var localNode = waitingFor("ping");
+    return await(localNode, localNode.operations().ping(nodeName, address), "ping");
   }
 
   @Override
   public void sync() {
-    var member = waitingFor("sync");
-    await(member, member.operations().sync(), "sync");
+    var localNode = waitingFor("sync");
+    await(localNode, localNode.operations().sync(), "sync");
   }
 
   @Override
   public boolean forget(String name) {
-    var member = waitingFor("forget");
-    return await(member, member.operations().forget(name), "forget");
+    var localNode = waitingFor("forget");
+    return await(localNode, localNode.operations().forget(name), "forget");
   }
 
   private static PeerAddress peer(Node node) {
@@ -220,23 +220,27 @@ public final class LocalMemberlist implements Memberlist {
 
   @Override
   public void sendReliable(Node to, byte[] message) {
-    var member = lives.running().member();
-    await(member, member.operations().sendReliable(peer(to), message), "sendReliable");
+    var localNode = lifecycle.running().localNode();
+    await(localNode, localNode.operations().sendReliable(peer(to), message), "sendReliable");
   }
 
   @Override
   public void sendBestEffort(Node to, byte[] message) {
-    lives.running().member().operations().sendBestEffort(peer(to), to.versions().max(), message);
+    lifecycle
+        .running()
+        .localNode()
+        .operations()
+        .sendBestEffort(peer(to), to.versions().max(), message);
   }
 
   @Override
   public void sendToAddress(Address to, byte[] message) {
-    lives.running().member().operations().sendToAddress(to, message);
+    lifecycle.running().localNode().operations().sendToAddress(to, message);
   }
 
   private MembershipView view() {
-    var life = lives.present();
-    return life == null ? MembershipView.empty() : life.member().core.view();
+    var session = lifecycle.present();
+    return session == null ? MembershipView.empty() : session.localNode().runner.view();
   }
 
   @Override
@@ -266,12 +270,12 @@ public final class LocalMemberlist implements Memberlist {
 
   @Override
   public Node localNode() {
-    return existing().core().view().local();
+    return existing().runner().view().local();
   }
 
   @Override
   public AdvertisedAddress advertisedAddress() {
-    return existing().place.advertised();
+    return existing().runtime.advertised();
   }
 
   @Override
@@ -286,33 +290,33 @@ public final class LocalMemberlist implements Memberlist {
 
   @Override
   public Config config() {
-    return lives.config();
+    return lifecycle.config();
   }
 
   @Override
   public Statistics statistics() {
-    return lives.measurements().statistics();
+    return lifecycle.measurements().statistics();
   }
 
   @Override
   public void observe(@Nullable TrafficObserver wanted) {
-    lives.measurements().observe(wanted);
+    lifecycle.measurements().observe(wanted);
   }
 
   @Override
   public QueueSizes queues() {
-    var life = lives.present();
-    return life == null ? QueueSizes.NONE : life.member().queues();
+    var session = lifecycle.present();
+    return session == null ? QueueSizes.NONE : session.localNode().queues();
   }
 
   @Override
   public Optional<Keyring> keyring() {
-    return Optional.ofNullable(lives.keyring());
+    return Optional.ofNullable(lifecycle.keyring());
   }
 
   @Override
   public void verify(boolean incoming, boolean outgoing) {
-    lives.running().member().verify(incoming, outgoing);
+    lifecycle.running().localNode().verify(incoming, outgoing);
   }
 
   /** Name and status, for logs and failed tests. */

@@ -2,9 +2,9 @@ package io.memberlist.internal.core;
 
 import static io.memberlist.internal.core.MembershipFixture.alive;
 import static io.memberlist.internal.core.MembershipFixture.bytes;
-import static io.memberlist.internal.core.WholeCore.SOMEWHERE;
-import static io.memberlist.internal.core.WholeCore.addressOf;
-import static io.memberlist.internal.core.WholeCore.messages;
+import static io.memberlist.internal.core.ProtocolFixture.SOMEWHERE;
+import static io.memberlist.internal.core.ProtocolFixture.addressOf;
+import static io.memberlist.internal.core.ProtocolFixture.messages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a core does with its inputs as a whole. */
-class CoreTest {
+class ProtocolTest {
 
   private final List<String> done = new ArrayList<>();
 
@@ -36,13 +36,13 @@ class CoreTest {
     return () -> done.add(what);
   }
 
-  private static WholeCore gossiping() {
-    return WholeCore.quiet(c -> c.gossipInterval(Duration.ofMillis(10)).gossipNodes(1));
+  private static ProtocolFixture gossiping() {
+    return ProtocolFixture.quiet(c -> c.gossipInterval(Duration.ofMillis(10)).gossipNodes(1));
   }
 
   @Test
   void aStartAnnouncesTheNode() {
-    var node = WholeCore.quiet(c -> c.protocolVersion(3).delegateProtocolMax(7));
+    var node = ProtocolFixture.quiet(c -> c.protocolVersion(3).delegateProtocolMax(7));
 
     assertThat(node.output.takeEvents()).containsExactly("JOIN me");
     assertThat(node.output.counter(Metric.MSG_ALIVE)).isEqualTo(1);
@@ -58,18 +58,18 @@ class CoreTest {
 
   @Test
   void whoRefusesItselfDoesNotStart() {
-    var node = WholeCore.stopped(c -> c);
+    var node = ProtocolFixture.stopped(c -> c);
     node.hooks.aliveDelegate = candidate -> false;
 
-    assertThat(node.core.start(node.now)).isFalse();
+    assertThat(node.protocol.start(node.now)).isFalse();
 
     assertThat(node.output.takeEvents()).isEmpty();
-    assertThat(node.core.nextDeadline()).isEqualTo(Long.MAX_VALUE);
+    assertThat(node.protocol.nextDeadline()).isEqualTo(Long.MAX_VALUE);
   }
 
   @Test
   void userMessagesAreNoneOfItsBusiness() {
-    var node = WholeCore.quiet(c -> c);
+    var node = ProtocolFixture.quiet(c -> c);
 
     assertThatThrownBy(() -> node.hears(new User(new byte[1])))
         .isInstanceOf(IllegalArgumentException.class);
@@ -77,7 +77,7 @@ class CoreTest {
 
   @Test
   void evt_01_whatTheApplicationHears() {
-    var node = WholeCore.quiet(c -> c);
+    var node = ProtocolFixture.quiet(c -> c);
     node.output.events.clear();
 
     node.hears(alive("m2", 1));
@@ -113,7 +113,7 @@ class CoreTest {
 
   @Test
   void met_02_gaugesCountTheStates() {
-    var node = WholeCore.quiet(c -> c).knowing("m2", "m3", "suspect", "dead", "left");
+    var node = ProtocolFixture.quiet(c -> c).knowing("m2", "m3", "suspect", "dead", "left");
     node.hears(new Suspect(1, "suspect", "x"));
     node.hears(new Dead(1, "dead", "x"));
     node.hears(new Dead(1, "left", "left"));
@@ -127,7 +127,7 @@ class CoreTest {
 
   @Test
   void meta_03_newMetadataOfAKnownNodeAreAnUpdateNotAJoin() {
-    var node = WholeCore.quiet(c -> c).knowing("m2");
+    var node = ProtocolFixture.quiet(c -> c).knowing("m2");
 
     node.hears(alive("m2", 2, addressOf("m2"), "new"));
 
@@ -137,7 +137,7 @@ class CoreTest {
 
   @Test
   void evt_02_whatWasToldOnceDoesNotChange() {
-    var node = WholeCore.quiet(c -> c);
+    var node = ProtocolFixture.quiet(c -> c);
     node.hears(alive("m2", 1, addressOf("m2"), "old"));
     var told = node.output.lastChanged();
 
@@ -151,36 +151,36 @@ class CoreTest {
 
   @Test
   void alive_06_versionsOfZerosAreIgnored() {
-    var node = WholeCore.quiet(c -> c);
+    var node = ProtocolFixture.quiet(c -> c);
     node.output.events.clear();
 
     node.hears(new Alive(1, "m2", addressOf("m2"), null, new byte[6]));
 
-    assertThat(node.core.view().node("m2")).isEmpty();
+    assertThat(node.protocol.view().node("m2")).isEmpty();
     assertThat(node.output.takeEvents()).isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5})
   void lim_09_shortVersionVectorsHarmNothing(int length) {
-    var node = WholeCore.probing(c -> c);
+    var node = ProtocolFixture.probing(c -> c);
     byte[] versions = {1, 5, 2, 0, 0};
     byte[] cut = Arrays.copyOf(versions, length);
 
     node.hears(new Alive(1, "packet", addressOf("packet"), null, cut));
-    node.core.merge(
+    node.protocol.merge(
         new RemoteState(
             true, List.of(new PushNodeState("stream", addressOf("stream"), null, 1, 0, cut)), null),
         node.now);
     node.passMillis(1000);
 
-    assertThat(node.core.view().node("packet")).isPresent();
-    assertThat(node.core.view().node("stream")).isPresent();
+    assertThat(node.protocol.view().node("packet")).isPresent();
+    assertThat(node.protocol.view().node("stream")).isPresent();
   }
 
   @Test
   void health_02_eachRefutationCostsAPoint() {
-    var node = WholeCore.quiet(c -> c);
+    var node = ProtocolFixture.quiet(c -> c);
 
     node.hears(new Suspect(1, "me", "x"));
     node.hears(new Dead(2, "me", "x"));
@@ -195,10 +195,10 @@ class CoreTest {
   void leave_06_aloneItIsFinishedAtOnce() {
     var node = gossiping();
 
-    node.core.leave(completion("left"), node.now);
+    node.protocol.leave(completion("left"), node.now);
 
     assertThat(done).containsExactly("left");
-    assertThat(node.core.hasLeft()).isTrue();
+    assertThat(node.protocol.hasLeft()).isTrue();
     assertThat(node.state("me")).isEqualTo(NodeState.LEFT);
   }
 
@@ -206,7 +206,7 @@ class CoreTest {
   void def_08_aGoodbyeIsFinishedWhenItWasSentOftenEnough() {
     var node = gossiping().knowing("m2").drained();
 
-    node.core.leave(completion("left"), node.now);
+    node.protocol.leave(completion("left"), node.now);
     node.passMillis(39);
     assertThat(done).isEmpty();
     node.passMillis(1); // 2 records: 4 transmissions
@@ -218,9 +218,9 @@ class CoreTest {
   @Test
   void leave_05_leavingAgainIsFinishedAtOnce() {
     var node = gossiping().knowing("m2");
-    node.core.leave(completion("first"), node.now);
+    node.protocol.leave(completion("first"), node.now);
 
-    node.core.leave(completion("second"), node.now);
+    node.protocol.leave(completion("second"), node.now);
 
     assertThat(done).containsExactly("second");
   }
@@ -228,7 +228,7 @@ class CoreTest {
   @Test
   void whoHasLeftDoesNotObjectAnyMore() {
     var node = gossiping().knowing("m2");
-    node.core.leave(completion("left"), node.now);
+    node.protocol.leave(completion("left"), node.now);
 
     node.hears(new Suspect(9, "me", "x"));
     node.hears(new Dead(9, "me", "x"));
@@ -241,12 +241,12 @@ class CoreTest {
   @Test
   void def_07_d20_whoHasLeftCanAnnounceItselfAnew() {
     var node = gossiping().knowing("m2");
-    node.core.leave(completion("left"), node.now);
+    node.protocol.leave(completion("left"), node.now);
     node.output.events.clear();
 
-    assertThat(node.core.announceAnew(bytes("meta"), node.now)).isTrue();
+    assertThat(node.protocol.announceAnew(bytes("meta"), node.now)).isTrue();
 
-    assertThat(node.core.hasLeft()).isFalse();
+    assertThat(node.protocol.hasLeft()).isFalse();
     assertThat(node.output.lastChanged().incarnation()).isEqualTo(2);
     assertThat(node.output.takeEvents()).containsExactly("JOIN me");
     assertThat(done).as("the goodbye was replaced").containsExactly("left");
@@ -256,47 +256,48 @@ class CoreTest {
   void whoIsAloneAnnouncesAnotherAddressAtOnce() {
     var node = gossiping();
 
-    node.core.moveTo(SOMEWHERE, null, completion("moved"), node.now);
+    node.protocol.moveTo(SOMEWHERE, null, completion("moved"), node.now);
 
     assertThat(done).containsExactly("moved");
-    assertThat(node.core.view().local().addressBytes()).isEqualTo(SOMEWHERE.ip());
-    assertThat(node.core.view().local().incarnation()).isEqualTo(2);
+    assertThat(node.protocol.view().local().addressBytes()).isEqualTo(SOMEWHERE.ip());
+    assertThat(node.protocol.view().local().incarnation()).isEqualTo(2);
     assertThat(node.output.takeEvents()).as("no coming and going").containsExactly("JOIN me");
   }
 
   @Test
   void othersTakeOverTheNewAddressOfWhoSaysGoodbyeUnderTheOldOne() {
-    var peer = WholeCore.quiet(c -> c.name("peer")).knowing("me");
+    var peer = ProtocolFixture.quiet(c -> c.name("peer")).knowing("me");
     var node = gossiping().knowing("m2").drained();
 
-    node.core.moveTo(SOMEWHERE, null, completion("goodbye"), node.now);
+    node.protocol.moveTo(SOMEWHERE, null, completion("goodbye"), node.now);
     node.passMillis(1000);
     assertThat(done).containsExactly("goodbye");
-    node.core.comeBack(null, node.now);
+    node.protocol.comeBack(null, node.now);
     node.passMillis(1000);
     node.gossip().forEach(packet -> messages(packet).forEach(peer::hears));
 
     assertThat(node.state("me")).isEqualTo(NodeState.ALIVE);
     assertThat(peer.state("me")).isEqualTo(NodeState.ALIVE);
-    assertThat(peer.core.view().node("me").orElseThrow().addressBytes()).isEqualTo(SOMEWHERE.ip());
+    assertThat(peer.protocol.view().node("me").orElseThrow().addressBytes())
+        .isEqualTo(SOMEWHERE.ip());
   }
 
   @Test
   void whoLeavesWhileItsAddressChangesDoesNotComeBack() {
     var node = gossiping().knowing("m2").drained();
-    node.core.moveTo(SOMEWHERE, null, completion("goodbye"), node.now);
+    node.protocol.moveTo(SOMEWHERE, null, completion("goodbye"), node.now);
 
-    node.core.leave(completion("left"), node.now);
-    node.core.comeBack(null, node.now);
+    node.protocol.leave(completion("left"), node.now);
+    node.protocol.comeBack(null, node.now);
 
-    assertThat(node.core.hasLeft()).isTrue();
+    assertThat(node.protocol.hasLeft()).isTrue();
   }
 
   @Test
   void newMetadataAreAnnouncedWithTheNextIncarnation() {
     var node = gossiping().knowing("m2").drained();
 
-    node.core.updateNode(bytes("meta"), completion("updated"), node.now);
+    node.protocol.updateNode(bytes("meta"), completion("updated"), node.now);
     node.passMillis(39);
     assertThat(done).isEmpty();
     node.passMillis(1);
@@ -312,8 +313,8 @@ class CoreTest {
   void d23_anUpdateThatANewerOneReplacesIsFinished() {
     var node = gossiping().knowing("m2");
 
-    node.core.updateNode(bytes("1"), completion("first"), node.now);
-    node.core.updateNode(bytes("2"), completion("second"), node.now);
+    node.protocol.updateNode(bytes("1"), completion("first"), node.now);
+    node.protocol.updateNode(bytes("2"), completion("second"), node.now);
 
     assertThat(done).containsExactly("first");
     node.passMillis(1000);
@@ -324,7 +325,7 @@ class CoreTest {
   void aloneAnUpdateIsFinishedAtOnceAndOnce() {
     var node = gossiping();
 
-    node.core.updateNode(bytes("1"), completion("updated"), node.now);
+    node.protocol.updateNode(bytes("1"), completion("updated"), node.now);
     node.hears(alive("m2", 1));
     node.passMillis(1000);
 
@@ -333,46 +334,46 @@ class CoreTest {
 
   @Test
   void onlyDeadAndLeftNodesAreForgotten() {
-    var node = WholeCore.quiet(c -> c).knowing("m2", "dead");
+    var node = ProtocolFixture.quiet(c -> c).knowing("m2", "dead");
     node.hears(new Dead(1, "dead", "x"));
 
-    assertThat(node.core.forget("m2", node.now)).isEqualTo(Core.Forgotten.REFUSED);
-    assertThat(node.core.forget("me", node.now)).isEqualTo(Core.Forgotten.REFUSED);
-    assertThat(node.core.forget("nobody", node.now)).isEqualTo(Core.Forgotten.UNKNOWN);
-    assertThat(node.core.forget("dead", node.now)).isEqualTo(Core.Forgotten.DONE);
+    assertThat(node.protocol.forget("m2", node.now)).isEqualTo(Protocol.Forgotten.REFUSED);
+    assertThat(node.protocol.forget("me", node.now)).isEqualTo(Protocol.Forgotten.REFUSED);
+    assertThat(node.protocol.forget("nobody", node.now)).isEqualTo(Protocol.Forgotten.UNKNOWN);
+    assertThat(node.protocol.forget("dead", node.now)).isEqualTo(Protocol.Forgotten.DONE);
 
-    assertThat(node.core.view().node("dead")).isEmpty();
+    assertThat(node.protocol.view().node("dead")).isEmpty();
   }
 
   @Test
   void theVersionChangesWithTheViewAndOnlyThen() {
-    var node = WholeCore.quiet(c -> c).knowing("m2");
-    long version = node.core.version();
+    var node = ProtocolFixture.quiet(c -> c).knowing("m2");
+    long version = node.protocol.version();
 
     node.hears(new Ping(1, "", SOMEWHERE, ""));
     node.hears(new Ack(77, null));
-    assertThat(node.core.version()).isEqualTo(version);
+    assertThat(node.protocol.version()).isEqualTo(version);
     node.hears(new Suspect(1, "m2", "x"));
 
-    assertThat(node.core.version()).isNotEqualTo(version);
+    assertThat(node.protocol.version()).isNotEqualTo(version);
   }
 
   @Test
   void def_50_aStoppedCoreTakesNothingIn() {
-    var node = WholeCore.probing(c -> c).knowing("m2");
+    var node = ProtocolFixture.probing(c -> c).knowing("m2");
     node.hears(new Suspect(1, "m2", "x"));
     node.output.packets.clear();
     node.output.events.clear();
 
-    node.core.stop();
+    node.protocol.stop();
     node.hears(alive("m3", 1));
-    node.core.merge(new RemoteState(false, List.of(), null), node.now);
-    node.core.onStreamEnded(1, StreamResult.SUCCESS, node.now);
-    node.core.onTime(node.now + 1_000_000_000);
+    node.protocol.merge(new RemoteState(false, List.of(), null), node.now);
+    node.protocol.onStreamEnded(1, StreamResult.SUCCESS, node.now);
+    node.protocol.onTime(node.now + 1_000_000_000);
 
     assertThat(node.output.packets).isEmpty();
     assertThat(node.output.takeEvents()).isEmpty();
-    assertThat(node.core.nextDeadline()).isEqualTo(Long.MAX_VALUE);
+    assertThat(node.protocol.nextDeadline()).isEqualTo(Long.MAX_VALUE);
   }
 
   @Test
@@ -381,7 +382,7 @@ class CoreTest {
   }
 
   private static List<String> aMinuteOfLife() {
-    var node = WholeCore.started(c -> c).knowing("a", "b", "c", "d", "e", "f");
+    var node = ProtocolFixture.started(c -> c).knowing("a", "b", "c", "d", "e", "f");
     node.pass(Duration.ofSeconds(60));
     return node.output.packets.stream()
         .map(p -> p.toName() + messages(p).stream().map(m -> m.getClass().getSimpleName()).toList())

@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
  * time, which the equality of nodes ignores. Two such lists compare as equal without creating their
  * nodes, so a caller can ask on every request whether anything has changed.
  */
-final class MemberList extends AbstractList<Node> implements RandomAccess {
+final class MemberSnapshot extends AbstractList<Node> implements RandomAccess {
 
   private final Object edition;
   private final Supplier<List<Node>> source;
   private volatile @Nullable List<Node> nodes;
 
   /** Lists with the same edition must have equal nodes in the same order. */
-  MemberList(Object edition, Supplier<List<Node>> source) {
+  MemberSnapshot(Object edition, Supplier<List<Node>> source) {
     this.edition = edition;
     this.source = source;
   }
@@ -53,7 +53,7 @@ final class MemberList extends AbstractList<Node> implements RandomAccess {
 
   @Override
   public boolean equals(@Nullable Object other) {
-    return (other instanceof MemberList that && edition == that.edition) || super.equals(other);
+    return (other instanceof MemberSnapshot that && edition == that.edition) || super.equals(other);
   }
 
   @Override

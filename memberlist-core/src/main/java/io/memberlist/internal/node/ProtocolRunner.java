@@ -1,10 +1,10 @@
 package io.memberlist.internal.node;
 
-import io.memberlist.internal.core.Core;
-import io.memberlist.internal.core.Core.RumourProgress;
+import io.memberlist.internal.core.Protocol;
+import io.memberlist.internal.core.Protocol.RumourProgress;
 import io.memberlist.internal.guard.Guard;
-import io.memberlist.internal.node.Place.Input;
-import io.memberlist.internal.node.Place.Urgency;
+import io.memberlist.internal.node.NodeRuntime.Input;
+import io.memberlist.internal.node.NodeRuntime.Urgency;
 import io.memberlist.internal.table.MembershipView;
 import io.memberlist.metrics.Metric;
 import java.util.ArrayList;
@@ -19,27 +19,27 @@ import org.jspecify.annotations.Nullable;
  * Questions and commands for the core, and what is published of it after each turn. Events and
  * answers come after the view that belongs to them, so that whoever is told of a change can see it.
  */
-public final class CoreRunner {
+public final class ProtocolRunner {
 
   /** A question to the core. */
   @FunctionalInterface
   public interface Question<T> {
     /** Called where the core runs. */
-    T ask(Core core, long now);
+    T ask(Protocol protocol, long now);
   }
 
   /** A command that is finished later, by calling {@code done}. */
   @FunctionalInterface
   public interface Command<T> {
     /** Called where the core runs. */
-    void start(Core core, CompletableFuture<T> done, long now);
+    void start(Protocol protocol, CompletableFuture<T> done, long now);
   }
 
-  private final Place place;
+  private final NodeRuntime runtime;
   private final Measurements measurements;
   private final boolean published;
   private final Set<CompletableFuture<?>> pending = ConcurrentHashMap.newKeySet();
-  private @Nullable Core core;
+  private @Nullable Protocol protocol;
   private List<Input> afterwards = new ArrayList<>();
   private List<Input> running = new ArrayList<>();
   private boolean waiting;
@@ -49,19 +49,19 @@ public final class CoreRunner {
   private volatile int queuedBroadcasts;
   private volatile RumourProgress rumours = RumourProgress.NONE;
 
-  CoreRunner(Place place, Measurements measurements) {
-    this.place = place;
+  ProtocolRunner(NodeRuntime runtime, Measurements measurements) {
+    this.runtime = runtime;
     this.measurements = measurements;
-    this.published = place.threaded();
+    this.published = runtime.threaded();
   }
 
-  void use(Core made) {
-    core = made;
+  void use(Protocol made) {
+    protocol = made;
   }
 
   /** Only for the core's own thread, or for a single-threaded simulation. */
-  public Core core() {
-    return Objects.requireNonNull(core);
+  public Protocol core() {
+    return Objects.requireNonNull(protocol);
   }
 
   /** The table as of the last turn. */
@@ -102,7 +102,7 @@ public final class CoreRunner {
 
   /** Tells the core something, if the node still runs. Waits for room. */
   public void tell(Input input) {
-    place.enter(input, Urgency.BLOCKING, 0);
+    runtime.enter(input, Urgency.BLOCKING, 0);
   }
 
   /**
@@ -116,7 +116,7 @@ public final class CoreRunner {
     tell(
         new Input() {
           @Override
-          public void run(Core commanded, long now) {
+          public void run(Protocol commanded, long now) {
             try {
               command.start(commanded, done, now);
             } catch (Throwable e) {
@@ -150,9 +150,9 @@ public final class CoreRunner {
   /** Lets the core take an input. */
   public void take(Input input) {
     try {
-      input.run(core(), place.nanos());
+      input.run(core(), runtime.nanos());
     } catch (Throwable e) {
-      place.coreFailed(e);
+      runtime.protocolFailed(e);
     }
   }
 

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Adding never blocks: above 8192 entries the events of one node are merged, others are dropped and
  * counted.
  */
-final class CallbackLane extends Lane {
+final class CallbackQueue extends DeliveryQueue {
 
   static final int LIMIT = 8192;
 
@@ -38,8 +38,8 @@ final class CallbackLane extends Lane {
   /** The dead and left nodes that the application hears of; it is not told of the end of others. */
   private final Set<String> departed = new HashSet<>();
 
-  CallbackLane(Place place, Config config, Measurements measurements) {
-    super(place, place.logs().state(), "A delegate failed to handle an event");
+  CallbackQueue(NodeRuntime runtime, Config config, Measurements measurements) {
+    super(runtime, runtime.logs().state(), "A delegate failed to handle an event");
     this.events = config.events();
     this.conflicts = config.conflict();
     this.pings = config.ping();

@@ -14,7 +14,7 @@ import io.memberlist.internal.wire.Ping;
 import java.util.random.RandomGenerator;
 
 /** The state that all parts of the protocol share: this node's identity, table and timers. */
-final class Self {
+final class ProtocolContext {
 
   /** Lowest and highest protocol version understood. */
   private static final byte PROTOCOL_MIN = 1;
@@ -22,7 +22,7 @@ final class Self {
   private static final byte PROTOCOL_MAX = 5;
 
   final Config config;
-  final Core.Options options;
+  final Protocol.Options options;
   final Output output;
   final Hooks hooks;
   final RandomGenerator random;
@@ -32,13 +32,13 @@ final class Self {
   final HealthScore health;
   final byte[] versions;
 
-  String name;
+  String localName;
 
   /** Where it can be reached from now on; others hear of it with the next announcement. */
-  NodeAddress address;
+  NodeAddress localAddress;
 
   /** What is announced. */
-  MemberRecord record;
+  MemberRecord localRecord;
 
   /** Whether it has said goodbye and was not announced anew. */
   boolean left;
@@ -48,20 +48,20 @@ final class Self {
   private int incarnation;
 
   /** A node that was not announced yet. */
-  Self(
+  ProtocolContext(
       Config config,
-      Core.Options options,
+      Protocol.Options options,
       NodeAddress address,
       Output output,
       Hooks hooks,
       RandomGenerator random) {
     this.config = config;
     this.options = options;
-    this.address = address;
+    this.localAddress = address;
     this.output = output;
     this.hooks = hooks;
     this.random = random;
-    name = config.name();
+    localName = config.name();
     protocolVersion = config.protocolVersion();
     bindPort = config.bindPort();
     table = new MemberTable(random);
@@ -75,27 +75,27 @@ final class Self {
           (byte) config.delegateProtocolMax(),
           (byte) config.delegateProtocolVersion()
         };
-    record = newRecord(0);
+    localRecord = newRecord(0);
   }
 
   /** Goes on under another name, with another record. */
   void rename(String other, long now) {
-    name = other;
-    record = newRecord(now);
+    localName = other;
+    localRecord = newRecord(now);
   }
 
   private MemberRecord newRecord(long now) {
-    var added = table.add(new NodeInfo(name, address, null, versions), now);
+    var added = table.add(new NodeInfo(localName, localAddress, null, versions), now);
     table.setState(added, NodeState.ALIVE, now);
     return added;
   }
 
-  boolean is(String node) {
-    return name.equals(node);
+  boolean isLocal(String node) {
+    return localName.equals(node);
   }
 
-  boolean is(MemberRecord other) {
-    return record == other;
+  boolean isLocal(MemberRecord other) {
+    return localRecord == other;
   }
 
   /** Whether another node is Alive or Suspect. */
@@ -119,7 +119,7 @@ final class Self {
 
   /** A ping of this node. */
   Ping ping(int seqNo, String target) {
-    return new Ping(seqNo, target, address, name);
+    return new Ping(seqNo, target, localAddress, localName);
   }
 
   /** Whether the member may be pinged over a stream. */

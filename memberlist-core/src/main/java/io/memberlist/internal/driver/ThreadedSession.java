@@ -7,12 +7,12 @@ import io.memberlist.internal.guard.Guard;
 import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.log.Logs;
 import io.memberlist.internal.node.Addresses;
-import io.memberlist.internal.node.Lane;
-import io.memberlist.internal.node.Life;
-import io.memberlist.internal.node.Life.Failure;
+import io.memberlist.internal.node.DeliveryQueue;
+import io.memberlist.internal.node.LocalNode;
 import io.memberlist.internal.node.Measurements;
-import io.memberlist.internal.node.Member;
 import io.memberlist.internal.node.Operations;
+import io.memberlist.internal.node.Session;
+import io.memberlist.internal.node.Session.Failure;
 import io.memberlist.internal.node.Watchdog;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.transport.AdvertisedAddress;
@@ -33,7 +33,7 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** One life of a node on threads and a transport. Nothing of it outlives {@link #shutdown()}. */
-final class Engine implements Life {
+final class ThreadedSession implements Session {
 
   private static final Duration GOODBYE = Duration.ofSeconds(5);
   private static final Duration STREAMS_END = Duration.ofSeconds(1);
@@ -41,14 +41,14 @@ final class Engine implements Life {
   private static final Duration LANES_END = Duration.ofSeconds(3);
 
   private final Transport transport;
-  private final ThreadedPlace place;
+  private final ThreadedRuntime runtime;
   private final Logs logs;
-  private final Member member;
+  private final LocalNode localNode;
   private final Thread coreThread;
   private final Thread callbackThread;
   private final @Nullable Thread messageThread;
   private final Watchdog watch;
-  private final BiConsumer<Life, Throwable> onFailure;
+  private final BiConsumer<Session, Throwable> onFailure;
   private final AtomicReference<@Nullable Failure> failure = new AtomicReference<>();
 
   /** Fails as soon as the node is to end, so that its start waits for nobody any more. */
@@ -57,8 +57,8 @@ final class Engine implements Life {
   private volatile boolean closing;
 
   /** Binds the transport; no thread runs yet. */
-  static Life open(
-      Config configured, Measurements measurements, BiConsumer<Life, Throwable> onFailure) {
+  static Session open(
+      Config configured, Measurements measurements, BiConsumer<Session, Throwable> onFailure) {
     var meta = Operations.meta(configured);
     var transport =
         configured
@@ -71,43 +71,44 @@ final class Engine implements Life {
                     measurements.statistics()));
     try {
       var config = configured.toBuilder().bindPort(transport.boundPort()).build();
-      return new Engine(config, configured.bindPort(), meta, transport, measurements, onFailure);
+      return new ThreadedSession(
+          config, configured.bindPort(), meta, transport, measurements, onFailure);
     } catch (RuntimeException | Error e) {
       transport.shutdown();
       throw e;
     }
   }
 
-  private Engine(
+  private ThreadedSession(
       Config config,
       int configuredPort,
       byte @Nullable [] meta,
       Transport transport,
       Measurements measurements,
-      BiConsumer<Life, Throwable> onFailure) {
+      BiConsumer<Session, Throwable> onFailure) {
     this.transport = transport;
     this.onFailure = onFailure;
-    place =
-        new ThreadedPlace(config, configuredPort, transport, new Surroundings(), this::keepHouse);
-    logs = place.logs();
-    member = new Member(place, config, meta, measurements);
-    coreThread = vital("core", () -> place.loop.run(member.core()));
-    callbackThread = vital("callbacks", member.callbacks());
-    var messages = member.messages();
+    runtime =
+        new ThreadedRuntime(config, configuredPort, transport, new Surroundings(), this::keepHouse);
+    logs = runtime.logs();
+    localNode = new LocalNode(runtime, config, meta, measurements);
+    coreThread = vital("core", () -> runtime.loop.run(localNode.runner()));
+    callbackThread = vital("callbacks", localNode.callbacks());
+    var messages = localNode.messages();
     watch =
         new Watchdog(
-            place.loop.activity(),
-            place.inbox::fill,
-            member.callbacks(),
+            runtime.loop.activity(),
+            runtime.inbox::fill,
+            localNode.callbacks(),
             messages,
             transport::droppedPackets,
-            place);
+            runtime);
     messageThread = messages == null ? null : vital("messages", messages);
   }
 
   private Thread vital(String role, Runnable body) {
     return Guard.daemon(
-        member.config().name(), role, () -> Guard.vital(body, () -> closing, this::fail));
+        localNode.config().name(), role, () -> Guard.vital(body, () -> closing, this::fail));
   }
 
   /**
@@ -120,7 +121,7 @@ final class Engine implements Life {
     }
     closing = true;
     Guard.fail(ending, new IllegalStateException("the node stopped unexpectedly", why));
-    var name = member.config().name();
+    var name = localNode.config().name();
     var text = "Node " + name + " stopped unexpectedly and is no longer a member";
     Guard.run(() -> logs.state().log(Level.ERROR, text, why), e -> {});
     Guard.repeat(
@@ -143,12 +144,12 @@ final class Engine implements Life {
 
   @Override
   public List<Problem> problems() {
-    return watch.problems(place.nanos());
+    return watch.problems(runtime.nanos());
   }
 
   @Override
-  public Member member() {
-    return member;
+  public LocalNode localNode() {
+    return localNode;
   }
 
   @Override
@@ -159,17 +160,17 @@ final class Engine implements Life {
   @Override
   public void start() {
     try {
-      place.checkSoon();
-      member.warmUp();
+      runtime.checkSoon();
+      localNode.warmUp();
       coreThread.start();
       callbackThread.start();
       if (messageThread != null) {
         messageThread.start();
       }
-      var started = member.start();
+      var started = localNode.start();
       Futures.await(CompletableFuture.anyOf(started, ending), "start");
-      transport.start(packets(), new StreamAcceptor(member, place));
-      FirstAddress.log(member.config(), place.advertised(), logs);
+      transport.start(packets(), new StreamAcceptor(localNode, runtime));
+      FirstAddress.log(localNode.config(), runtime.advertised(), logs);
     } catch (RuntimeException | Error e) {
       shutdown();
       throw e;
@@ -181,8 +182,8 @@ final class Engine implements Life {
     logs.members().flush();
     watch.lookAtSocket();
     watch.tick();
-    place.checkAddress();
-    return !watch.allIdle() || place.announced.needsPolling();
+    runtime.checkAddress();
+    return !watch.allIdle() || runtime.announced.needsPolling();
   }
 
   @Override
@@ -195,11 +196,11 @@ final class Engine implements Life {
       @Override
       public void onPacket(
           byte[] buffer, int offset, int length, InetSocketAddress from, long receivedNanos) {
-        place.housekeeping.packetArrived(receivedNanos);
+        runtime.housekeeping.packetArrived(receivedNanos);
         if (watch.coreStalled(receivedNanos)) {
-          place.housekeeping.checkNow();
+          runtime.housekeeping.checkNow();
         }
-        member.receive(buffer, offset, length, Addresses.of(from), receivedNanos);
+        localNode.receive(buffer, offset, length, Addresses.of(from), receivedNanos);
       }
 
       @Override
@@ -213,13 +214,13 @@ final class Engine implements Life {
   private final class Surroundings implements AnnouncedAddress.Cluster {
     @Override
     public boolean alone() {
-      return member.core().view().othersAlive() == 0;
+      return localNode.runner().view().othersAlive() == 0;
     }
 
     @Override
     public List<InetAddress> others() {
-      return member.core().view().allNodes().stream()
-          .filter(node -> !node.name().equals(member.config().name()))
+      return localNode.runner().view().allNodes().stream()
+          .filter(node -> !node.name().equals(localNode.config().name()))
           .sorted(Comparator.comparing(Node::state))
           .map(node -> node.address().getAddress())
           .toList();
@@ -228,18 +229,18 @@ final class Engine implements Life {
     @Override
     public void move(AdvertisedAddress to) {
       var address = new NodeAddress(to.ip(), to.port());
-      var meta = Operations.meta(member.config());
-      var core = member.core();
+      var meta = Operations.meta(localNode.config());
+      var runner = localNode.runner();
       CompletableFuture<Boolean> goodbye =
-          core.command(
+          runner.command(
               (moved, done, now) ->
-                  moved.moveTo(address, meta, () -> core.finish(done, true), now));
+                  moved.moveTo(address, meta, () -> runner.finish(done, true), now));
       try {
         Futures.await(goodbye, GOODBYE.toNanos(), "a change of the address");
       } catch (TimeoutException e) {
         logs.state().log(Level.DEBUG, "Some members may not know of the address change yet");
       } finally {
-        core.tell((back, now) -> back.comeBack(meta, now));
+        runner.tell((back, now) -> back.comeBack(meta, now));
       }
     }
   }
@@ -250,43 +251,43 @@ final class Engine implements Life {
     return current == coreThread
         || current == callbackThread
         || current == messageThread
-        || place.streams.isCurrentThread();
+        || runtime.streams.isCurrentThread();
   }
 
   /** Streams first, then the core, then the application, which is told the rest. */
   @Override
   public void shutdown() {
     closing = true;
-    place.streams.stopping();
-    member.close();
-    place.inbox.close();
+    runtime.streams.stopping();
+    localNode.close();
+    runtime.inbox.close();
     try {
       transport.shutdown();
     } catch (Throwable e) {
       logs.transport().log(Level.ERROR, "The transport did not shut down: " + e);
     }
-    place.streams.close(STREAMS_END);
+    runtime.streams.close(STREAMS_END);
     end(coreThread, CORE_END, () -> {});
-    member.callbacks().close();
-    var messages = member.messages();
+    localNode.callbacks().close();
+    var messages = localNode.messages();
     if (messages != null) {
       messages.close();
     }
     endLanes(messages);
-    place.deadlines.close();
-    member.measurements().clearGauges();
+    runtime.deadlines.close();
+    localNode.measurements().clearGauges();
     logs.members().flush();
-    var name = member.config().name();
+    var name = localNode.config().name();
     logs.state()
         .unlimited(
             Level.INFO, "Node " + name + " stopped", Map.of("node", name, "state", "stopped"));
   }
 
-  private void endLanes(@Nullable Lane messages) {
-    long end = place.nanos() + LANES_END.toNanos();
-    end(callbackThread, LANES_END, member.callbacks()::discard);
+  private void endLanes(@Nullable DeliveryQueue messages) {
+    long end = runtime.nanos() + LANES_END.toNanos();
+    end(callbackThread, LANES_END, localNode.callbacks()::discard);
     if (messages != null && messageThread != null) {
-      var left = Duration.ofNanos(Math.max(1_000_000, end - place.nanos()));
+      var left = Duration.ofNanos(Math.max(1_000_000, end - runtime.nanos()));
       end(messageThread, left, messages::discard);
     }
   }

@@ -8,12 +8,12 @@ import io.memberlist.internal.log.Logs;
 import io.memberlist.internal.net.MachineAddress;
 import io.memberlist.internal.net.Resolver;
 import io.memberlist.internal.net.SystemResolver;
-import io.memberlist.internal.node.Lane;
-import io.memberlist.internal.node.Place;
-import io.memberlist.internal.node.Place.Conversation;
-import io.memberlist.internal.node.Place.Input;
-import io.memberlist.internal.node.Place.TooLongException;
-import io.memberlist.internal.node.Place.Urgency;
+import io.memberlist.internal.node.DeliveryQueue;
+import io.memberlist.internal.node.NodeRuntime;
+import io.memberlist.internal.node.NodeRuntime.Conversation;
+import io.memberlist.internal.node.NodeRuntime.Input;
+import io.memberlist.internal.node.NodeRuntime.TooLongException;
+import io.memberlist.internal.node.NodeRuntime.Urgency;
 import io.memberlist.transport.Address;
 import io.memberlist.transport.AdvertisedAddress;
 import io.memberlist.transport.StreamConnection;
@@ -36,7 +36,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** Threads and a transport for a member. Each stream, outgoing or not, has a thread that waits. */
-final class ThreadedPlace implements Place {
+final class ThreadedRuntime implements NodeRuntime {
 
   /** Streams that the node opens at a time. */
   private static final int OUTBOUND = 64;
@@ -54,7 +54,7 @@ final class ThreadedPlace implements Place {
   private final int seedPort;
   final AnnouncedAddress announced;
   final Inbox inbox;
-  final CoreLoop loop;
+  final ProtocolLoop loop;
   final Deadlines deadlines;
   final StreamThreads streams;
   final Housekeeping housekeeping;
@@ -68,7 +68,7 @@ final class ThreadedPlace implements Place {
    * @param seedPort as configured, before the transport chose one
    * @param check of the node itself; returns whether it has to be repeated
    */
-  ThreadedPlace(
+  ThreadedRuntime(
       Config config,
       int seedPort,
       Transport transport,
@@ -83,7 +83,7 @@ final class ThreadedPlace implements Place {
     var machine = new AnnouncedAddress.Machine();
     announced = new AnnouncedAddress(config, first, guess, machine, cluster, logs);
     inbox = new Inbox(config.handoffQueueDepth(), QUEUE_BYTES);
-    loop = new CoreLoop(inbox, logs.state());
+    loop = new ProtocolLoop(inbox, logs.state());
     deadlines = new Deadlines(config.name());
     streams = new StreamThreads(config.name(), config.streamThreads());
     housekeeping =
@@ -114,7 +114,7 @@ final class ThreadedPlace implements Place {
   }
 
   @Override
-  public boolean inCore() {
+  public boolean inProtocolThread() {
     return loop.isCurrentThread();
   }
 
@@ -124,7 +124,7 @@ final class ThreadedPlace implements Place {
   }
 
   @Override
-  public void coreFailed(Throwable why) {
+  public void protocolFailed(Throwable why) {
     loop.failed(why);
   }
 
@@ -139,7 +139,7 @@ final class ThreadedPlace implements Place {
   }
 
   @Override
-  public <T> CompletableFuture<T> outside(CompletableFuture<T> answer, String what) {
+  public <T> CompletableFuture<T> resumeOnWorker(CompletableFuture<T> answer, String what) {
     try {
       return CompletableFuture.completedFuture(Futures.await(answer, what));
     } catch (Throwable e) {
@@ -157,7 +157,7 @@ final class ThreadedPlace implements Place {
 
   /** The lane has a thread that waits for it, but the application may not return. */
   @Override
-  public void deliver(Lane lane) {
+  public void deliver(DeliveryQueue lane) {
     checkSoon();
   }
 

@@ -23,14 +23,14 @@ import java.util.random.RandomGenerator;
  * A whole core in virtual time, called {@code me}, with everything it says recorded. Periodic tasks
  * have no stagger, so the first probe tick is at the start.
  */
-final class WholeCore {
+final class ProtocolFixture {
 
   static final NodeAddress SOMEWHERE = MembershipFixture.SOMEWHERE;
 
   final RecordingOutput output = new RecordingOutput();
   final FakeHooks hooks = new FakeHooks();
   final Chance chance = new Chance();
-  final Core core;
+  final Protocol protocol;
   final long start = Duration.ofHours(100).toNanos();
   long now = start;
   private int handled;
@@ -59,42 +59,43 @@ final class WholeCore {
     }
   }
 
-  private WholeCore(Core.Options options, UnaryOperator<Config.Builder> settings) {
+  private ProtocolFixture(Protocol.Options options, UnaryOperator<Config.Builder> settings) {
     var config = settings.apply(Config.lan().name("me")).build();
-    core = new Core(config, options, MembershipFixture.OWN_ADDRESS, null, output, hooks, chance);
+    protocol =
+        new Protocol(config, options, MembershipFixture.OWN_ADDRESS, null, output, hooks, chance);
   }
 
   /** A core that was not started. */
-  static WholeCore stopped(UnaryOperator<Config.Builder> settings) {
-    return new WholeCore(Core.Options.DEFAULT, settings);
+  static ProtocolFixture stopped(UnaryOperator<Config.Builder> settings) {
+    return new ProtocolFixture(Protocol.Options.DEFAULT, settings);
   }
 
   /** A core that runs. */
-  static WholeCore started(UnaryOperator<Config.Builder> settings) {
+  static ProtocolFixture started(UnaryOperator<Config.Builder> settings) {
     var node = stopped(settings);
-    node.core.start(node.now);
+    node.protocol.start(node.now);
     node.chance.constant = false;
     return node;
   }
 
   /** A core that runs, with stagger, jitter and chances as in a real one. */
-  static WholeCore random(UnaryOperator<Config.Builder> settings) {
+  static ProtocolFixture random(UnaryOperator<Config.Builder> settings) {
     return random(1, settings);
   }
 
   /** One of several with different chances. */
-  static WholeCore random(int number, UnaryOperator<Config.Builder> settings) {
+  static ProtocolFixture random(int number, UnaryOperator<Config.Builder> settings) {
     var node = stopped(settings);
     node.chance.chance = new Random(number * 0x9E3779B97F4A7C15L);
     node.chance.constant = false;
     node.chance.random = true;
-    node.core.start(node.now);
+    node.protocol.start(node.now);
     node.output.events.clear();
     return node;
   }
 
   /** A core that neither gossips nor streams states, and probes only if told to. */
-  static WholeCore quiet(UnaryOperator<Config.Builder> settings) {
+  static ProtocolFixture quiet(UnaryOperator<Config.Builder> settings) {
     return started(
         c ->
             settings.apply(
@@ -104,14 +105,14 @@ final class WholeCore {
   }
 
   /** A core that probes every 200 ms with a time limit of 10 ms, and does nothing else. */
-  static WholeCore probing(UnaryOperator<Config.Builder> settings) {
+  static ProtocolFixture probing(UnaryOperator<Config.Builder> settings) {
     return quiet(
         c ->
             settings.apply(
                 c.probeInterval(Duration.ofMillis(200)).probeTimeout(Duration.ofMillis(10))));
   }
 
-  WholeCore knowing(String... names) {
+  ProtocolFixture knowing(String... names) {
     for (String name : names) {
       hears(MembershipFixture.alive(name, 1));
     }
@@ -119,7 +120,7 @@ final class WholeCore {
     return this;
   }
 
-  WholeCore knowingOfVersion(int maxVersion, String... names) {
+  ProtocolFixture knowingOfVersion(int maxVersion, String... names) {
     for (String name : names) {
       byte[] versions = {1, (byte) maxVersion, 2, 0, 0, 0};
       hears(new Alive(1, name, addressOf(name), null, maxVersion == 0 ? new byte[0] : versions));
@@ -132,14 +133,14 @@ final class WholeCore {
     return MembershipFixture.addressOf(name);
   }
 
-  WholeCore hears(Message message) {
-    core.onMessage(message, SOMEWHERE, now, now);
+  ProtocolFixture hears(Message message) {
+    protocol.onMessage(message, SOMEWHERE, now, now);
     return this;
   }
 
   /** A message in a packet of that node. */
-  WholeCore hearsFrom(String sender, Message message) {
-    core.onMessage(message, addressOf(sender), now, now);
+  ProtocolFixture hearsFrom(String sender, Message message) {
+    protocol.onMessage(message, addressOf(sender), now, now);
     return this;
   }
 
@@ -148,13 +149,13 @@ final class WholeCore {
   }
 
   /** Somebody accuses this node, which costs it a point of its health. */
-  WholeCore degraded() {
+  ProtocolFixture degraded() {
     hears(new Suspect(1, "me", "x"));
     return this;
   }
 
   /** Lets time pass and fires what is due on the way, each at its instant. */
-  WholeCore pass(Duration time) {
+  ProtocolFixture pass(Duration time) {
     passUntil(now + time.toNanos());
     return this;
   }
@@ -164,9 +165,9 @@ final class WholeCore {
   }
 
   private void passUntil(long end) {
-    while (core.nextDeadline() <= end) {
-      now = Math.max(now, core.nextDeadline());
-      core.onTime(now);
+    while (protocol.nextDeadline() <= end) {
+      now = Math.max(now, protocol.nextDeadline());
+      protocol.onTime(now);
     }
     now = end;
   }
@@ -199,8 +200,8 @@ final class WholeCore {
         }
       }
       beforeTick.run();
-      now = Math.max(now, core.nextDeadline());
-      core.onTime(now);
+      now = Math.max(now, protocol.nextDeadline());
+      protocol.onTime(now);
     }
     throw new AssertionError(name + " is never pinged");
   }
@@ -212,8 +213,8 @@ final class WholeCore {
       if (turns > 1000) {
         throw new AssertionError("nobody is pinged");
       }
-      now = Math.max(now, core.nextDeadline());
-      core.onTime(now);
+      now = Math.max(now, protocol.nextDeadline());
+      protocol.onTime(now);
     }
     return sent(Ping.class).get(seen);
   }
@@ -226,7 +227,7 @@ final class WholeCore {
   /** The stream that was started last has ended. */
   void streamEnds(StreamResult result) {
     var last = output.streamPings.get(output.streamPings.size() - 1);
-    core.onStreamEnded(last.streamId(), result, now);
+    protocol.onStreamEnded(last.streamId(), result, now);
   }
 
   Duration sinceStart() {
@@ -234,8 +235,8 @@ final class WholeCore {
   }
 
   /** Sends pings to this node until everything queued was sent often enough, and forgets that. */
-  WholeCore drained() {
-    while (core.queuedBroadcasts() > 0) {
+  ProtocolFixture drained() {
+    while (protocol.queuedBroadcasts() > 0) {
       hears(new Ping(9999, "", SOMEWHERE, "drain"));
     }
     output.packets.clear();
@@ -252,7 +253,7 @@ final class WholeCore {
   }
 
   static List<Message> messages(Packet packet) {
-    return packet.messages().stream().map(WholeCore::message).toList();
+    return packet.messages().stream().map(ProtocolFixture::message).toList();
   }
 
   /** The first messages of all packets of a type, in order. */
@@ -280,10 +281,10 @@ final class WholeCore {
   }
 
   NodeState state(String name) {
-    return core.view().node(name).orElseThrow().state();
+    return protocol.view().node(name).orElseThrow().state();
   }
 
   int health() {
-    return core.view().healthScore();
+    return protocol.view().healthScore();
   }
 }

@@ -6,7 +6,7 @@ import io.memberlist.Memberlist.Status;
 import io.memberlist.Problem;
 import io.memberlist.Problem.Code;
 import io.memberlist.internal.guard.Guard;
-import io.memberlist.internal.node.Life.Failure;
+import io.memberlist.internal.node.Session.Failure;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -16,29 +16,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Starts and ends the lives of a node; only its configuration and its counts outlive them. */
-final class Lives {
+final class NodeLifecycle {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.state");
 
   /** How long a shutdown waits for a start that has not bound its ports yet. */
   private static final Duration UNBOUND_START = Duration.ofSeconds(5);
 
-  private final Life.Source source;
+  private final Session.Factory sessions;
   private final Measurements measurements;
-  private final ReentrantLock lifecycle = new ReentrantLock();
+  private final ReentrantLock lock = new ReentrantLock();
   private volatile Config config;
-  private volatile @Nullable Life current;
+  private volatile @Nullable Session current;
   private volatile boolean stopWanted;
   private volatile @Nullable Failure failure;
 
-  Lives(Config config, Life.Source source) {
+  NodeLifecycle(Config config, Session.Factory sessions) {
     this.config = config;
-    this.source = source;
+    this.sessions = sessions;
     measurements = new Measurements(config.metricsListener());
   }
 
   void start() {
-    lifecycle.lock();
+    lock.lock();
     try {
       if (status() != Status.STOPPED) {
         throw new IllegalStateException("node \"" + config.name() + "\" is already running");
@@ -46,15 +46,15 @@ final class Lives {
       release(current);
       failure = null;
       stopWanted = false;
-      var fresh = source.open(config, measurements, this::ended);
+      var fresh = sessions.open(config, measurements, this::ended);
       current = fresh;
       startOrForget(fresh);
     } finally {
-      lifecycle.unlock();
+      lock.unlock();
     }
   }
 
-  private void startOrForget(Life fresh) {
+  private void startOrForget(Session fresh) {
     boolean started = false;
     try {
       if (stopWanted) { // since before the life could be seen
@@ -78,26 +78,26 @@ final class Lives {
   }
 
   void shutdown() {
-    var life = current;
-    if (life != null && life.member().place.inCore()) {
+    var session = current;
+    if (session != null && session.localNode().runtime.inProtocolThread()) {
       throw new IllegalStateException(
           "shutdown waits for the protocol and cannot be called from AliveDelegate, getBroadcasts"
               + " or ackPayload");
     }
     stopWanted = true; // for a start in progress, which may hold the lock for as long as it likes
-    life = current;
-    if (life != null) {
-      life.abandonStart(abandoned());
+    session = current;
+    if (session != null) {
+      session.abandonStart(abandoned());
     }
-    if (!lockForShutdown(life)) {
+    if (!lockForShutdown(session)) {
       return;
     }
     try {
-      if (current == life || stopWanted) {
+      if (current == session || stopWanted) {
         release(current);
       }
     } finally {
-      lifecycle.unlock();
+      lock.unlock();
     }
   }
 
@@ -105,27 +105,27 @@ final class Lives {
    * Returns false if waiting could hang: the lock's holder waits for this thread, or a delegate
    * blocks the start. The holder then sees {@code stopWanted} and stops the node itself.
    */
-  private boolean lockForShutdown(@Nullable Life life) {
-    if (life == null) {
-      return Guard.await(UNBOUND_START, left -> lifecycle.tryLock(left, TimeUnit.NANOSECONDS));
+  private boolean lockForShutdown(@Nullable Session session) {
+    if (session == null) {
+      return Guard.await(UNBOUND_START, left -> lock.tryLock(left, TimeUnit.NANOSECONDS));
     }
-    if (life.ownsCurrentThread()) {
-      return lifecycle.tryLock();
+    if (session.ownsCurrentThread()) {
+      return lock.tryLock();
     }
-    lifecycle.lock();
+    lock.lock();
     return true;
   }
 
-  private void release(@Nullable Life life) {
-    if (life != null) {
-      life.shutdown();
-      keepName(life.member().config().name());
-      forget(life);
+  private void release(@Nullable Session session) {
+    if (session != null) {
+      session.shutdown();
+      keepName(session.localNode().config().name());
+      forget(session);
     }
   }
 
-  private void forget(Life life) {
-    var why = life.failure();
+  private void forget(Session session) {
+    var why = session.failure();
     if (why != null) {
       failure = why;
     }
@@ -140,17 +140,17 @@ final class Lives {
   }
 
   /** The life has ended by itself: everything of it is closed, and the application told. */
-  private void ended(Life life, Throwable why) {
-    lifecycle.lock();
+  private void ended(Session session, Throwable why) {
+    lock.lock();
     try {
-      if (current != life) {
+      if (current != session) {
         return; // the application knows: its start has failed, or it has closed the node itself
       }
-      release(life);
+      release(session);
     } finally {
-      lifecycle.unlock();
+      lock.unlock();
     }
-    var events = life.member().config().events();
+    var events = session.localNode().config().events();
     if (events != null) {
       Guard.run(
           () -> events.notifyFailure(why),
@@ -159,18 +159,18 @@ final class Lives {
   }
 
   /** The present life; null if there is none, or none any more. */
-  @Nullable Life present() {
-    var life = current;
-    return life == null || life.over() ? null : life;
+  @Nullable Session present() {
+    var session = current;
+    return session == null || session.over() ? null : session;
   }
 
   /** The present life, unless it is ending. */
-  Life running() {
-    var life = current;
-    if (life == null || life.closing()) {
+  Session running() {
+    var session = current;
+    if (session == null || session.closing()) {
       throw notRunning();
     }
-    return life;
+    return session;
   }
 
   IllegalStateException notRunning() {
@@ -178,25 +178,25 @@ final class Lives {
   }
 
   Status status() {
-    var life = present();
-    if (life == null) {
+    var session = present();
+    if (session == null) {
       return Status.STOPPED;
     }
-    return life.member().core.left() ? Status.LEFT : Status.RUNNING;
+    return session.localNode().runner.left() ? Status.LEFT : Status.RUNNING;
   }
 
   /** Why the last life has ended by itself; null if it has not. */
   @Nullable Failure failure() {
-    var life = current;
-    var present = life == null ? null : life.failure();
+    var session = current;
+    var present = session == null ? null : session.failure();
     return present == null ? failure : present;
   }
 
   /** What is wrong with the present life; after the last one, that it has ended by itself. */
   List<Problem> problems() {
-    var life = present();
-    if (life != null) {
-      return life.problems();
+    var session = present();
+    if (session != null) {
+      return session.problems();
     }
     var end = failure();
     return end == null
@@ -207,8 +207,8 @@ final class Lives {
 
   /** Of the present life, or of the next one. */
   Config config() {
-    var life = current;
-    return life == null ? config : life.member().config();
+    var session = current;
+    return session == null ? config : session.localNode().config();
   }
 
   @Nullable Keyring keyring() {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A process in which nodes come and go for months, as in an application server. */
 @Tag("long")
-class ThousandLivesTest {
+class ThousandRestartsTest {
 
   private static final int WARM_UP = 100;
   private static final int LIVES = 1000;

@@ -8,10 +8,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What simulations see of a core. */
-class CoreStateTest {
+class ProtocolStateTest {
 
-  private final WholeCore node = WholeCore.quiet(c -> c).knowing("a", "b");
-  private final CoreState state = node.core.state();
+  private final ProtocolFixture node = ProtocolFixture.quiet(c -> c).knowing("a", "b");
+  private final ProtocolState state = node.protocol.state();
 
   @Test
   void itFollowsTheTable() {
@@ -23,7 +23,7 @@ class CoreStateTest {
     assertThat(state.suspicions()).isEqualTo(1);
     assertThat(state.confirmations("b")).isZero();
     assertThat(state.confirmations("a")).isEqualTo(-1);
-    assertThat(state.queuedBroadcasts()).isEqualTo(node.core.queuedBroadcasts());
+    assertThat(state.queuedBroadcasts()).isEqualTo(node.protocol.queuedBroadcasts());
     assertThat(state.healthScore()).isZero();
     assertThat(state.hasLeft()).isFalse();
   }
@@ -49,14 +49,14 @@ class CoreStateTest {
 
   @Test
   void aProbeWaitsForItsAnswer() {
-    var probing = WholeCore.probing(c -> c).knowing("a");
-    int timers = probing.core.state().timers();
+    var probing = ProtocolFixture.probing(c -> c).knowing("a");
+    int timers = probing.protocol.state().timers();
     var ping = probing.nextPing();
 
-    assertThat(probing.core.state().awaitedAcks()).isEqualTo(1);
+    assertThat(probing.protocol.state().awaitedAcks()).isEqualTo(1);
     assertThat(timers).isPositive();
 
     probing.acks(ping);
-    assertThat(probing.core.state().awaitedAcks()).isZero();
+    assertThat(probing.protocol.state().awaitedAcks()).isZero();
   }
 }

@@ -10,16 +10,16 @@ import org.jspecify.annotations.Nullable;
  * Reads what a core holds at the moment of each call; for simulations, which look at thousands of
  * tables after every step and cannot pay for a {@link MembershipView} each.
  */
-public final class CoreState {
+public final class ProtocolState {
 
-  private final Self self;
+  private final ProtocolContext context;
   private final MemberTable table;
   private final Broadcasts broadcasts;
   private final Membership membership;
 
-  CoreState(Self self, Broadcasts broadcasts, Membership membership) {
-    this.self = self;
-    this.table = self.table;
+  ProtocolState(ProtocolContext context, Broadcasts broadcasts, Membership membership) {
+    this.context = context;
+    this.table = context.table;
     this.broadcasts = broadcasts;
     this.membership = membership;
   }
@@ -77,12 +77,12 @@ public final class CoreState {
 
   /** Whether the own node has left. */
   public boolean hasLeft() {
-    return self.left;
+    return context.left;
   }
 
   /** Local health, 0 is healthy. */
   public int healthScore() {
-    return self.health.value();
+    return context.health.value();
   }
 
   /** Number of rumours waiting. */
@@ -103,11 +103,11 @@ public final class CoreState {
 
   /** Number of deadlines set. */
   public int timers() {
-    return self.timers.size();
+    return context.timers.size();
   }
 
   /** Number of sequence numbers that somebody waits for, each with one deadline of its own. */
   public int awaitedAcks() {
-    return self.acks.size();
+    return context.acks.size();
   }
 }

@@ -1,36 +1,36 @@
 package io.memberlist.simulator.node;
 
 import io.memberlist.Problem;
-import io.memberlist.internal.node.Life;
-import io.memberlist.internal.node.Life.Failure;
-import io.memberlist.internal.node.Member;
+import io.memberlist.internal.node.LocalNode;
+import io.memberlist.internal.node.Session;
+import io.memberlist.internal.node.Session.Failure;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** One life of a simulated node that an application has started by its {@code Memberlist}. */
-final class SimLife implements Life {
+final class SimSession implements Session {
 
   private final SimNode node;
   private final World world;
-  private final SimPlace place;
+  private final SimRuntime runtime;
 
-  SimLife(SimNode node, World world, SimPlace place) {
+  SimSession(SimNode node, World world, SimRuntime runtime) {
     this.node = node;
     this.world = world;
-    this.place = place;
+    this.runtime = runtime;
   }
 
   @Override
-  public Member member() {
-    return place.member();
+  public LocalNode localNode() {
+    return runtime.member();
   }
 
   @Override
   public void start() {
     world.lock();
     try {
-      place.await(node.begin(place), Long.MAX_VALUE, "start");
+      runtime.await(node.begin(runtime), Long.MAX_VALUE, "start");
     } catch (TimeoutException e) {
       throw new IllegalStateException(e); // there is no limit
     } catch (RuntimeException | Error e) {
@@ -49,9 +49,9 @@ final class SimLife implements Life {
   public void shutdown() {
     world.lock();
     try {
-      if (place.running()) {
+      if (runtime.running()) {
         node.kill();
-        place.deliverRest();
+        runtime.deliverRest();
       }
     } finally {
       world.unlock();
@@ -60,7 +60,7 @@ final class SimLife implements Life {
 
   @Override
   public boolean closing() {
-    return !place.running();
+    return !runtime.running();
   }
 
   /** Whoever moves the clock must not wait for another thread that wants to. */
@@ -77,7 +77,7 @@ final class SimLife implements Life {
 
   @Override
   public boolean over() {
-    return !place.running();
+    return !runtime.running();
   }
 
   @Override

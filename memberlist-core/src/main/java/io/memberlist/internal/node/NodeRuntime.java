@@ -3,8 +3,8 @@ package io.memberlist.internal.node;
 import io.memberlist.JoinResult;
 import io.memberlist.broadcast.NamedBroadcast;
 import io.memberlist.internal.codec.NonceSource;
-import io.memberlist.internal.core.Core;
 import io.memberlist.internal.core.MemberEvent;
+import io.memberlist.internal.core.Protocol;
 import io.memberlist.internal.log.LogText;
 import io.memberlist.internal.log.Logs;
 import io.memberlist.internal.net.Resolver;
@@ -29,17 +29,17 @@ import org.jspecify.annotations.Nullable;
  * places: threads and sockets, and the virtual time and network of a simulation.
  *
  * <p>Whatever has to wait is written as steps with a {@link CompletableFuture} between them. Where
- * there are threads, the thread of a stream waits in {@link #dial} and {@link #outside}, and the
- * future is finished when they return; in virtual time a later event finishes it.
+ * there are threads, the thread of a stream waits in {@link #dial} and {@link #resumeOnWorker}, and
+ * the future is finished when they return; in virtual time a later event finishes it.
  */
-public interface Place extends Executor {
+public interface NodeRuntime extends Executor {
 
   /** Something that the core is told or asked. */
   @FunctionalInterface
   interface Input {
 
     /** Called where the core runs; must not wait. */
-    void run(Core core, long now);
+    void run(Protocol protocol, long now);
 
     /** The node was shut down before it could run. */
     default void discarded() {}
@@ -139,13 +139,13 @@ public interface Place extends Executor {
   int waiting();
 
   /** Whether the caller was called by the core, which cannot go on before it returns. */
-  boolean inCore();
+  boolean inProtocolThread();
 
   /** Whether other threads look at the member, so that its state has to be published for them. */
   boolean threaded();
 
   /** The core has failed to take an input, which is a fault of this library. */
-  void coreFailed(Throwable why);
+  void protocolFailed(Throwable why);
 
   /**
    * Runs a task beside the protocol, where it may wait: streams, names, delegates that take their
@@ -165,7 +165,7 @@ public interface Place extends Executor {
    *
    * @param what is waited for, in words for an exception
    */
-  <T> CompletableFuture<T> outside(CompletableFuture<T> answer, String what);
+  <T> CompletableFuture<T> resumeOnWorker(CompletableFuture<T> answer, String what);
 
   /**
    * Lets the application's thread wait for the end of something that proceeds in steps.
@@ -175,7 +175,7 @@ public interface Place extends Executor {
   <T> T await(CompletableFuture<T> end, long limitNanos, String what) throws TimeoutException;
 
   /** There is something to deliver in the lane. */
-  void deliver(Lane lane);
+  void deliver(DeliveryQueue lane);
 
   /**
    * Sends the first {@code length} bytes as one packet.
@@ -239,8 +239,8 @@ public interface Place extends Executor {
   Logs logs();
 
   /** Which parts of the protocol are on. */
-  default Core.Options options() {
-    return Core.Options.DEFAULT;
+  default Protocol.Options options() {
+    return Protocol.Options.DEFAULT;
   }
 
   /** May return an equal copy that other nodes in this process hold, to save memory. */

@@ -1,7 +1,7 @@
 package io.memberlist.internal.core;
 
-import static io.memberlist.internal.core.WholeCore.SOMEWHERE;
-import static io.memberlist.internal.core.WholeCore.addressOf;
+import static io.memberlist.internal.core.ProtocolFixture.SOMEWHERE;
+import static io.memberlist.internal.core.ProtocolFixture.addressOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.internal.core.Output.SendResult;
@@ -14,13 +14,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** An application's ping (§10.8), with a time limit of one second. */
-class CorePingTest {
+class ProtocolPingTest {
 
-  private final WholeCore node =
-      WholeCore.quiet(c -> c.probeTimeout(Duration.ofSeconds(1))).knowing("m2").drained();
+  private final ProtocolFixture node =
+      ProtocolFixture.quiet(c -> c.probeTimeout(Duration.ofSeconds(1))).knowing("m2").drained();
   private final List<String> told = new ArrayList<>();
-  private final Core.PingCallback callback =
-      new Core.PingCallback() {
+  private final Protocol.PingCallback callback =
+      new Protocol.PingCallback() {
         @Override
         public void answered(long rttNanos) {
           told.add("answered after " + rttNanos);
@@ -33,7 +33,7 @@ class CorePingTest {
       };
 
   private void ping() {
-    node.core.ping("m2", addressOf("m2"), callback, node.now);
+    node.protocol.ping("m2", addressOf("m2"), callback, node.now);
   }
 
   @Test
@@ -53,7 +53,7 @@ class CorePingTest {
   void def_23_theRoundTripIsNeverBelowOneNanosecond() {
     ping();
 
-    node.core.onMessage(new Ack(1, null), SOMEWHERE, node.now - 1000, node.now);
+    node.protocol.onMessage(new Ack(1, null), SOMEWHERE, node.now - 1000, node.now);
 
     assertThat(told).containsExactly("answered after 1");
   }

@@ -4,21 +4,21 @@ import io.memberlist.Config;
 import io.memberlist.JoinResult;
 import io.memberlist.broadcast.NamedBroadcast;
 import io.memberlist.internal.codec.NonceSource;
-import io.memberlist.internal.core.Core;
-import io.memberlist.internal.core.CoreState;
 import io.memberlist.internal.core.MemberEvent;
+import io.memberlist.internal.core.Protocol;
+import io.memberlist.internal.core.ProtocolState;
 import io.memberlist.internal.log.Logs;
 import io.memberlist.internal.net.Resolver;
 import io.memberlist.internal.node.Addresses;
-import io.memberlist.internal.node.Lane;
+import io.memberlist.internal.node.DeliveryQueue;
+import io.memberlist.internal.node.LocalNode;
 import io.memberlist.internal.node.Measurements;
-import io.memberlist.internal.node.Member;
+import io.memberlist.internal.node.NodeRuntime;
+import io.memberlist.internal.node.NodeRuntime.Conversation;
+import io.memberlist.internal.node.NodeRuntime.Input;
+import io.memberlist.internal.node.NodeRuntime.TooLongException;
+import io.memberlist.internal.node.NodeRuntime.Urgency;
 import io.memberlist.internal.node.Operations;
-import io.memberlist.internal.node.Place;
-import io.memberlist.internal.node.Place.Conversation;
-import io.memberlist.internal.node.Place.Input;
-import io.memberlist.internal.node.Place.TooLongException;
-import io.memberlist.internal.node.Place.Urgency;
 import io.memberlist.internal.table.NodeInfo;
 import io.memberlist.internal.wire.MessageReader;
 import io.memberlist.internal.wire.NodeAddress;
@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * Virtual time and a virtual network for one life of a member. What would wait is an event of the
  * clock; what the process is not able to do while it is stopped waits in front of the node.
  */
-final class SimPlace implements Place {
+final class SimRuntime implements NodeRuntime {
 
   private static final int LONGEST_PACKET = 65_507;
 
@@ -57,16 +57,16 @@ final class SimPlace implements Place {
   private final Logs logs;
   private final Outbound outbound;
   private final ArrayDeque<Input> inputs = new ArrayDeque<>();
-  private final Member member;
+  private final LocalNode localNode;
   private final Delivery callbacks;
   private final @Nullable Delivery messages;
-  private final CoreState state;
+  private final ProtocolState state;
   private boolean running;
   private boolean inCore;
   private int more;
   private long wakeAt = Long.MAX_VALUE;
 
-  SimPlace(
+  SimRuntime(
       SimNode node,
       World world,
       Config config,
@@ -87,13 +87,13 @@ final class SimPlace implements Place {
     port = config.bindPort();
     logs = new Logs(this::nanos, area -> new SimLog(node, world, area));
     outbound = new Outbound(this, node, world);
-    member = new Member(this, config, Operations.meta(config), measurements);
-    state = member.core().core().state();
-    callbacks = new Delivery(member.callbacks(), 0);
+    localNode = new LocalNode(this, config, Operations.meta(config), measurements);
+    state = localNode.runner().core().state();
+    callbacks = new Delivery(localNode.callbacks(), 0);
     messages =
-        member.messages() == null
+        localNode.messages() == null
             ? null
-            : new Delivery(member.messages(), behaviour.handlerNanos());
+            : new Delivery(localNode.messages(), behaviour.handlerNanos());
   }
 
   private static NonceSource nonces(SimRandom random) {
@@ -104,27 +104,27 @@ final class SimPlace implements Place {
     };
   }
 
-  Member member() {
-    return member;
+  LocalNode member() {
+    return localNode;
   }
 
-  CoreState state() {
+  ProtocolState state() {
     return state;
   }
 
   /** The process begins; fails if the own node was refused. */
   CompletableFuture<Boolean> start() {
     running = true;
-    return member.start();
+    return localNode.start();
   }
 
   /** The process ends; nothing of it happens any more. */
   void stop() {
     if (running) {
       running = false;
-      member.close();
-      member.core().stop();
-      member.measurements().clearGauges();
+      localNode.close();
+      localNode.runner().stop();
+      localNode.measurements().clearGauges();
     }
   }
 
@@ -184,15 +184,15 @@ final class SimPlace implements Place {
   }
 
   private void turn(Input first) {
-    var core = member.core();
+    var runner = localNode.runner();
     inCore = true;
     world.coreBegins();
     try {
-      core.take(first);
-      core.publish();
+      runner.take(first);
+      runner.publish();
       for (; more > 0; more--) {
-        core.take(inputs.remove());
-        core.publish();
+        runner.take(inputs.remove());
+        runner.publish();
       }
     } finally {
       inCore = false;
@@ -208,7 +208,7 @@ final class SimPlace implements Place {
   }
 
   @Override
-  public boolean inCore() {
+  public boolean inProtocolThread() {
     return world.inCore();
   }
 
@@ -219,7 +219,7 @@ final class SimPlace implements Place {
 
   /** Fails the run, also if somebody in between catches everything. */
   @Override
-  public void coreFailed(Throwable why) {
+  public void protocolFailed(Throwable why) {
     world.clock().fail(why);
   }
 
@@ -252,7 +252,7 @@ final class SimPlace implements Place {
   }
 
   @Override
-  public <T> CompletableFuture<T> outside(CompletableFuture<T> answer, String what) {
+  public <T> CompletableFuture<T> resumeOnWorker(CompletableFuture<T> answer, String what) {
     if (answer.isDone() && !inCore) {
       return answer;
     }
@@ -273,7 +273,7 @@ final class SimPlace implements Place {
   @Override
   public <T> T await(CompletableFuture<T> end, long limitNanos, String what)
       throws TimeoutException {
-    if (inCore()) {
+    if (inProtocolThread()) {
       throw new IllegalStateException(what + " waits for the protocol, which waits for its caller");
     }
     world.await(() -> end.isDone() || !running, limitNanos);
@@ -287,8 +287,8 @@ final class SimPlace implements Place {
   }
 
   @Override
-  public void deliver(Lane lane) {
-    var delivery = lane == member.callbacks() ? callbacks : messages;
+  public void deliver(DeliveryQueue lane) {
+    var delivery = lane == localNode.callbacks() ? callbacks : messages;
     if (delivery != null) {
       delivery.arrived();
     }
@@ -296,12 +296,12 @@ final class SimPlace implements Place {
 
   /** Calls of the application in a lane, each of which takes its time. */
   private final class Delivery {
-    private final Lane lane;
+    private final DeliveryQueue lane;
     private final long each;
     private boolean due;
     private boolean busy;
 
-    private Delivery(Lane lane, long each) {
+    private Delivery(DeliveryQueue lane, long each) {
       this.lane = lane;
       this.each = each;
     }
@@ -375,14 +375,14 @@ final class SimPlace implements Place {
 
   /** A packet has come. */
   void packet(byte[] packet, NodeAddress source) {
-    member.receive(packet, 0, packet.length, source, nanos());
+    localNode.receive(packet, 0, packet.length, source, nanos());
   }
 
   /** A peer has dialled and written. */
   void serve(SimStream stream, byte[] request) {
-    member.measurements().count(Metric.TCP_ACCEPT);
+    localNode.measurements().count(Metric.TCP_ACCEPT);
     var served = new Served(stream, request, world, behaviour.pushPullNanos());
-    member.serve(served).whenComplete((done, e) -> served.close());
+    localNode.serve(served).whenComplete((done, e) -> served.close());
   }
 
   @Override
@@ -397,7 +397,7 @@ final class SimPlace implements Place {
 
   /** Sets the alarm for the core's next deadline; one that is set too early does no harm. */
   private void wakeLater() {
-    long deadline = member.core().core().nextDeadline();
+    long deadline = localNode.runner().core().nextDeadline();
     if (!running || deadline == Long.MAX_VALUE) {
       return;
     }
@@ -413,7 +413,7 @@ final class SimPlace implements Place {
     protected void fire() {
       if (running && at() == wakeAt) {
         wakeAt = Long.MAX_VALUE;
-        node.stoppage.timerDue(SimPlace.this);
+        node.stoppage.timerDue(SimRuntime.this);
       }
     }
   }
@@ -423,9 +423,9 @@ final class SimPlace implements Place {
     if (!running) {
       return;
     }
-    long deadline = member.core().core().nextDeadline();
+    long deadline = localNode.runner().core().nextDeadline();
     if (deadline != Long.MAX_VALUE && nanos() - deadline >= 0) {
-      member.core().tell(Core::onTime);
+      localNode.runner().tell(Protocol::onTime);
     } else {
       wakeLater();
     }
@@ -457,7 +457,7 @@ final class SimPlace implements Place {
   }
 
   @Override
-  public Core.Options options() {
+  public Protocol.Options options() {
     return world.options();
   }
 

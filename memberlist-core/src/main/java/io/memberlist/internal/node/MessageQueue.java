@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Hands user messages to the application, one at a time. Bounded in number and bytes: messages of
  * packets are dropped when it is full, a stream waits.
  */
-final class MessageLane extends Lane {
+final class MessageQueue extends DeliveryQueue {
 
   private final Delegate delegate;
   private final int limit;
@@ -20,9 +20,13 @@ final class MessageLane extends Lane {
   private final ArrayDeque<byte[]> queue = new ArrayDeque<>();
   private long bytes;
 
-  MessageLane(
-      Place place, Delegate delegate, int limit, long limitBytes, Measurements measurements) {
-    super(place, place.logs().transport(), "The delegate failed to handle a user message");
+  MessageQueue(
+      NodeRuntime runtime,
+      Delegate delegate,
+      int limit,
+      long limitBytes,
+      Measurements measurements) {
+    super(runtime, runtime.logs().transport(), "The delegate failed to handle a user message");
     this.delegate = delegate;
     this.limit = limit;
     this.limitBytes = limitBytes;

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * it. Single writer: all methods but {@link #view()}'s result are for one thread. Times are
  * nanoseconds of one monotonic clock.
  */
-public final class Core {
+public final class Protocol {
 
   /** A timer that comes later than this shows that the process was stopped. */
   private static final long PAUSE_NANOS = Duration.ofMillis(500).toNanos();
@@ -76,7 +76,7 @@ public final class Core {
     void failed(SendResult sent);
   }
 
-  private final Self self;
+  private final ProtocolContext context;
   private final Broadcasts broadcasts;
   private final PushPullScheduler pushPulls;
   private final Rejoin rejoin;
@@ -99,9 +99,9 @@ public final class Core {
    * @param selfAddress what to announce as the own address
    * @param meta own metadata, null for none
    */
-  public Core(
+  public Protocol(
       Config config,
-      Core.Options options,
+      Protocol.Options options,
       NodeAddress selfAddress,
       byte @Nullable [] meta,
       Output output,
@@ -109,18 +109,18 @@ public final class Core {
       RandomGenerator random) {
     this.meta = meta;
     pauseNanos = Math.max(PAUSE_NANOS, config.probeInterval().toNanos());
-    self = new Self(config, options, selfAddress, output, hooks, random);
-    broadcasts = new Broadcasts(self);
-    pushPulls = new PushPullScheduler(self);
-    rejoin = new Rejoin(self, broadcasts, pushPulls);
-    membership = new Membership(self, broadcasts, rejoin);
-    relay = new Relay(self, broadcasts);
-    refutation = new PromptRefutation(self, broadcasts);
-    nameConflict = new NameConflictCheck(self, membership, broadcasts);
-    probing = new PeriodicTask(self.timers);
-    prober = new Prober(self, membership, broadcasts, probing);
-    gossiping = new PeriodicTask(self.timers);
-    gossip = new Gossip(self, broadcasts, gossiping);
+    context = new ProtocolContext(config, options, selfAddress, output, hooks, random);
+    broadcasts = new Broadcasts(context);
+    pushPulls = new PushPullScheduler(context);
+    rejoin = new Rejoin(context, broadcasts, pushPulls);
+    membership = new Membership(context, broadcasts, rejoin);
+    relay = new Relay(context, broadcasts);
+    refutation = new PromptRefutation(context, broadcasts);
+    nameConflict = new NameConflictCheck(context, membership, broadcasts);
+    probing = new PeriodicTask(context.timers);
+    prober = new Prober(context, membership, broadcasts, probing);
+    gossiping = new PeriodicTask(context.timers);
+    gossip = new Gossip(context, broadcasts, gossiping);
   }
 
   /**
@@ -149,9 +149,9 @@ public final class Core {
       relay.answer(ping, source);
       rejoin.pingedBy(ping.sourceNode(), now);
     } else if (message instanceof Ack ack) {
-      self.acks.ack(ack.seqNo(), ack.payload(), receivedNanos, now);
+      context.acks.ack(ack.seqNo(), ack.payload(), receivedNanos, now);
     } else if (message instanceof Nack nack) {
-      self.acks.nack(nack.seqNo());
+      context.acks.nack(nack.seqNo());
     } else if (message instanceof IndirectPing request) {
       relay.indirectPing(request, source, now);
     } else if (message instanceof Alive alive) {
@@ -183,18 +183,18 @@ public final class Core {
     if (stopped) {
       return;
     }
-    long due = self.timers.nextDeadline();
+    long due = context.timers.nextDeadline();
     if (due != Long.MAX_VALUE && now - due > pauseNanos) {
       resumeAfterPause(now);
     }
-    self.timers.fireDue(now);
+    context.timers.fireDue(now);
     armTimers(now);
   }
 
   /** Nobody could answer in time while the process was stopped. */
   private void resumeAfterPause(long now) {
     var text = "This process was paused, so missed acks are not held against other members";
-    self.output.log(new LogEvent(Level.WARN, "probe", text));
+    context.output.log(new LogEvent(Level.WARN, "probe", text));
     prober.drop();
     membership.suspicions.restart(now);
   }
@@ -217,7 +217,7 @@ public final class Core {
    * When {@link #onTime} is wanted next; {@code Long.MAX_VALUE} if there is nothing to wait for.
    */
   public long nextDeadline() {
-    return self.timers.nextDeadline();
+    return context.timers.nextDeadline();
   }
 
   /** Merges a peer's verified records. */
@@ -250,10 +250,10 @@ public final class Core {
    * name was refused. If it has another name already, it keeps that.
    */
   public boolean rename(String before, String name, long now) {
-    if (!self.is(before)) {
+    if (!context.isLocal(before)) {
       return true;
     }
-    boolean renamed = !self.knowsOthers() && !self.left && membership.rename(name, now);
+    boolean renamed = !context.knowsOthers() && !context.left && membership.rename(name, now);
     armTimers(now);
     return renamed;
   }
@@ -272,7 +272,7 @@ public final class Core {
   /** A stream that {@link Output} was told to start has ended. */
   public void onStreamEnded(long streamId, StreamResult result, long now) {
     if (!stopped) {
-      self.acks.streamEnded(streamId, result, now);
+      context.acks.streamEnded(streamId, result, now);
       armTimers(now);
     }
   }
@@ -286,11 +286,11 @@ public final class Core {
    */
   public void leave(Runnable done, long now) {
     moving = false;
-    if (self.left) {
+    if (context.left) {
       done.run();
       return;
     }
-    boolean alone = !self.knowsOthers();
+    boolean alone = !context.knowsOthers();
     gossip.leaving();
     membership.leave(alone ? null : done, now);
     if (alone) {
@@ -304,7 +304,7 @@ public final class Core {
    * False if it was refused, or the node has left: {@code done} is not called then.
    */
   public boolean updateNode(byte @Nullable [] newMeta, Runnable done, long now) {
-    boolean alone = !self.knowsOthers();
+    boolean alone = !context.knowsOthers();
     boolean accepted = membership.announce(newMeta, alone ? null : done, now);
     if (accepted && alone) {
       done.run();
@@ -332,10 +332,10 @@ public final class Core {
    * @param done when the goodbye is spread, at once if nobody else is there or the node had left
    */
   public void moveTo(NodeAddress address, byte @Nullable [] newMeta, Runnable done, long now) {
-    self.address = address;
-    if (self.left) {
+    context.localAddress = address;
+    if (context.left) {
       done.run();
-    } else if (self.knowsOthers()) {
+    } else if (context.knowsOthers()) {
       leave(done, now);
       moving = true;
     } else {
@@ -347,7 +347,7 @@ public final class Core {
 
   /** Second half of {@link #moveTo}; does nothing if the application has left or joined since. */
   public void comeBack(byte @Nullable [] newMeta, long now) {
-    if (moving && self.left) {
+    if (moving && context.left) {
       announceAnew(newMeta, now);
     }
     moving = false;
@@ -377,7 +377,7 @@ public final class Core {
 
   /** Whether the own node has left and was not announced anew. */
   public boolean hasLeft() {
-    return self.left;
+    return context.left;
   }
 
   /** How often the queued rumours have been transmitted. */
@@ -403,7 +403,7 @@ public final class Core {
   /** Cancels all timers; nothing is sent or changed any more. */
   public void stop() {
     stopped = true;
-    self.timers.clear();
+    context.timers.clear();
   }
 
   /**
@@ -412,9 +412,9 @@ public final class Core {
    */
   public void preload(List<NodeInfo> others, long now) {
     for (var info : others) {
-      var record = self.table.add(info, now);
-      self.table.setIncarnation(record, 1);
-      self.table.setState(record, NodeState.ALIVE, now);
+      var record = context.table.add(info, now);
+      context.table.setIncarnation(record, 1);
+      context.table.setState(record, NodeState.ALIVE, now);
     }
     pushPulls.warm(now);
   }
@@ -438,7 +438,7 @@ public final class Core {
   }
 
   /** For simulations: what the tables hold now, without the cost of a view. */
-  public CoreState state() {
-    return new CoreState(self, broadcasts, membership);
+  public ProtocolState state() {
+    return new ProtocolState(context, broadcasts, membership);
   }
 }

@@ -5,10 +5,10 @@ import io.memberlist.QueueSizes;
 import io.memberlist.VetoException;
 import io.memberlist.internal.codec.CodecSettings;
 import io.memberlist.internal.codec.StreamCodec;
-import io.memberlist.internal.core.Core;
+import io.memberlist.internal.core.Protocol;
 import io.memberlist.internal.log.LogEvent.Level;
-import io.memberlist.internal.node.Place.IncomingStream;
-import io.memberlist.internal.node.Place.Urgency;
+import io.memberlist.internal.node.NodeRuntime.IncomingStream;
+import io.memberlist.internal.node.NodeRuntime.Urgency;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.metrics.Metric;
 import io.memberlist.transport.Address;
@@ -18,18 +18,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One life of a node, complete but for threads and sockets: the core, both sides of streams, joins,
- * what is asked of the application and told to it. A {@link Place} runs it. Its parts reach each
- * other through this object.
+ * what is asked of the application and told to it. A {@link NodeRuntime} runs it. Its parts reach
+ * each other through this object.
  */
-public final class Member {
+public final class LocalNode {
 
   private static final long QUEUE_BYTES = 64L * 1024 * 1024;
 
-  final Place place;
+  final NodeRuntime runtime;
   final Measurements measurements;
-  final CoreRunner core;
-  final CallbackLane callbacks;
-  final @Nullable MessageLane messages;
+  final ProtocolRunner runner;
+  final CallbackQueue callbacks;
+  final @Nullable MessageQueue messages;
   final StreamCodec codec;
   final PushPull pushPull;
   final StreamClient client;
@@ -49,39 +49,40 @@ public final class Member {
    *
    * @param meta the delegate's metadata, see {@link Operations#meta}
    */
-  public Member(Place place, Config config, byte @Nullable [] meta, Measurements measurements) {
-    this.place = place;
+  public LocalNode(
+      NodeRuntime runtime, Config config, byte @Nullable [] meta, Measurements measurements) {
+    this.runtime = runtime;
     this.config = config;
     this.measurements = measurements;
     settings = CodecSettings.of(config);
-    core = new CoreRunner(place, measurements);
-    callbacks = new CallbackLane(place, config, measurements);
+    runner = new ProtocolRunner(runtime, measurements);
+    callbacks = new CallbackQueue(runtime, config, measurements);
     var delegate = config.delegate();
     messages =
         delegate == null
             ? null
-            : new MessageLane(
-                place, delegate, config.handoffQueueDepth(), QUEUE_BYTES, measurements);
-    codec = new StreamCodec(this::settings, place.nonces(), this::frameAnnounced);
+            : new MessageQueue(
+                runtime, delegate, config.handoffQueueDepth(), QUEUE_BYTES, measurements);
+    codec = new StreamCodec(this::settings, runtime.nonces(), this::frameAnnounced);
     pushPull = new PushPull(this);
     client = new StreamClient(this);
     server = new StreamServer(this);
     sender = new PacketSender(this);
     receiver = new PacketReceiver(this);
-    seeds = new KnownSeeds(place.names(), place.seedPort());
+    seeds = new KnownSeeds(runtime.names(), runtime.seedPort());
     joiner = new Joiner(this);
     hooks = new GuardedHooks(this);
     operations = new Operations(this);
-    var advertised = place.advertised();
-    core.use(
-        new Core(
+    var advertised = runtime.advertised();
+    runner.use(
+        new Protocol(
             config,
-            place.options(),
+            runtime.options(),
             new NodeAddress(advertised.ip(), advertised.port()),
             meta,
-            new CoreOutput(this),
+            new ProtocolOutput(this),
             hooks,
-            place.random()));
+            runtime.random()));
   }
 
   /** Before an encrypted frame is read. */
@@ -90,7 +91,7 @@ public final class Member {
     if (size > StreamCodec.LARGE_FRAME) {
       var text =
           "An encrypted message of " + size + " bytes is arriving; above 20 MiB it is refused";
-      place.logs().transport().log(Level.WARN, text);
+      runtime.logs().transport().log(Level.WARN, text);
     }
   }
 
@@ -100,7 +101,7 @@ public final class Member {
 
   /** Whether an address is the own one. */
   boolean isOwn(Address address) {
-    return Addresses.isOwn(address, place.advertised(), config);
+    return Addresses.isOwn(address, runtime.advertised(), config);
   }
 
   /** The first use of a cipher takes its time, so it is not left to the first packet. */
@@ -110,7 +111,8 @@ public final class Member {
 
   /** Announces the own node; ends when the application was told of that. */
   public CompletableFuture<Boolean> start() {
-    return core.ask(Core::start)
+    return runner
+        .ask(Protocol::start)
         .thenCompose(
             accepted -> {
               if (!accepted) {
@@ -132,11 +134,11 @@ public final class Member {
    * one of its hooks needs.
    */
   void wake() {
-    if (!place.inCore() && waking.compareAndSet(false, true)) {
-      place.enter(
-          (woken, now) -> {
+    if (!runtime.inProtocolThread() && waking.compareAndSet(false, true)) {
+      runtime.enter(
+          (protocol, now) -> {
             waking.set(false);
-            woken.wake(now);
+            protocol.wake(now);
           },
           Urgency.UNBOUNDED,
           0);
@@ -178,8 +180,8 @@ public final class Member {
   }
 
   /** The protocol. */
-  public CoreRunner core() {
-    return core;
+  public ProtocolRunner runner() {
+    return runner;
   }
 
   /** What an application may ask. */
@@ -193,22 +195,22 @@ public final class Member {
   }
 
   /** Events and the like, for the application. */
-  public Lane callbacks() {
+  public DeliveryQueue callbacks() {
     return callbacks;
   }
 
   /** Messages for the application; null if it takes none. */
-  public @Nullable Lane messages() {
+  public @Nullable DeliveryQueue messages() {
     return messages;
   }
 
   QueueSizes queues() {
-    var progress = core.rumours();
+    var progress = runner.rumours();
     return new QueueSizes(
-        core.queuedBroadcasts(),
+        runner.queuedBroadcasts(),
         progress.sent(),
         progress.limit(),
-        place.waiting(),
+        runtime.waiting(),
         messages == null ? 0 : messages.size(),
         callbacks.size());
   }
