@@ -27,19 +27,19 @@ import org.slf4j.LoggerFactory;
 class ConfigTest {
 
   @Test
-  void cfg_01_lanSpeaksVersionTwo() {
+  void lanSpeaksVersionTwo() {
     assertThat(Config.lan().build().protocolVersion()).isEqualTo(2);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 4, 5})
-  void cfg_02_knownVersionsAreAccepted(int version) {
+  void knownVersionsAreAccepted(int version) {
     assertThat(Config.lan().protocolVersion(version).build().protocolVersion()).isEqualTo(version);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0, 6, -1})
-  void cfg_02_otherVersionsAreRefused(int version) {
+  void otherVersionsAreRefused(int version) {
     assertRefused(
         b -> b.protocolVersion(version),
         new Violation("protocolVersion", String.valueOf(version), "must be within 1..5"));
@@ -47,7 +47,7 @@ class ConfigTest {
 
   @ParameterizedTest
   @ValueSource(ints = {16, 24, 32})
-  void cfg_03_keysOfThreeLengthsAreAccepted(int length) {
+  void keysOfThreeLengthsAreAccepted(int length) {
     var key = key('k', length);
 
     var config = Config.lan().secretKey(key).build();
@@ -57,7 +57,7 @@ class ConfigTest {
 
   @ParameterizedTest
   @ValueSource(ints = {3, 38, 15, 33})
-  void cfg_03_keysOfOtherLengthsAreRefused(int length) {
+  void keysOfOtherLengthsAreRefused(int length) {
     assertThatThrownBy(() -> Config.lan().secretKey(key('k', length)).build())
         .isInstanceOf(InvalidKeyException.class)
         .hasMessageContaining(String.valueOf(length))
@@ -65,12 +65,12 @@ class ConfigTest {
   }
 
   @Test
-  void cfg_04_emptyKeyMeansNoEncryption() {
+  void emptyKeyMeansNoEncryption() {
     assertThat(Config.lan().secretKey(new byte[0]).build().keyring()).isNull();
   }
 
   @Test
-  void cfg_05_keyringAloneIsEnough() {
+  void keyringAloneIsEnough() {
     var ring = Keyring.of(List.of(), key('a', 16));
 
     assertThat(Config.lan().keyring(ring).build().keyring()).isSameAs(ring);
@@ -102,7 +102,7 @@ class ConfigTest {
   }
 
   @Test
-  void cfg_06_laterCopiesLeaveTheKeyringAlone() {
+  void laterCopiesLeaveTheKeyringAlone() {
     var config = Config.lan().secretKey(key('a', 16)).build();
     config.keyring().add(key('b', 16));
     config.keyring().use(key('b', 16));
@@ -231,7 +231,7 @@ class ConfigTest {
   }
 
   @Test
-  void lab_20_labelOf256BytesIsRefusedBeforeAnythingIsBound() {
+  void labelOf256BytesIsRefusedBeforeAnythingIsBound() {
     var label = "x".repeat(256);
 
     assertRefused(
@@ -243,7 +243,7 @@ class ConfigTest {
   }
 
   @Test
-  void def_34_d8_namesFitIntoPackets() {
+  void namesFitIntoPackets() {
     assertLimits(b -> b.name("ä".repeat(127)), b -> b.name("ä".repeat(128)), "name");
   }
 
@@ -359,7 +359,7 @@ class ConfigTest {
   }
 
   @Test
-  void def_12_timeoutNotBelowIntervalIsWarnedAboutOnce() {
+  void timeoutNotBelowIntervalIsWarnedAboutOnce() {
     var lines =
         capture(
             () -> {
@@ -373,7 +373,7 @@ class ConfigTest {
   }
 
   @Test
-  void def_12_noWarningWithoutProbing() {
+  void noWarningWithoutProbing() {
     assertThat(capture(() -> Config.lan().probeInterval(Duration.ZERO).build())).isEmpty();
     assertThat(capture(() -> Config.lan().build())).isEmpty();
   }

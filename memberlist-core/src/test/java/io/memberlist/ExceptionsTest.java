@@ -86,7 +86,7 @@ class ExceptionsTest {
   }
 
   @Test
-  void def_13_metadataNamesSizeAndLimit() {
+  void metadataNamesSizeAndLimit() {
     var e = new NodeMetadataException(513, 512);
 
     assertThat(e).hasMessageContaining("513").hasMessageContaining("512");

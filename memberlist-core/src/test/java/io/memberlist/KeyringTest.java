@@ -21,19 +21,19 @@ class KeyringTest {
   private static final byte[] C = key(32, 'c');
 
   @Test
-  void key_01_ringFromNothing() {
+  void ringFromNothing() {
     assertThat(Keyring.of(List.of(), new byte[0]).size()).isZero();
     assertThat(Keyring.empty().keys()).isEmpty();
   }
 
   @Test
-  void key_02_ringFromPrimaryOnly() {
+  void ringFromPrimaryOnly() {
     assertThat(Keyring.of(List.of(), A).keys()).containsExactly(A);
     assertThat(Keyring.of(A).keys()).containsExactly(A);
   }
 
   @Test
-  void key_03_primaryIsFirst() {
+  void primaryIsFirst() {
     assertThat(Keyring.of(List.of(A, B, C), B).keys()).containsExactly(B, A, C);
   }
 
@@ -102,12 +102,12 @@ class KeyringTest {
   }
 
   @Test
-  void key_04_usingAnAbsentKeyFails() {
+  void usingAnAbsentKeyFails() {
     assertThatThrownBy(() -> Keyring.of(B).use(C)).isInstanceOf(IllegalArgumentException.class);
   }
 
   @Test
-  void key_05_addingKeepsThePrimary() {
+  void addingKeepsThePrimary() {
     var ring = Keyring.of(B);
 
     ring.add(C);
@@ -126,7 +126,7 @@ class KeyringTest {
   }
 
   @Test
-  void key_06_usingMovesToTheFront() {
+  void usingMovesToTheFront() {
     var ring = Keyring.of(List.of(A, C), B);
 
     ring.use(C);
@@ -135,7 +135,7 @@ class KeyringTest {
   }
 
   @Test
-  void key_07_thePrimaryCannotBeRemoved() {
+  void thePrimaryCannotBeRemoved() {
     var ring = Keyring.of(List.of(B), C);
 
     assertThatThrownBy(() -> ring.remove(C)).isInstanceOf(IllegalArgumentException.class);
@@ -143,7 +143,7 @@ class KeyringTest {
   }
 
   @Test
-  void key_08_removingAnotherKey() {
+  void removingAnotherKey() {
     var ring = Keyring.of(List.of(B), C);
 
     ring.remove(B);
@@ -152,7 +152,7 @@ class KeyringTest {
   }
 
   @Test
-  void key_10_def_59_concurrentAddsAreNotLost() throws Exception {
+  void concurrentAddsAreNotLost() throws Exception {
     var pool = Executors.newFixedThreadPool(4);
     try {
       for (int round = 0; round < 50; round++) {
@@ -184,7 +184,7 @@ class KeyringTest {
   }
 
   @Test
-  void key_11_presentAndAbsentKeysChangeNothing() {
+  void presentAndAbsentKeysChangeNothing() {
     var ring = Keyring.of(List.of(B), A);
     var before = ring.snapshot();
 
@@ -195,7 +195,7 @@ class KeyringTest {
   }
 
   @Test
-  void def_36_removingFromAnEmptyRingFails() {
+  void removingFromAnEmptyRingFails() {
     assertThatThrownBy(() -> Keyring.empty().remove(A)).isInstanceOf(IllegalStateException.class);
   }
 

@@ -48,7 +48,7 @@ class NodeTest {
   }
 
   @Test
-  void d1_nobodyCanChangeASnapshot() {
+  void nobodyCanChangeASnapshot() {
     byte[] ip = IPV4.clone();
     byte[] meta = META.clone();
     var node = node("a", ip, meta, null);

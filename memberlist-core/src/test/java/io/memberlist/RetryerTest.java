@@ -16,12 +16,12 @@ class RetryerTest {
   private int iterations;
 
   @Test
-  void hlp_01_counterGivesUpAfterItsTries() {
+  void counterGivesUpAfterItsTries() {
     assertFailsAfterThreeIterations(Retryer.counter(3, ofMillis(100)));
   }
 
   @Test
-  void hlp_01_timerGivesUpAfterItsBudget() {
+  void timerGivesUpAfterItsBudget() {
     assertFailsAfterThreeIterations(Retryer.timer(ofMillis(200), ofMillis(100)));
   }
 

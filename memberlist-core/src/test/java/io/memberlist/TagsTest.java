@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TagsTest {
 
   @Test
-  void serf_12_newEncodingIsAMapBehindFf() {
+  void newEncodingIsAMapBehindFf() {
     byte[] meta = Tags.encode(Map.of("role", "test"));
 
     assertThat(hex(meta)).isEqualTo("ff81a4726f6c65a474657374");
@@ -25,7 +25,7 @@ class TagsTest {
   }
 
   @Test
-  void serf_12_oldEncodingIsTheRole() {
+  void oldEncodingIsTheRole() {
     byte[] meta = "test".getBytes(UTF_8);
 
     assertThat(Tags.isTagMap(meta)).isFalse();

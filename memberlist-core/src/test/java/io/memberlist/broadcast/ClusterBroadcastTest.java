@@ -41,7 +41,7 @@ class ClusterBroadcastTest {
   }
 
   @Test
-  void def_18_receiverPassesOnAtFirstSightOnly() {
+  void receiverPassesOnAtFirstSightOnly() {
     var broadcast = broadcast();
 
     assertThat(broadcast.received(bytes("news"))).isTrue();
@@ -144,7 +144,7 @@ class ClusterBroadcastTest {
   }
 
   @Test
-  void def_19_queueIsBoundedAndWhatMakesRoomIsReported() {
+  void queueIsBoundedAndWhatMakesRoomIsReported() {
     cluster.nodes = 600;
     var broadcast = broadcast();
 
@@ -164,7 +164,7 @@ class ClusterBroadcastTest {
 
   /** Rounds of gossip as the protocol has them, 5 a second, to 3 others each. */
   @Test
-  void def_18_everybodyGetsItWithinFiveSecondsHoweverManyPacketsAreLost() {
+  void everybodyGetsItWithinFiveSecondsHoweverManyPacketsAreLost() {
     for (long seed = 0; seed < 50; seed++) {
       assertThat(roundsUntilAllHaveIt(3, 0.3, new Random(seed))).isLessThanOrEqualTo(25);
       assertThat(roundsUntilAllHaveIt(100, 0.2, new Random(seed))).isLessThanOrEqualTo(25);

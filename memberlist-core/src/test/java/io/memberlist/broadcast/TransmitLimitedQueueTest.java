@@ -83,7 +83,7 @@ class TransmitLimitedQueueTest {
   }
 
   @Test
-  void que_01_freshLongAndNewGoFirst() {
+  void freshLongAndNewGoFirst() {
     var queue = queue(3, 10);
     queue.queueBroadcast(new Unique("aa"));
     queue.queueBroadcast(new Unique("bb"));
@@ -95,7 +95,7 @@ class TransmitLimitedQueueTest {
   }
 
   @Test
-  void que_02_sameNameReplacesAndIsNewest() {
+  void sameNameReplacesAndIsNewest() {
     var queue = queue(1, 1);
     queue.queueBroadcast(new Named("test", "x"));
     queue.queueBroadcast(new Named("foo", "y"));
@@ -108,7 +108,7 @@ class TransmitLimitedQueueTest {
   }
 
   @Test
-  void que_03_overheadOfEachMessageCounts() {
+  void overheadOfEachMessageCounts() {
     var queue = fourOf18Bytes(queue(3, 10));
 
     assertThat(collect(queue, 2, 80)).hasSize(4);
@@ -116,7 +116,7 @@ class TransmitLimitedQueueTest {
   }
 
   @Test
-  void que_04_eachGoesOutAsOftenAsTheLimitSays() {
+  void eachGoesOutAsOftenAsTheLimitSays() {
     var queue = fourOf18Bytes(queue(1, 10));
 
     assertThat(collect(queue, 3, 80)).hasSize(3);
@@ -135,7 +135,7 @@ class TransmitLimitedQueueTest {
   }
 
   @Test
-  void que_05_def_26_idsStayUniqueWhenTheQueueRunsEmpty() {
+  void idsStayUniqueWhenTheQueueRunsEmpty() {
     var queue = queue(1, 10);
     queue.queueBroadcast(new Unique("aa"));
     collect(queue, 0, 2);
@@ -149,7 +149,7 @@ class TransmitLimitedQueueTest {
   }
 
   @Test
-  void que_06_pruningKeepsTheNewest() {
+  void pruningKeepsTheNewest() {
     var queue = queue(1, 10);
     for (var name : List.of("test", "foo", "bar", "baz")) {
       queue.queueBroadcast(new Named(name, name.substring(0, 3)));
@@ -162,7 +162,7 @@ class TransmitLimitedQueueTest {
   }
 
   @Test
-  void que_07_lessOftenSentGoesFirst() {
+  void lessOftenSentGoesFirst() {
     var queue = queue(4, 1);
     for (var text : List.of("a", "b", "c")) {
       queue.queueBroadcast(new Unique(text));
@@ -175,7 +175,7 @@ class TransmitLimitedQueueTest {
   }
 
   @Test
-  void que_08_plainBroadcastsInvalidateOnlyPlainOnes() {
+  void plainBroadcastsInvalidateOnlyPlainOnes() {
     var queue = queue(1, 1);
     queue.queueBroadcast(new Plain("x1"));
     queue.queueBroadcast(new Unique("x2"));
@@ -187,7 +187,7 @@ class TransmitLimitedQueueTest {
   }
 
   @Test
-  void que_09_messagesComeOutAsTheyWentIn() {
+  void messagesComeOutAsTheyWentIn() {
     var queue = queue(1, 1);
     queue.queueBroadcast(new Unique("payload"));
 
@@ -228,7 +228,7 @@ class TransmitLimitedQueueTest {
   }
 
   @Test
-  void def_19_fullQueueDropsTheLastInOrder() {
+  void fullQueueDropsTheLastInOrder() {
     var queue = new TransmitLimitedQueue(1, () -> 10, () -> 2);
     queue.queueBroadcast(new Unique("a"));
     queue.queueBroadcast(new Unique("bb"));
@@ -297,7 +297,7 @@ class TransmitLimitedQueueTest {
     "4, 100, 12",
     "4, 9999, 16"
   })
-  void frm_02_retransmitLimitCountsDecimalDigits(int mult, int nodes, int limit) {
+  void retransmitLimitCountsDecimalDigits(int mult, int nodes, int limit) {
     assertThat(new TransmitLimitedQueue(mult, () -> nodes).transmitLimit()).isEqualTo(limit);
   }
 }

@@ -49,7 +49,7 @@ class NetTransportTest {
   }
 
   @Test
-  void trn_08_packetsAndStreamsShareAPort() throws Exception {
+  void packetsAndStreamsShareAPort() throws Exception {
     var transport = started("127.0.0.1");
 
     var to = loopback(transport.boundPort());
@@ -62,7 +62,7 @@ class NetTransportTest {
   }
 
   @Test
-  void cfg_16_anyFreePortIsTriedTenTimes() {
+  void anyFreePortIsTriedTenTimes() {
     var sockets = new RefusingSockets();
 
     assertThatThrownBy(() -> BoundSockets.bind(List.of("127.0.0.1"), 0, sockets))
@@ -73,7 +73,7 @@ class NetTransportTest {
   }
 
   @Test
-  void cfg_16_aGivenPortIsTriedOnce() throws Exception {
+  void aGivenPortIsTriedOnce() throws Exception {
     var sockets = new RefusingSockets();
     int port = freePort();
 
@@ -293,7 +293,7 @@ class NetTransportTest {
   }
 
   @Test
-  void pp_04_whatTheNetworkRefusesIsAnIoException() throws Exception {
+  void whatTheNetworkRefusesIsAnIoException() throws Exception {
     var transport = started("127.0.0.1");
     int nobody = freePort();
     var ipv6 = address("2001:db8::1", 7946);
@@ -411,7 +411,7 @@ class NetTransportTest {
   }
 
   @Test
-  void advertisesTheBindAddressWithAConfiguredPort_D31() {
+  void D31() {
     var transport = bound("127.0.0.1", 0);
 
     assertThat(transport.finalAdvertiseAddress(null, 0))

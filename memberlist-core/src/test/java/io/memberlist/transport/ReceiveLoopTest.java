@@ -22,7 +22,7 @@ class ReceiveLoopTest {
   private int attempts;
 
   @Test
-  void trn_02_def_48_whatFailsIsRetriedWithGrowingPauses() {
+  void whatFailsIsRetriedWithGrowingPauses() {
     loop(this::fail, this::fourSecondsOver).run();
 
     assertThat(pauses)
@@ -35,7 +35,7 @@ class ReceiveLoopTest {
   }
 
   @Test
-  void trn_02_shutdownEndsAPauseAtOnce() throws Exception {
+  void shutdownEndsAPauseAtOnce() throws Exception {
     var stopped = new CountDownLatch(1);
     var pausing = new CountDownLatch(1);
     ReceiveLoop.Pause longPause =

@@ -102,7 +102,7 @@ class HostileInputTest {
   }
 
   @Test
-  void lim_03_theLargestMessageIsTakenAndOneByteMoreIsNot() {
+  void theLargestMessageIsTakenAndOneByteMoreIsNot() {
     var node = ourNodeBesideAPeer(Kind.AGENT);
     var largest = new byte[LARGEST_USER_MESSAGE];
 
@@ -119,7 +119,7 @@ class HostileInputTest {
   }
 
   @Test
-  void lim_02_theLargestUserStateIsTakenAndOneByteMoreIsNot() {
+  void theLargestUserStateIsTakenAndOneByteMoreIsNot() {
     var node = ourNodeBesideAPeer(Kind.AGENT);
     var largest = new byte[LARGEST_USER_STATE];
 
@@ -138,7 +138,7 @@ class HostileInputTest {
   }
 
   @Test
-  void lim_01_anAnnouncedMillionOfRecordsCostsNothing() {
+  void anAnnouncedMillionOfRecordsCostsNothing() {
     var node = ourNodeBesideAPeer(Kind.AGENT);
 
     for (int i = 0; i < 50; i++) {

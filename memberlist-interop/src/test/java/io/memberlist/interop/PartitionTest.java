@@ -20,7 +20,7 @@ class PartitionTest {
 
   @ParameterizedTest
   @MethodSource("others")
-  void def_01_ourRejoinHealsAPartitionAfterWhichNobodyKnowsTheOtherSide(Kind other) {
+  void ourRejoinHealsAPartitionAfterWhichNobodyKnowsTheOtherSide(Kind other) {
     var ours =
         cluster.startJava(
             forgetful("ours").set(Setting.REJOIN, true).set(Setting.REJOIN_INTERVAL, ofSeconds(1)));

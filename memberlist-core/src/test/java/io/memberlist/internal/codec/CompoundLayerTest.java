@@ -19,7 +19,7 @@ class CompoundLayerTest {
   private static final byte[] PING = new MessageWriter().encode(new Ping(100, "", null, ""));
 
   @Test
-  void cpd_01_threeEqualMessages() {
+  void threeEqualMessages() {
     byte[] compound = encode(Collections.nCopies(3, PING));
 
     assertThat(PING).hasSize(15);
@@ -27,7 +27,7 @@ class CompoundLayerTest {
   }
 
   @Test
-  void cpd_02_decodingThreeParts() {
+  void decodingThreeParts() {
     byte[] compound = encode(Collections.nCopies(3, PING));
 
     var parts = CompoundLayer.decode(Buf.of(compound).skip(1));
@@ -39,7 +39,7 @@ class CompoundLayerTest {
   }
 
   @Test
-  void cpd_03_lim_07_truncatedPartIsMissing() {
+  void truncatedPartIsMissing() {
     byte[] compound = encode(Collections.nCopies(3, PING));
 
     var parts = CompoundLayer.decode(new Buf(compound, 1, 37));
@@ -52,7 +52,7 @@ class CompoundLayerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "80", "ff", "01", "0100", "02000100"})
-  void cpd_04_def_45_truncatedLengthsAreRefused(String body) {
+  void truncatedLengthsAreRefused(String body) {
     byte[] bytes = hex(body);
 
     assertThatThrownBy(() -> CompoundLayer.decode(Buf.of(bytes)))
@@ -87,7 +87,7 @@ class CompoundLayerTest {
   }
 
   @Test
-  void def_43_moreThan255PartsAreNotWritten() {
+  void moreThan255PartsAreNotWritten() {
     assertThat(encode(Collections.nCopies(255, PING))[1]).isEqualTo((byte) 255);
     assertThatThrownBy(() -> encode(Collections.nCopies(256, PING)))
         .isInstanceOf(IllegalArgumentException.class)

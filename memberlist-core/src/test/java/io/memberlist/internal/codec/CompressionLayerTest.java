@@ -17,7 +17,7 @@ class CompressionLayerTest {
   private final CompressionLayer layer = new CompressionLayer();
 
   @Test
-  void cmp_01_compressAndDecompress() {
+  void compressAndDecompress() {
     byte[] wrapped = encode("testing".getBytes(StandardCharsets.US_ASCII));
 
     assertThat(decode(wrapped)).asString(StandardCharsets.US_ASCII).isEqualTo("testing");
@@ -35,7 +35,7 @@ class CompressionLayerTest {
   }
 
   @Test
-  void cmp_02_lim_06_moreThanTheLimitIsRefused() {
+  void moreThanTheLimitIsRefused() {
     byte[] wrapped = encode(new byte[41_943_041]);
 
     assertThatThrownBy(() -> decode(wrapped))
@@ -46,7 +46,7 @@ class CompressionLayerTest {
   }
 
   @Test
-  void cmp_03_lim_06_theLimitIsAccepted() {
+  void theLimitIsAccepted() {
     assertThat(decode(encode(new byte[20_971_521]))).hasSize(20_971_521);
     byte[] largest = encode(new byte[41_943_040]);
     assertThat(largest.length).isBetween(31_480, 31_480 + 20);

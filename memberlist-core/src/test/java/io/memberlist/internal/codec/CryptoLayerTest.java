@@ -78,7 +78,7 @@ class CryptoLayerTest {
   }
 
   @Test
-  void enc_01_everyLengthIsPaddedAndUnpadded() {
+  void everyLengthIsPaddedAndUnpadded() {
     for (int length = 0; length <= 255; length++) {
       byte[] plain = new byte[length];
       random.nextBytes(plain);
@@ -93,7 +93,7 @@ class CryptoLayerTest {
 
   @ParameterizedTest
   @CsvSource({"0, 61", "1, 57"})
-  void enc_02_enc_03_lengthIsAsPredicted(int version, int length) {
+  void lengthIsAsPredicted(int version, int length) {
     byte[] sealed = seal(Keyring.of(KEY_A), version, nonce(), TEXT, ASSOCIATED);
 
     assertThat(sealed).hasSize(length);
@@ -102,7 +102,7 @@ class CryptoLayerTest {
   }
 
   @Test
-  void key_09_anyInstalledKeyDecryptsUntilItIsRemoved() {
+  void anyInstalledKeyDecryptsUntilItIsRemoved() {
     var ring = Keyring.of(List.of(KEY_B, KEY_C), KEY_A);
     var layer = new CryptoLayer();
     byte[] byPrimary = seal(Keyring.of(KEY_A), 1, nonce(), TEXT, ASSOCIATED);
@@ -165,7 +165,7 @@ class CryptoLayerTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 17, 200, 255})
-  void def_36_paddingThatCannotBeIsRefused(int padding) {
+  void paddingThatCannotBeIsRefused(int padding) {
     // version 0 is version 1 around a padded plaintext, the version byte is not authenticated
     byte[] plain = new byte[16];
     plain[15] = (byte) padding;

@@ -108,7 +108,7 @@ class DecoderFuzzTest {
   }
 
   @Test
-  void def_64_announcedNumbersAllocateNothing() {
+  void announcedNumbersAllocateNothing() {
     List<byte[]> hostile =
         Stream.of(
                 "0081a44e6f6465db7ffffff061",

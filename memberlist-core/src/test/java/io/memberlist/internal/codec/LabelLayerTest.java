@@ -20,24 +20,24 @@ class LabelLayerTest {
   private static final String BLAH = "626c6168";
 
   @Test
-  void lab_01_emptyLabelHasNoHeader() {
+  void emptyLabelHasNoHeader() {
     assertThat(LabelLayer.header("")).isEmpty();
   }
 
   @Test
-  void lab_02_lab_03_lab_12_header() {
+  void header() {
     assertThat(hex(LabelLayer.header("foo"))).isEqualTo("f403666f6f");
   }
 
   @Test
-  void lab_04_lab_12_longestLabel() {
+  void longestLabel() {
     byte[] header = LabelLayer.header("x".repeat(255));
 
     assertThat(header).hasSize(257).startsWith(0xf4, 255, 'x');
   }
 
   @Test
-  void lab_05_lab_12_longerLabelIsRefusedAndQuoted() {
+  void longerLabelIsRefusedAndQuoted() {
     String label = "x".repeat(256);
 
     assertThatThrownBy(() -> LabelLayer.header(label))
@@ -48,7 +48,7 @@ class LabelLayerTest {
   }
 
   @Test
-  void lab_06_emptyPacketHasNoLabel() {
+  void emptyPacketHasNoLabel() {
     var packet = LabelLayer.decode(Buf.of(new byte[0]));
 
     assertThat(packet.label()).isNull();
@@ -57,7 +57,7 @@ class LabelLayerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"00", "0d", "01"})
-  void lab_07_otherTypesAreNotTouched(String type) {
+  void otherTypesAreNotTouched(String type) {
     var packet = LabelLayer.decode(Buf.of(hex(type + BLAH)));
 
     assertThat(packet.label()).isNull();
@@ -66,7 +66,7 @@ class LabelLayerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"f4", "f478", "f40278"})
-  void lab_08_lab_10_lim_08_truncatedHeaderIsRefused(String packet) {
+  void truncatedHeaderIsRefused(String packet) {
     assertThatThrownBy(() -> LabelLayer.decode(Buf.of(hex(packet))))
         .isInstanceOf(MalformedMessageException.class)
         .hasMessageContaining("packet")
@@ -74,7 +74,7 @@ class LabelLayerTest {
   }
 
   @Test
-  void lab_09_headerWithoutLabelIsRefused() {
+  void headerWithoutLabelIsRefused() {
     assertThatThrownBy(() -> LabelLayer.decode(Buf.of(hex("f4 00 78"))))
         .isInstanceOf(MalformedMessageException.class)
         .hasMessageContaining("empty");
@@ -82,7 +82,7 @@ class LabelLayerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"00", "0d", "01"})
-  void lab_11_labelAndRest(String type) {
+  void labelAndRest(String type) {
     var packet = LabelLayer.decode(Buf.of(hex("f4 03 616263" + type + BLAH)));
 
     assertThat(packet.label()).isEqualTo("abc".getBytes(US_ASCII));
@@ -91,7 +91,7 @@ class LabelLayerTest {
 
   @ParameterizedTest
   @CsvSource({"00" + BLAH + ",", "0d" + BLAH + ",", "01" + BLAH + ","})
-  void lab_13_streamsWithoutLabelAreNotTouched(String stream) throws IOException {
+  void streamsWithoutLabelAreNotTouched(String stream) throws IOException {
     var decoded = LabelLayer.decode(slow(stream));
 
     assertThat(decoded.label()).isNull();
@@ -100,7 +100,7 @@ class LabelLayerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"f4", "f478", "f40278"})
-  void lab_13_truncatedHeaderOfAStreamIsRefused(String stream) {
+  void truncatedHeaderOfAStreamIsRefused(String stream) {
     assertThatThrownBy(() -> LabelLayer.decode(slow(stream)))
         .isInstanceOf(MalformedMessageException.class)
         .hasMessageContaining("stream")
@@ -108,7 +108,7 @@ class LabelLayerTest {
   }
 
   @Test
-  void lab_13_aStreamThatEndsAtOnceDoesNotLackALabel() {
+  void aStreamThatEndsAtOnceDoesNotLackALabel() {
     assertThatThrownBy(() -> LabelLayer.decode(slow("")))
         .isInstanceOfSatisfying(
             MalformedMessageException.class,
@@ -116,7 +116,7 @@ class LabelLayerTest {
   }
 
   @Test
-  void lab_13_emptyHeaderOfAStreamIsRefused() {
+  void emptyHeaderOfAStreamIsRefused() {
     assertThatThrownBy(() -> LabelLayer.decode(slow("f40078")))
         .isInstanceOf(MalformedMessageException.class)
         .hasMessageContaining("empty");
@@ -124,7 +124,7 @@ class LabelLayerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"00", "0d", "01"})
-  void lab_13_labelAndRestOfAStream(String type) throws IOException {
+  void labelAndRestOfAStream(String type) throws IOException {
     var decoded = LabelLayer.decode(slow("f4 03 616263" + type + BLAH));
 
     assertThat(decoded.label()).isEqualTo("abc".getBytes(US_ASCII));
@@ -132,7 +132,7 @@ class LabelLayerTest {
   }
 
   @Test
-  void lab_13_nothingBehindTheHeaderIsRead() throws IOException {
+  void nothingBehindTheHeaderIsRead() throws IOException {
     var in = new ByteArrayInputStream(hex("f4 03 616263 00" + BLAH));
 
     LabelLayer.decode(in);
@@ -141,14 +141,14 @@ class LabelLayerTest {
   }
 
   @Test
-  void lab_14_overheadInTheBudget() {
+  void overheadInTheBudget() {
     assertThat(LabelLayer.overhead("")).isZero();
     assertThat(LabelLayer.overhead("a")).isEqualTo(3);
     assertThat(LabelLayer.overhead("abcdefg")).isEqualTo(9);
   }
 
   @Test
-  void lab_19_def_46_readErrorsAreReported() {
+  void readErrorsAreReported() {
     var broken =
         new InputStream() {
           @Override
@@ -163,7 +163,7 @@ class LabelLayerTest {
   }
 
   @Test
-  void lab_21_inboundLabelAlreadyRemoved() {
+  void inboundLabelAlreadyRemoved() {
     byte[] own = "own".getBytes(US_ASCII);
 
     LabelLayer.check(null, own, true);

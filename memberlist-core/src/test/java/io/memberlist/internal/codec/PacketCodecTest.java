@@ -43,7 +43,7 @@ class PacketCodecTest {
   }
 
   @Test
-  void lim_05_emptyPacketAndEmptyPartsAreRefused() {
+  void emptyPacketAndEmptyPartsAreRefused() {
     assertThat(RecordingSink.decode(PLAIN, new byte[0]).refusals)
         .containsExactly(Refusal.EMPTY_MESSAGE);
 
@@ -54,7 +54,7 @@ class PacketCodecTest {
   }
 
   @Test
-  void def_45_decompressingToNothingIsRefused() {
+  void decompressingToNothingIsRefused() {
     var sink = RecordingSink.decode(PLAIN, hex("0982a4416c676f00a3427566a3000302"));
 
     assertThat(sink.refusals).containsExactly(Refusal.EMPTY_MESSAGE);
@@ -79,7 +79,7 @@ class PacketCodecTest {
   }
 
   @Test
-  void lim_10_sixteenLayersAreAccepted() {
+  void sixteenLayersAreAccepted() {
     assertThat(RecordingSink.decode(PLAIN, nested(16)).messages).hasSize(1);
     assertThat(RecordingSink.decode(PLAIN, nested(17)).refusals)
         .containsExactly(Refusal.NESTED_TOO_DEEPLY);
@@ -88,7 +88,7 @@ class PacketCodecTest {
   }
 
   @Test
-  void lim_10_def_64_decompressedBytesOfADatagramAreLimitedInAll() {
+  void decompressedBytesOfADatagramAreLimitedInAll() {
     byte[] large = compressed(new byte[CompressionLayer.MAX_OUTPUT / 2]);
     byte[] rest =
         compressed(new byte[CompressionLayer.MAX_OUTPUT - CompressionLayer.MAX_OUTPUT / 2 + 1]);
@@ -102,7 +102,7 @@ class PacketCodecTest {
   }
 
   @Test
-  void def_64_partsThatFailToDecompressUseUpTheBudgetAsWell() {
+  void partsThatFailToDecompressUseUpTheBudgetAsWell() {
     byte[] large = compressed(new byte[CompressionLayer.MAX_OUTPUT / 2]);
     byte[] cut = withoutEof(large);
 
@@ -144,7 +144,7 @@ class PacketCodecTest {
   }
 
   @Test
-  void def_65_messagesOwnTheirBytes() {
+  void messagesOwnTheirBytes() {
     var writer = new MessageWriter();
     var alive =
         new Alive(1, "a", new NodeAddress(hex("7f000001"), 1), hex("0102"), hex("010502000000"));

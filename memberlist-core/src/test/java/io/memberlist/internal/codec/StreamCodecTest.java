@@ -72,7 +72,7 @@ class StreamCodecTest {
   }
 
   @Test
-  void enc_04_encryptedStateComesBack() throws IOException {
+  void encryptedStateComesBack() throws IOException {
     byte[] state = "this is our internal state...".getBytes(US_ASCII);
     var settings = settings("", Keyring.of(KEY), false);
 
@@ -173,7 +173,7 @@ class StreamCodecTest {
   }
 
   @Test
-  void def_36_cmp_04_emptyPlaintextIsRefused() {
+  void emptyPlaintextIsRefused() {
     var codec = codec(settings("", Keyring.of(KEY), false));
     byte[] frame =
         StreamFrame.seal(Keyring.of(KEY).snapshot(), 1, NONCE, Buf.of(new byte[0]), new byte[0]);
@@ -226,14 +226,14 @@ class StreamCodecTest {
     "0681ac5573657253746174654c656ed201400001, USER_STATE_LENGTH_REFUSED",
     "0681ac5573657253746174654c656e05616263, PUSH_PULL_MALFORMED"
   })
-  void lim_01_lim_02_lim_04_refusedPushPulls(String bytes, Refusal refusal) throws IOException {
+  void refusedPushPulls(String bytes, Refusal refusal) throws IOException {
     var frame = codec(settings("", null, false)).accept(stream(hex(bytes)));
 
     assertRefused(frame::readPushPull, refusal);
   }
 
   @Test
-  void lim_01_theMessageNamesNumberAndLimit() throws IOException {
+  void theMessageNamesNumberAndLimit() throws IOException {
     var frame = codec(settings("", null, false)).accept(stream(hex("0681a54e6f646573d200989680")));
 
     assertThatThrownBy(frame::readPushPull)
@@ -249,7 +249,7 @@ class StreamCodecTest {
     "0881aa557365724d73674c656ed201c9c380, USER_MESSAGE_LENGTH_REFUSED",
     "0881aa557365724d73674c656ed34000000000000000, USER_MESSAGE_LENGTH_REFUSED"
   })
-  void lim_03_lim_04_refusedUserMessages(String bytes, Refusal refusal) throws IOException {
+  void refusedUserMessages(String bytes, Refusal refusal) throws IOException {
     var frame = codec(settings("", null, false)).accept(stream(hex(bytes)));
 
     assertRefused(frame::readUser, refusal);

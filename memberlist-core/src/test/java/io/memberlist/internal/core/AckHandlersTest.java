@@ -35,7 +35,7 @@ class AckHandlersTest {
       };
 
   @Test
-  void ack_05_whoWaitsIsToldWhenItsTimeIsOver() {
+  void whoWaitsIsToldWhenItsTimeIsOver() {
     handlers.await(0, 10 * MILLI, handler);
     timers.fireDue(10 * MILLI - 1);
     assertThat(handlers.size()).isEqualTo(1);
@@ -48,7 +48,7 @@ class AckHandlersTest {
   }
 
   @Test
-  void ack_06_unknownNumbersMeanNothing() {
+  void unknownNumbersMeanNothing() {
     handlers.await(1, MILLI, handler);
 
     handlers.ack(2, null, 0, 0);
@@ -59,7 +59,7 @@ class AckHandlersTest {
   }
 
   @Test
-  void ack_07_anAckIsDeliveredOnceWithItsPayload() {
+  void anAckIsDeliveredOnceWithItsPayload() {
     handlers.await(1, MILLI, handler);
 
     handlers.ack(1, new byte[3], 42, 50);
@@ -72,7 +72,7 @@ class AckHandlersTest {
   }
 
   @Test
-  void ack_08_aNackLeavesTheHandlerForTheAck() {
+  void aNackLeavesTheHandlerForTheAck() {
     handlers.await(1, MILLI, handler);
 
     handlers.nack(1);
@@ -96,7 +96,7 @@ class AckHandlersTest {
   }
 
   @Test
-  void cfg_15_numbersCountFromOne() {
+  void numbersCountFromOne() {
     assertThat(List.of(handlers.next(), handlers.next(), handlers.next())).containsExactly(1, 2, 3);
   }
 

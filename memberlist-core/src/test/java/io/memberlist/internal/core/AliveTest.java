@@ -31,7 +31,7 @@ class AliveTest {
   private final MembershipFixture node = MembershipFixture.node();
 
   @Test
-  void alive_01_newNodeJoins() {
+  void newNodeJoins() {
     node.learns(alive("test", 1));
 
     assertThat(node.state("test")).isEqualTo(NodeState.ALIVE);
@@ -44,7 +44,7 @@ class AliveTest {
   }
 
   @Test
-  void alive_02_sameIncarnationDoesNotClearASuspicion() {
+  void sameIncarnationDoesNotClearASuspicion() {
     node.knowing("test");
     node.learns(new Suspect(1, "test", "x"));
     node.rumours.take();
@@ -58,7 +58,7 @@ class AliveTest {
   }
 
   @Test
-  void alive_03_higherIncarnationClearsASuspicionSilently() {
+  void higherIncarnationClearsASuspicionSilently() {
     node.knowing("test");
     node.learns(new Suspect(1, "test", "x"));
     node.pass(Duration.ofSeconds(1));
@@ -77,7 +77,7 @@ class AliveTest {
   }
 
   @Test
-  void alive_04_newerIncarnationAloneChangesNothingVisible() {
+  void newerIncarnationAloneChangesNothingVisible() {
     node.knowing("test");
     node.pass(Duration.ofSeconds(5));
 
@@ -90,7 +90,7 @@ class AliveTest {
   }
 
   @Test
-  void alive_05_changedMetadataAreAnUpdate() {
+  void changedMetadataAreAnUpdate() {
     node.learns(alive("test", 1, addressOf("test"), "val1"));
     node.output.takeEvents();
 
@@ -130,7 +130,7 @@ class AliveTest {
 
   @ParameterizedTest
   @CsvSource({"0,0,0", "0,5,2", "1,0,2", "3,2,2"})
-  void ver_06_def_47_impossibleVersionsAreIgnored(byte min, byte max, byte current) {
+  void impossibleVersionsAreIgnored(byte min, byte max, byte current) {
     var message =
         new Alive(1, "test", addressOf("test"), null, new byte[] {min, max, current, 0, 0, 0});
 
@@ -150,7 +150,7 @@ class AliveTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2, 3, 5})
-  void alive_07_ver_07_shortVersionVectorCountsAsNone(int length) {
+  void shortVersionVectorCountsAsNone(int length) {
     byte[] versions = java.util.Arrays.copyOf(VERSIONS, length);
 
     node.learns(new Alive(1, "test", addressOf("test"), null, versions));
@@ -182,7 +182,7 @@ class AliveTest {
   }
 
   @Test
-  void def_31_changedVersionsAreAnUpdate() {
+  void changedVersionsAreAnUpdate() {
     node.knowing("test");
 
     node.learns(new Alive(2, "test", addressOf("test"), null, new byte[] {1, 5, 3, 0, 0, 0}));
@@ -199,7 +199,7 @@ class AliveTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 2, 5, 15, 17})
-  void def_35_unusableAddressesAreIgnored(int length) {
+  void unusableAddressesAreIgnored(int length) {
     var message = alive("test", 1, new NodeAddress(new byte[length], 7946), null);
 
     assertThat(node.ignores(() -> node.learns(message))).isTrue();
@@ -233,7 +233,7 @@ class AliveTest {
   }
 
   @Test
-  void cidr_packetFromAForeignNetworkIsDropped() {
+  void packetFromAForeignNetworkIsDropped() {
     node.hooks.allowList = allowed -> !allowed.equals(SOMEWHERE);
 
     assertThat(node.ignores(() -> node.learns(alive("test", 1)))).isTrue();
@@ -242,7 +242,7 @@ class AliveTest {
   }
 
   @Test
-  void cidr_08_nodeOfAForeignNetworkIsNotListed() {
+  void nodeOfAForeignNetworkIsNotListed() {
     node.hooks.allowList = allowed -> !allowed.equals(addressOf("test"));
 
     assertThat(node.ignores(() -> node.learns(alive("test", 1)))).as("in a packet").isTrue();
@@ -254,7 +254,7 @@ class AliveTest {
   }
 
   @Test
-  void cidr_changedAddressIsCheckedKnownOneIsNot() {
+  void changedAddressIsCheckedKnownOneIsNot() {
     node.knowing("test");
     node.learns(new Dead(1, "test", "test"));
     node.forgetRecords();
@@ -296,7 +296,7 @@ class AliveTest {
   }
 
   @Test
-  void def_61_ignoredMessagesAreNotCounted() {
+  void ignoredMessagesAreNotCounted() {
     node.knowing("test");
     long before = node.output.counter(Metric.MSG_ALIVE);
 
@@ -333,7 +333,7 @@ class AliveTest {
   }
 
   @Test
-  void def_11_olderNodeAtTheSameAddressIsProbedNext() {
+  void olderNodeAtTheSameAddressIsProbedNext() {
     node.knowing("old");
 
     node.learns(alive("new", 1, addressOf("old"), null));
@@ -344,7 +344,7 @@ class AliveTest {
   }
 
   @Test
-  void def_11_deadNodeAndOwnNodeAreNotContested() {
+  void deadNodeAndOwnNodeAreNotContested() {
     node.knowing("old");
     node.learns(alive("new", 1, addressOf("old"), null));
     node.learns(alive("impostor", 1, OWN_ADDRESS, null));
@@ -360,7 +360,7 @@ class AliveTest {
   }
 
   @Test
-  void def_02_deadNodeThatAnnouncesItselfIsToldAgainOncePerProbeInterval() {
+  void deadNodeThatAnnouncesItselfIsToldAgainOncePerProbeInterval() {
     node.knowing("test");
     node.learns(new Dead(5, "test", "x"));
     node.forgetRecords();
@@ -377,7 +377,7 @@ class AliveTest {
   }
 
   @Test
-  void def_02_onlyPacketsAboutDeadRecordsMakeItRepeatItsAccusation() {
+  void onlyPacketsAboutDeadRecordsMakeItRepeatItsAccusation() {
     node.knowing("dead", "left", "suspect");
     node.learns(new Dead(5, "dead", "x"));
     node.learns(new Dead(5, "left", "left"));
@@ -394,7 +394,7 @@ class AliveTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void d32_aNewcomerUnderALeftNameIsToldOfItOncePerProbeInterval(boolean elsewhere) {
+  void aNewcomerUnderALeftNameIsToldOfItOncePerProbeInterval(boolean elsewhere) {
     node.learns(alive("test", 5));
     node.learns(new Dead(5, "test", "test"));
     var where = elsewhere ? address("10.9.9.9", 1) : addressOf("test");

@@ -31,7 +31,7 @@ class ConflictTest {
   }
 
   @Test
-  void conf_02_livingNodeKeepsItsAddress() {
+  void livingNodeKeepsItsAddress() {
     introduce(node);
 
     node.learns(alive("test", 2, NEW, "foo"));
@@ -44,7 +44,7 @@ class ConflictTest {
   }
 
   @Test
-  void cdel_01_conflictIsReportedWithBothRecords() {
+  void conflictIsReportedWithBothRecords() {
     introduce(node);
 
     node.learns(alive("test", 2, NEW, "foo"));
@@ -68,7 +68,7 @@ class ConflictTest {
   }
 
   @Test
-  void def_10_theLineNamesTheRemedyAndIsNotRepeated() {
+  void theLineNamesTheRemedyAndIsNotRepeated() {
     introduce(node);
 
     node.learns(alive("test", 2, NEW, null));
@@ -81,7 +81,7 @@ class ConflictTest {
   }
 
   @Test
-  void conf_03_deadNodesNameCanBeReclaimedAfterAWhile() {
+  void deadNodesNameCanBeReclaimedAfterAWhile() {
     introduce(node);
     node.learns(new Dead(2, "test", "x"));
     node.forgetRecords();
@@ -113,7 +113,7 @@ class ConflictTest {
   }
 
   @Test
-  void conf_04_withoutReclaimTimeTheAddressOfTheDeadIsRefused() {
+  void withoutReclaimTimeTheAddressOfTheDeadIsRefused() {
     introduce(plain);
     plain.learns(new Dead(2, "test", "x"));
     plain.forgetRecords();
@@ -126,7 +126,7 @@ class ConflictTest {
   }
 
   @Test
-  void conf_04_asLongAsTheDeadRecordExists() {
+  void asLongAsTheDeadRecordExists() {
     introduce(plain);
     plain.learns(new Dead(2, "test", "x"));
     plain.forgetRecords();

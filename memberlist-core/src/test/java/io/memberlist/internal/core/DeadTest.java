@@ -21,14 +21,14 @@ class DeadTest {
   private final MembershipFixture node = MembershipFixture.node().knowing("test");
 
   @Test
-  void dead_01_unknownNodeStaysUnknown() {
+  void unknownNodeStaysUnknown() {
     assertThat(node.ignores(() -> node.learns(new Dead(1, "nobody", "x")))).isTrue();
     assertThat(node.knows("nobody")).isFalse();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"x", ""})
-  void dead_02_accusedByAnotherNodeIsDead(String accuser) {
+  void accusedByAnotherNodeIsDead(String accuser) {
     node.pass(Duration.ofHours(1));
 
     node.learns(new Dead(1, "test", accuser));
@@ -45,7 +45,7 @@ class DeadTest {
   }
 
   @Test
-  void dead_03_def_05_ownGoodbyeMeansLeft() {
+  void ownGoodbyeMeansLeft() {
     node.learns(new Dead(1, "test", "test"));
 
     assertThat(node.state("test")).isEqualTo(NodeState.LEFT);
@@ -58,7 +58,7 @@ class DeadTest {
   }
 
   @Test
-  void dead_04_conf_05_leftNodeMayComeBackAtAnotherAddressAtOnce() {
+  void leftNodeMayComeBackAtAnotherAddressAtOnce() {
     node.learns(new Dead(1, "test", "test"));
     node.forgetRecords();
 
@@ -71,7 +71,7 @@ class DeadTest {
   }
 
   @Test
-  void dead_05_secondDeathIsSilent() {
+  void secondDeathIsSilent() {
     node.learns(new Dead(1, "test", "x"));
     node.forgetRecords();
 
@@ -84,7 +84,7 @@ class DeadTest {
   }
 
   @Test
-  void dead_06_olderAccusationIsIgnored() {
+  void olderAccusationIsIgnored() {
     node.learns(alive("test", 10));
     node.forgetRecords();
 
@@ -93,7 +93,7 @@ class DeadTest {
   }
 
   @Test
-  void dead_07_alive_08_def_55_replayedAliveDoesNotRevive() {
+  void replayedAliveDoesNotRevive() {
     node.learns(alive("test", 10));
     node.learns(new Dead(10, "test", "x"));
     node.forgetRecords();
@@ -105,7 +105,7 @@ class DeadTest {
   }
 
   @Test
-  void dead_08_deadAndLeftDoNotTurnIntoEachOther() {
+  void deadAndLeftDoNotTurnIntoEachOther() {
     node.knowing("other");
     node.learns(new Dead(1, "test", "x"));
     node.learns(new Dead(1, "other", "other"));
@@ -118,7 +118,7 @@ class DeadTest {
   }
 
   @Test
-  void def_27_higherIncarnationOfAnAccusationIsRemembered() {
+  void higherIncarnationOfAnAccusationIsRemembered() {
     node.learns(new Dead(1, "test", "x"));
     node.pass(Duration.ofSeconds(3));
     node.learns(new Dead(10, "test", "x"));
@@ -132,7 +132,7 @@ class DeadTest {
   }
 
   @Test
-  void def_28_leftNameAtAnotherAddressNeedsAHigherIncarnation() {
+  void leftNameAtAnotherAddressNeedsAHigherIncarnation() {
     node.learns(alive("test", 5));
     node.learns(new Dead(5, "test", "test"));
     node.forgetRecords();
@@ -154,7 +154,7 @@ class DeadTest {
   }
 
   @Test
-  void def_29_accusationsThatCannotBeRefutedAreIgnored() {
+  void accusationsThatCannotBeRefutedAreIgnored() {
     assertThat(node.ignores(() -> node.learns(new Dead(-1, "test", "x")))).isTrue();
     assertThat(node.ignores(() -> node.learns(new Suspect(-1, "test", "x")))).isTrue();
     assertThat(node.ignores(() -> node.learns(new Dead(-1, "me", "x")))).isTrue();
@@ -163,7 +163,7 @@ class DeadTest {
   }
 
   @Test
-  void def_29_accusationsOfANodeThatHasTheLastIncarnationCount() {
+  void accusationsOfANodeThatHasTheLastIncarnationCount() {
     node.learns(alive("test", -1));
 
     node.learns(new Suspect(-1, "test", "x"));

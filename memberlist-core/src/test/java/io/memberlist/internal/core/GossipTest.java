@@ -31,7 +31,7 @@ class GossipTest {
   }
 
   @Test
-  void gos_01_everybodyLearnsOfEverybody() {
+  void everybodyLearnsOfEverybody() {
     var node = gossiping(c -> c).knowing("m2", "m3");
 
     node.passMillis(150);
@@ -56,7 +56,7 @@ class GossipTest {
   /** The first round comes one interval after the start, when the record has just that age. */
   @ParameterizedTest
   @CsvSource({"20,true", "100,true", "101,false", "200,false"})
-  void gos_02_gos_03_whoDiedLatelyIsTold(long ageMillis, boolean told) {
+  void whoDiedLatelyIsTold(long ageMillis, boolean told) {
     var node =
         gossiping(
             c ->
@@ -172,7 +172,7 @@ class GossipTest {
   }
 
   @Test
-  void def_17_d35_crowdedRumoursLeaveTheApplicationAQuarter() {
+  void crowdedRumoursLeaveTheApplicationAQuarter() {
     var node = gossiping(c -> c.gossipNodes(1).udpBufferSize(1000));
     for (int i = 0; i < 60; i++) {
       node.hears(alive("node-" + i, 1));
@@ -192,7 +192,7 @@ class GossipTest {
   }
 
   @Test
-  void def_08_d36_theOwnGoodbyeComesFirst() {
+  void theOwnGoodbyeComesFirst() {
     var node = gossiping(c -> c.gossipNodes(1).udpBufferSize(512));
     for (int i = 0; i < 30; i++) {
       node.hears(alive("node-" + i, 1));
@@ -209,7 +209,7 @@ class GossipTest {
 
   /** The limit is 2 here: two acks would be all of it. */
   @Test
-  void d36_copiesOfTheGoodbyeThatRideWithAcksDoNotCount() {
+  void copiesOfTheGoodbyeThatRideWithAcksDoNotCount() {
     var node = gossiping(c -> c.retransmitMult(2)).knowing("m2", "m3", "m4").drained();
     var done = new ArrayList<String>();
     node.protocol.leave(() -> done.add("left"), node.now);
@@ -241,7 +241,7 @@ class GossipTest {
   }
 
   @Test
-  void d12_packetsKeepToTheirBudgetWithAllLayers() {
+  void packetsKeepToTheirBudgetWithAllLayers() {
     var node = gossiping(c -> c.udpBufferSize(600));
     node.hooks.layerOverhead = 100;
     for (int i = 0; i < 40; i++) {
@@ -260,7 +260,7 @@ class GossipTest {
   }
 
   @Test
-  void d12_moreThan255PartsAreSeveralPackets() {
+  void moreThan255PartsAreSeveralPackets() {
     var node = gossiping(c -> c.gossipNodes(1).udpBufferSize(60_000)).knowing("m2").drained();
     for (int i = 0; i < 300; i++) {
       node.hooks.broadcasts.add(new byte[] {1});

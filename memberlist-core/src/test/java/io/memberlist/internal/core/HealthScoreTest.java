@@ -10,7 +10,7 @@ class HealthScoreTest {
   private static final long SECOND = 1_000_000_000;
 
   @Test
-  void health_01_scoreIsClampedAndScales() {
+  void scoreIsClampedAndScales() {
     var health = new HealthScore(8, new RecordingOutput());
     int[] deltas = {0, -1, -10, 1, -1, 10, -1, -1, -1, -1, -1, -1, -1, -1};
     int[] scores = {0, 0, 0, 1, 0, 7, 6, 5, 4, 3, 2, 1, 0, 0};

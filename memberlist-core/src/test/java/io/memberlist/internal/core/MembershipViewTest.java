@@ -35,7 +35,7 @@ class MembershipViewTest {
   }
 
   @Test
-  void cfg_14_membersAreAliveAndSuspectInTableOrder() {
+  void membersAreAliveAndSuspectInTableOrder() {
     mixStates();
     var view = node.membership.view();
 
@@ -51,7 +51,7 @@ class MembershipViewTest {
   }
 
   @Test
-  void def_05_recordsCarryTheTrueState() {
+  void recordsCarryTheTrueState() {
     mixStates();
     var view = node.membership.view();
 
@@ -62,7 +62,7 @@ class MembershipViewTest {
   }
 
   @Test
-  void def_06_viewsAndRecordsDoNotChange() {
+  void viewsAndRecordsDoNotChange() {
     var before = node.membership.view();
     Node member = before.node("dead").orElseThrow();
 

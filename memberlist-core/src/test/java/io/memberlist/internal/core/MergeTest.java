@@ -24,7 +24,7 @@ class MergeTest {
   }
 
   @Test
-  void merge_01_to_05_tablesAreMerged() {
+  void tablesAreMerged() {
     node.learns(new Suspect(1, "test1", "x"));
     node.forgetRecords();
 

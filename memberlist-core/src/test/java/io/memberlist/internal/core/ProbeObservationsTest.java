@@ -24,7 +24,7 @@ class ProbeObservationsTest {
   }
 
   @Test
-  void def_24_whoAnswersByStreamOnlyIsCountedUntilItsPacketsComeThrough() {
+  void whoAnswersByStreamOnlyIsCountedUntilItsPacketsComeThrough() {
     var node = node(false).knowing("b");
 
     node.nextPing();

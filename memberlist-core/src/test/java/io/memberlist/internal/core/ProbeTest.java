@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ProbeTest {
 
   @Test
-  void probe_01_anAckEndsTheProbe() {
+  void anAckEndsTheProbe() {
     var node = ProtocolFixture.probing(c -> c).knowing("m2");
 
     node.pass(Duration.ZERO);
@@ -59,7 +59,7 @@ class ProbeTest {
   }
 
   @Test
-  void def_23_def_49_aRoundTripTimeIsNeverBelowOneNanosecond() {
+  void aRoundTripTimeIsNeverBelowOneNanosecond() {
     var node = ProtocolFixture.probing(c -> c).knowing("m2");
 
     node.pass(Duration.ZERO);
@@ -73,7 +73,7 @@ class ProbeTest {
   }
 
   @Test
-  void probe_02_aNodeWithoutVersionsIsProbedAsWell() {
+  void aNodeWithoutVersionsIsProbedAsWell() {
     var node = ProtocolFixture.probing(c -> c).knowingOfVersion(0, "m2");
 
     node.acks(node.awaitPing("m2"));
@@ -83,7 +83,7 @@ class ProbeTest {
   }
 
   @Test
-  void probe_03_withoutAnAckTheOthersAreAskedAndThenTheNodeIsSuspected() {
+  void withoutAnAckTheOthersAreAskedAndThenTheNodeIsSuspected() {
     var node = ProtocolFixture.probing(c -> c).knowing("m2", "m3", "m4");
 
     var ping = node.awaitPing("m4");
@@ -131,7 +131,7 @@ class ProbeTest {
 
   @ParameterizedTest
   @CsvSource({"5,true", "4,false"})
-  void probe_04_aSuspectIsToldWithItsPing(int version, boolean crc) {
+  void aSuspectIsToldWithItsPing(int version, boolean crc) {
     var node = ProtocolFixture.probing(c -> c).knowingOfVersion(version, "m2");
     node.hears(new Suspect(1, "m2", "x"));
 
@@ -144,7 +144,7 @@ class ProbeTest {
   }
 
   @Test
-  void probe_04_ref_05_whoIsToldSoObjectsWithoutARoundOfGossip() {
+  void whoIsToldSoObjectsWithoutARoundOfGossip() {
     var accused = ProtocolFixture.quiet(c -> c).drained();
 
     accused.hears(new Ping(1, "me", ProtocolFixture.SOMEWHERE, "m1"));
@@ -159,7 +159,7 @@ class ProbeTest {
   }
 
   @Test
-  void probe_05_whoDoesNotAnswerDiesAfterTheSuspicionTime() {
+  void whoDoesNotAnswerDiesAfterTheSuspicionTime() {
     var node = ProtocolFixture.probing(c -> c.suspicionMult(5).disableTcpPings(true)).knowing("m4");
 
     node.awaitPing("m4");
@@ -174,7 +174,7 @@ class ProbeTest {
   }
 
   @Test
-  void probe_06_health_03_aDegradedNodeWaitsLongerAndAllNacksCostNothing() {
+  void aDegradedNodeWaitsLongerAndAllNacksCostNothing() {
     var node = ProtocolFixture.probing(c -> c).knowing("m2", "m3", "m4");
     var ping = node.awaitPing("m4");
     node.acks(ping);
@@ -198,7 +198,7 @@ class ProbeTest {
   }
 
   @Test
-  void probe_07_health_03_anAnswerHeals() {
+  void anAnswerHeals() {
     var node = ProtocolFixture.probing(c -> c).knowing("m2").degraded();
 
     node.pass(Duration.ZERO);
@@ -211,7 +211,7 @@ class ProbeTest {
   }
 
   @Test
-  void probe_08_health_03_eachMissingNackCostsAPoint() {
+  void eachMissingNackCostsAPoint() {
     var node = ProtocolFixture.probing(c -> c).knowing("m2", "m3", "m4");
 
     var ping = node.awaitPing("m4");
@@ -243,7 +243,7 @@ class ProbeTest {
   }
 
   @Test
-  void probe_09_health_03_withoutAnyExpectedNackAFailureCostsAPoint() {
+  void withoutAnyExpectedNackAFailureCostsAPoint() {
     var node = ProtocolFixture.probing(c -> c).knowingOfVersion(0, "m2", "m3", "m4");
 
     node.awaitPing("m4");
@@ -256,7 +256,7 @@ class ProbeTest {
   }
 
   @Test
-  void probe_10_def_51_whoAnswersAStreamStaysAlive() {
+  void whoAnswersAStreamStaysAlive() {
     var node = ProtocolFixture.probing(c -> c).knowing("m2", "m3", "m4");
 
     var ping = node.awaitPing("m4");
@@ -281,7 +281,7 @@ class ProbeTest {
   }
 
   @Test
-  void probe_10_theVerdictWaitsForTheStream() {
+  void theVerdictWaitsForTheStream() {
     var node = ProtocolFixture.probing(c -> c).knowing("m2", "m4");
 
     node.awaitPing("m4");
@@ -295,7 +295,7 @@ class ProbeTest {
   }
 
   @Test
-  void probe_11_withoutStreamPingsThereIsNone() {
+  void withoutStreamPingsThereIsNone() {
     var node = ProtocolFixture.probing(c -> c.disableTcpPings(true)).knowing("m2", "m3", "m4");
 
     node.awaitPing("m4");
@@ -307,7 +307,7 @@ class ProbeTest {
   }
 
   @Test
-  void probe_12_whoDoesNotUnderstandStreamPingsGetsNone() {
+  void whoDoesNotUnderstandStreamPingsGetsNone() {
     var node = ProtocolFixture.probing(c -> c).knowing("m2").knowingOfVersion(2, "m4");
 
     node.awaitPing("m4");
@@ -319,7 +319,7 @@ class ProbeTest {
 
   @ParameterizedTest
   @CsvSource({"m4,0", "other,1"})
-  void probe_13_streamPingsCanBeSwitchedOffForOneNode(String without, int expected) {
+  void streamPingsCanBeSwitchedOffForOneNode(String without, int expected) {
     var node =
         ProtocolFixture.probing(c -> c.disableTcpPingsForNode(without::equals)).knowing("m2", "m4");
 
@@ -330,7 +330,7 @@ class ProbeTest {
   }
 
   @Test
-  void probe_13_aPredicateThatFailsChangesNothing() {
+  void aPredicateThatFailsChangesNothing() {
     var node =
         ProtocolFixture.probing(
                 c ->
@@ -349,7 +349,7 @@ class ProbeTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-  void probe_15_frm_09_def_63_theOnlyHelperIsAlwaysFound(long rounds) {
+  void theOnlyHelperIsAlwaysFound(long rounds) {
     var node = ProtocolFixture.probing(c -> c).knowing("m2", "m4");
     for (long i = 0; i < rounds; i++) {
       node.acks(node.awaitPing("m4"));
@@ -375,7 +375,7 @@ class ProbeTest {
   }
 
   @Test
-  void pp_04_def_42_whatTheNetworkRefusesIsAsGoodAsLost() {
+  void whatTheNetworkRefusesIsAsGoodAsLost() {
     var node = ProtocolFixture.probing(c -> c.disableTcpPings(true)).knowing("m2", "m4");
     node.output.sendResult = SendResult.REMOTE_FAILURE;
 
@@ -387,7 +387,7 @@ class ProbeTest {
   }
 
   @Test
-  void def_12_d38_theStreamGetsAWholeProbeTimeoutAlsoIfTheIntervalIsShorter() {
+  void theStreamGetsAWholeProbeTimeoutAlsoIfTheIntervalIsShorter() {
     var node = ProtocolFixture.probing(c -> c.probeTimeout(ofMillis(500))).knowing("m2", "m4");
 
     node.awaitPing("m4");
@@ -402,7 +402,7 @@ class ProbeTest {
   }
 
   @Test
-  void d18_def_30_whoHasTakenTheNameOverMeanwhileIsNotAccused() {
+  void whoHasTakenTheNameOverMeanwhileIsNotAccused() {
     var node = ProtocolFixture.probing(c -> c.disableTcpPings(true)).knowing("m2", "m4");
 
     node.awaitPing("m4");
@@ -481,7 +481,7 @@ class ProbeTest {
   }
 
   @Test
-  void def_44_d39_aProcessThatWasStoppedAccusesNobody() {
+  void aProcessThatWasStoppedAccusesNobody() {
     var node = ProtocolFixture.probing(c -> c.disableTcpPings(true)).knowing("m2", "m4").degraded();
 
     node.awaitPing("m4");

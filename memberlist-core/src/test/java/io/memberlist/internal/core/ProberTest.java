@@ -60,14 +60,14 @@ class ProberTest {
   }
 
   @Test
-  void d14_inAClusterOfTwoNoTickIsWasted() {
+  void inAClusterOfTwoNoTickIsWasted() {
     var node = ProtocolFixture.probing(c -> c).knowing("m2");
 
     assertThat(probed(node, 10)).hasSize(10).containsOnly("m2");
   }
 
   @Test
-  void probe_16_def_58_neitherTheOwnNodeNorDeadNorLeftOnesAreProbed() {
+  void neitherTheOwnNodeNorDeadNorLeftOnesAreProbed() {
     var node = ProtocolFixture.probing(c -> c).knowing("m2", "dead", "left");
     node.hears(new Dead(1, "dead", "m2"));
     node.hears(new Dead(1, "left", "left"));
@@ -76,7 +76,7 @@ class ProberTest {
   }
 
   @Test
-  void probe_16_aTickWithNobodyToProbeEndsWithoutAPing() {
+  void aTickWithNobodyToProbeEndsWithoutAPing() {
     var node = ProtocolFixture.probing(c -> c).knowing("dead");
     node.hears(new Dead(1, "dead", "x"));
 
@@ -109,7 +109,7 @@ class ProberTest {
   }
 
   @Test
-  void def_11_d34_whoseAddressAnotherNodeClaimsIsProbedNext() {
+  void whoseAddressAnotherNodeClaimsIsProbedNext() {
     var node = ProtocolFixture.probing(c -> c).knowing("m2", "m3", "m4", "m5", "m6");
     probed(node, 2);
     var contested = ProtocolFixture.addressOf("m4");

@@ -37,7 +37,7 @@ class ProtocolPingTest {
   }
 
   @Test
-  void ack_09_theRoundTripIsMeasured() {
+  void theRoundTripIsMeasured() {
     ping();
     node.passMillis(3);
 
@@ -50,7 +50,7 @@ class ProtocolPingTest {
   }
 
   @Test
-  void def_23_theRoundTripIsNeverBelowOneNanosecond() {
+  void theRoundTripIsNeverBelowOneNanosecond() {
     ping();
 
     node.protocol.onMessage(new Ack(1, null), SOMEWHERE, node.now - 1000, node.now);
@@ -59,7 +59,7 @@ class ProtocolPingTest {
   }
 
   @Test
-  void ack_10_withoutAnAnswerItFailsAtTheTimeLimitAndNobodyElseIsAsked() {
+  void withoutAnAnswerItFailsAtTheTimeLimitAndNobodyElseIsAsked() {
     ping();
     node.passMillis(999);
     assertThat(told).isEmpty();

@@ -76,7 +76,7 @@ class ProtocolTest {
   }
 
   @Test
-  void evt_01_whatTheApplicationHears() {
+  void whatTheApplicationHears() {
     var node = ProtocolFixture.quiet(c -> c);
     node.output.events.clear();
 
@@ -112,7 +112,7 @@ class ProtocolTest {
   }
 
   @Test
-  void met_02_gaugesCountTheStates() {
+  void gaugesCountTheStates() {
     var node = ProtocolFixture.quiet(c -> c).knowing("m2", "m3", "suspect", "dead", "left");
     node.hears(new Suspect(1, "suspect", "x"));
     node.hears(new Dead(1, "dead", "x"));
@@ -126,7 +126,7 @@ class ProtocolTest {
   }
 
   @Test
-  void meta_03_newMetadataOfAKnownNodeAreAnUpdateNotAJoin() {
+  void newMetadataOfAKnownNodeAreAnUpdateNotAJoin() {
     var node = ProtocolFixture.quiet(c -> c).knowing("m2");
 
     node.hears(alive("m2", 2, addressOf("m2"), "new"));
@@ -136,7 +136,7 @@ class ProtocolTest {
   }
 
   @Test
-  void evt_02_whatWasToldOnceDoesNotChange() {
+  void whatWasToldOnceDoesNotChange() {
     var node = ProtocolFixture.quiet(c -> c);
     node.hears(alive("m2", 1, addressOf("m2"), "old"));
     var told = node.output.lastChanged();
@@ -150,7 +150,7 @@ class ProtocolTest {
   }
 
   @Test
-  void alive_06_versionsOfZerosAreIgnored() {
+  void versionsOfZerosAreIgnored() {
     var node = ProtocolFixture.quiet(c -> c);
     node.output.events.clear();
 
@@ -162,7 +162,7 @@ class ProtocolTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5})
-  void lim_09_shortVersionVectorsHarmNothing(int length) {
+  void shortVersionVectorsHarmNothing(int length) {
     var node = ProtocolFixture.probing(c -> c);
     byte[] versions = {1, 5, 2, 0, 0};
     byte[] cut = Arrays.copyOf(versions, length);
@@ -179,7 +179,7 @@ class ProtocolTest {
   }
 
   @Test
-  void health_02_eachRefutationCostsAPoint() {
+  void eachRefutationCostsAPoint() {
     var node = ProtocolFixture.quiet(c -> c);
 
     node.hears(new Suspect(1, "me", "x"));
@@ -192,7 +192,7 @@ class ProtocolTest {
   }
 
   @Test
-  void leave_06_aloneItIsFinishedAtOnce() {
+  void aloneItIsFinishedAtOnce() {
     var node = gossiping();
 
     node.protocol.leave(completion("left"), node.now);
@@ -203,7 +203,7 @@ class ProtocolTest {
   }
 
   @Test
-  void def_08_aGoodbyeIsFinishedWhenItWasSentOftenEnough() {
+  void aGoodbyeIsFinishedWhenItWasSentOftenEnough() {
     var node = gossiping().knowing("m2").drained();
 
     node.protocol.leave(completion("left"), node.now);
@@ -216,7 +216,7 @@ class ProtocolTest {
   }
 
   @Test
-  void leave_05_leavingAgainIsFinishedAtOnce() {
+  void leavingAgainIsFinishedAtOnce() {
     var node = gossiping().knowing("m2");
     node.protocol.leave(completion("first"), node.now);
 
@@ -239,7 +239,7 @@ class ProtocolTest {
   }
 
   @Test
-  void def_07_d20_whoHasLeftCanAnnounceItselfAnew() {
+  void whoHasLeftCanAnnounceItselfAnew() {
     var node = gossiping().knowing("m2");
     node.protocol.leave(completion("left"), node.now);
     node.output.events.clear();
@@ -310,7 +310,7 @@ class ProtocolTest {
   }
 
   @Test
-  void d23_anUpdateThatANewerOneReplacesIsFinished() {
+  void anUpdateThatANewerOneReplacesIsFinished() {
     var node = gossiping().knowing("m2");
 
     node.protocol.updateNode(bytes("1"), completion("first"), node.now);
@@ -359,7 +359,7 @@ class ProtocolTest {
   }
 
   @Test
-  void def_50_aStoppedCoreTakesNothingIn() {
+  void aStoppedCoreTakesNothingIn() {
     var node = ProtocolFixture.probing(c -> c).knowing("m2");
     node.hears(new Suspect(1, "m2", "x"));
     node.output.packets.clear();
@@ -377,7 +377,7 @@ class ProtocolTest {
   }
 
   @Test
-  void determinism_theSameInputsGiveTheSamePackets() {
+  void theSameInputsGiveTheSamePackets() {
     assertThat(aMinuteOfLife()).isEqualTo(aMinuteOfLife()).isNotEmpty();
   }
 

@@ -25,7 +25,7 @@ class PruningTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"x", "test2"})
-  void probe_14_def_41_oldDeadAndLeftRecordsArePruned(String accuser) {
+  void oldDeadAndLeftRecordsArePruned(String accuser) {
     node.learns(new Dead(1, "test2", accuser));
     node.forgetRecords();
 
@@ -43,7 +43,7 @@ class PruningTest {
   }
 
   @Test
-  void frm_07_onlyOldDeadAndLeftRecordsGo() {
+  void onlyOldDeadAndLeftRecordsGo() {
     String[] states = {"D20", "A20", "D10", "L10", "L20", "A20", "D20", "A20", "L20", "D15"};
     var cluster =
         MembershipFixture.node(settings -> settings.gossipToTheDeadTime(Duration.ofSeconds(15)));
@@ -69,7 +69,7 @@ class PruningTest {
   }
 
   @Test
-  void def_32_rumourAboutAPrunedNodeIsDropped() {
+  void rumourAboutAPrunedNodeIsDropped() {
     node.learns(new Dead(1, "test2", "x"));
     node.pass(Duration.ofMillis(200));
 
@@ -80,7 +80,7 @@ class PruningTest {
   }
 
   @Test
-  void def_22_prunedByAgeWhenNobodyElseIsLeft() {
+  void prunedByAgeWhenNobodyElseIsLeft() {
     node.learns(new Dead(1, "test1", "x"));
     node.pass(Duration.ofMillis(60));
     node.learns(new Dead(1, "test2", "x"));
@@ -96,7 +96,7 @@ class PruningTest {
   }
 
   @Test
-  void def_22_prunedByAgeWhenProbingIsOff() {
+  void prunedByAgeWhenProbingIsOff() {
     var quiet =
         MembershipFixture.node(
                 settings -> settings.gossipToTheDeadTime(AGE).probeInterval(Duration.ZERO))

@@ -78,8 +78,7 @@ class PushPullChecksTest {
     "ver_04, 0/1/0 0/2/1, 1/3/1, false",
     "ver_05, 0/3/2 0/2/0, 0/2/1 0/5/0, true"
   })
-  void ver_01_to_05_everybodyMustUnderstandWhatEachSpeaks(
-      String id, String a, String b, boolean expected) {
+  void everybodyMustUnderstandWhatEachSpeaks(String id, String a, String b, boolean expected) {
     for (boolean delegate : new boolean[] {false, true}) {
       assertThat(compatible(vectors(a, delegate), vectors(b, delegate))).as(id).isEqualTo(expected);
       assertThat(compatible(vectors(b, delegate), vectors(a, delegate)))
@@ -112,7 +111,7 @@ class PushPullChecksTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2, 3, 4, 5})
-  void ver_07_shortVersionVectorsCountAsNone(int length) {
+  void shortVersionVectorsCountAsNone(int length) {
     byte[] shortened = java.util.Arrays.copyOf(VERSIONS, length);
 
     var mismatch =
@@ -185,7 +184,7 @@ class PushPullChecksTest {
   }
 
   @Test
-  void def_35_aliveRecordsWithUnusableAddressesAreDropped() {
+  void aliveRecordsWithUnusableAddressesAreDropped() {
     var odd = new NodeAddress(new byte[17], 80);
     var alive = new PushNodeState("a", odd, null, 1, NodeState.ALIVE.ordinal(), VERSIONS);
     var suspect = new PushNodeState("b", odd, null, 1, NodeState.SUSPECT.ordinal(), VERSIONS);

@@ -61,7 +61,7 @@ class PushPullSchedulerTest {
   }
 
   @Test
-  void frm_03_theWaitGrowsWithTheClusterAsItIsThen() {
+  void theWaitGrowsWithTheClusterAsItIsThen() {
     knowing(64);
     untilExchange();
     exchangeEnds();

@@ -42,7 +42,7 @@ class RefuteTest {
   }
 
   @Test
-  void def_66_ownRecordIsAliveFromTheBeginning() {
+  void ownRecordIsAliveFromTheBeginning() {
     var fresh = new MembershipFixture(Protocol.Options.DEFAULT, settings -> settings);
     assertThat(fresh.membership.view().local().state()).isEqualTo(NodeState.ALIVE);
 
@@ -83,7 +83,7 @@ class RefuteTest {
   }
 
   @Test
-  void ref_01_foreignMetadataAreRefuted() {
+  void foreignMetadataAreRefuted() {
     node.learns(alive("me", 2, OWN_ADDRESS, "foo"));
 
     assertThat(node.state("me")).isEqualTo(NodeState.ALIVE);
@@ -96,7 +96,7 @@ class RefuteTest {
   }
 
   @Test
-  void ref_02_suspicionIsRefuted() {
+  void suspicionIsRefuted() {
     node.pass(Duration.ofSeconds(9));
 
     node.learns(new Suspect(1, "me", "x"));
@@ -113,7 +113,7 @@ class RefuteTest {
   }
 
   @Test
-  void ref_03_deathIsRefuted() {
+  void deathIsRefuted() {
     node.learns(new Dead(1, "me", "x"));
 
     assertThat(node.state("me")).isEqualTo(NodeState.ALIVE);
@@ -127,14 +127,14 @@ class RefuteTest {
 
   @ParameterizedTest
   @CsvSource({"1,2", "2,3", "7,8", "4294967294,4294967295"})
-  void ref_04_refutationOvertakesTheAccusation(long accused, long refutation) {
+  void refutationOvertakesTheAccusation(long accused, long refutation) {
     node.learns(new Suspect((int) accused, "me", "x"));
 
     assertThat(Integer.toUnsignedLong(node.incarnation("me"))).isEqualTo(refutation);
   }
 
   @Test
-  void ref_04_ownCounterGoesOnBehindTheRefutation() {
+  void ownCounterGoesOnBehindTheRefutation() {
     node.learns(new Suspect(7, "me", "x"));
 
     node.membership.announce(null, null, node.now);
@@ -153,7 +153,7 @@ class RefuteTest {
   }
 
   @Test
-  void ref_06_def_56_otherMetadataAtTheSameIncarnationAreRefuted() {
+  void otherMetadataAtTheSameIncarnationAreRefuted() {
     node.learns(alive("me", 1, OWN_ADDRESS, "previous life"));
 
     assertThat(node.incarnation("me")).isEqualTo(2);
@@ -168,7 +168,7 @@ class RefuteTest {
   }
 
   @Test
-  void def_29_claimThatCannotBeRefutedIsIgnored() {
+  void claimThatCannotBeRefutedIsIgnored() {
     assertThat(node.ignores(() -> node.learns(alive("me", -1, OWN_ADDRESS, "foreign")))).isTrue();
     assertThat(node.incarnation("me")).isEqualTo(1);
   }
@@ -217,7 +217,7 @@ class RefuteTest {
   }
 
   @Test
-  void leave_07_afterwardsAliveAboutSelfIsIgnored() {
+  void afterwardsAliveAboutSelfIsIgnored() {
     node.membership.leave(() -> {}, node.now);
     node.forgetRecords();
 

@@ -146,7 +146,7 @@ class RejoinTest {
   }
 
   @Test
-  void def_01_whoDiedIsTriedAgainAlsoWhenItsRecordIsPruned() {
+  void whoDiedIsTriedAgainAlsoWhenItsRecordIsPruned() {
     dies("b");
     passWithRounds(Duration.ofSeconds(50));
     assertThat(node.protocol.view().node("b")).isEmpty();
@@ -251,7 +251,7 @@ class RejoinTest {
 
   /** A partition has ended, and this node has perhaps missed that others are back as well. */
   @Test
-  void def_01_whenSomebodyIsBackTheOtherLostArePingedAndOneThatAnswersIsAsked() {
+  void whenSomebodyIsBackTheOtherLostArePingedAndOneThatAnswersIsAsked() {
     List.of("b", "c", "d").forEach(this::dies);
     passWithRounds(HOUR);
     assertThat(called()).as("nobody is back").isEmpty();
@@ -316,7 +316,7 @@ class RejoinTest {
 
   /** Of a thousand members two are left, who have to find all others again. */
   @Test
-  void def_01_aSmallSideRemembersAllOthers() {
+  void aSmallSideRemembersAllOthers() {
     var names = names(1000);
     node.knowing(names.toArray(String[]::new));
 

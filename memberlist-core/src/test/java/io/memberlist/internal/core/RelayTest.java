@@ -31,7 +31,7 @@ class RelayTest {
       ProtocolFixture.quiet(c -> c.probeTimeout(Duration.ofMillis(100))).drained();
 
   @Test
-  void ack_01_aPingIsAnsweredToWhereItSays() {
+  void aPingIsAnsweredToWhereItSays() {
     node.hears(new Ping(42, "", REQUESTER, "requester"));
 
     assertThat(node.output.packets)
@@ -47,7 +47,7 @@ class RelayTest {
   }
 
   @Test
-  void ack_01_whoDoesNotSayIsAnsweredToWhereItCameFrom() {
+  void whoDoesNotSayIsAnsweredToWhereItCameFrom() {
     node.hears(new Ping(1, "me", null, ""));
     node.hears(new Ping(2, "me", new NodeAddress(new byte[0], 7946), ""));
     node.hears(new Ping(3, "me", REQUESTER.withPort(0), ""));
@@ -56,7 +56,7 @@ class RelayTest {
   }
 
   @Test
-  void ack_01_theDelegatesPayloadGoesAlong() {
+  void theDelegatesPayloadGoesAlong() {
     node.hooks.ackPayload = new byte[] {1, 2};
 
     node.hears(new Ping(42, "me", null, ""));
@@ -65,7 +65,7 @@ class RelayTest {
   }
 
   @Test
-  void ack_02_eachPingHasItsOwnPacket() {
+  void eachPingHasItsOwnPacket() {
     for (int i = 0; i < 3; i++) {
       node.hears(new Ping(42, "", REQUESTER, "requester"));
     }
@@ -74,7 +74,7 @@ class RelayTest {
   }
 
   @Test
-  void ack_03_aPingForAnotherNodeIsNotAnswered() {
+  void aPingForAnotherNodeIsNotAnswered() {
     node.hears(new Ping(42, "me-bad", REQUESTER, "requester"));
 
     assertThat(node.output.packets).isEmpty();
@@ -83,7 +83,7 @@ class RelayTest {
 
   @ParameterizedTest
   @ValueSource(ints = {3, 5, 17})
-  void def_35_d3_whereNobodyCanAnswerToIsNotAnswered(int length) {
+  void whereNobodyCanAnswerToIsNotAnswered(int length) {
     var nowhere = new NodeAddress(new byte[length], 7946);
 
     node.hears(new Ping(42, "", nowhere, "requester"));
@@ -95,7 +95,7 @@ class RelayTest {
   }
 
   @Test
-  void ack_04_anIndirectPingOfThisNodeItselfIsAnsweredUnderTheRequestersNumber() {
+  void anIndirectPingOfThisNodeItselfIsAnsweredUnderTheRequestersNumber() {
     node.hears(new IndirectPing(100, OWN_ADDRESS, "me", true, REQUESTER, "requester"));
 
     var ping = node.sent(Ping.class).get(0);
@@ -126,7 +126,7 @@ class RelayTest {
   }
 
   @Test
-  void d15_aNackLeavesAfterFourFifthsOfTheTimeAndTheAckMayStillCome() {
+  void aNackLeavesAfterFourFifthsOfTheTimeAndTheAckMayStillCome() {
     node.hears(new IndirectPing(100, TARGET, "target", true, REQUESTER, "requester"));
 
     node.passMillis(79);
@@ -152,7 +152,7 @@ class RelayTest {
   }
 
   @Test
-  void d26_whoWasAnsweredGetsNoNack() {
+  void whoWasAnsweredGetsNoNack() {
     node.hears(new IndirectPing(100, TARGET, "target", true, REQUESTER, "requester"));
 
     node.passMillis(50);
@@ -189,7 +189,7 @@ class RelayTest {
   }
 
   @Test
-  void gos_04_rumoursRideAlongBehindTheAnswer() {
+  void rumoursRideAlongBehindTheAnswer() {
     node.hears(alive("rand", 10));
 
     node.hears(new Ping(42, "", REQUESTER, "requester"));

@@ -48,8 +48,7 @@ class SuspectTest {
     "6,3,500",
     "6,4,500"
   })
-  void susp_01_to_06_durationDependsOnPossibleAndActualAccusers(
-      int nodes, int confirmations, long millis) {
+  void durationDependsOnPossibleAndActualAccusers(int nodes, int confirmations, long millis) {
     var fixture = dogpile(nodes);
 
     fixture.learns(new Suspect(1, "phantom", "me"));
@@ -61,13 +60,13 @@ class SuspectTest {
   }
 
   @Test
-  void susp_15_unknownNodeStaysUnknown() {
+  void unknownNodeStaysUnknown() {
     assertThat(node.ignores(() -> node.learns(new Suspect(1, "nobody", "x")))).isTrue();
     assertThat(node.knows("nobody")).isFalse();
   }
 
   @Test
-  void susp_16_suspectDiesUnlessItObjects() {
+  void suspectDiesUnlessItObjects() {
     var quick =
         MembershipFixture.node(
                 settings ->
@@ -90,7 +89,7 @@ class SuspectTest {
   }
 
   @Test
-  void susp_17_sameAccuserAgainIsNothingNew() {
+  void sameAccuserAgainIsNothingNew() {
     node.learns(new Suspect(1, "test", "x"));
     node.forgetRecords();
     node.pass(Duration.ofSeconds(1));
@@ -100,7 +99,7 @@ class SuspectTest {
   }
 
   @Test
-  void susp_18_olderAccusationIsIgnored() {
+  void olderAccusationIsIgnored() {
     node.learns(alive("test", 10));
     node.forgetRecords();
 
@@ -109,7 +108,7 @@ class SuspectTest {
   }
 
   @Test
-  void susp_19_applicationHearsOfLeaveOnly() {
+  void applicationHearsOfLeaveOnly() {
     node.learns(new Suspect(1, "test", "x"));
     assertThat(node.output.takeEvents()).as("an event of our own").containsExactly("SUSPECT test");
 
@@ -188,7 +187,7 @@ class SuspectTest {
   }
 
   @Test
-  void def_60_staleAliveLeavesTheTimerRunning() {
+  void staleAliveLeavesTheTimerRunning() {
     node.learns(alive("test", 3));
     node.learns(new Suspect(3, "test", "x"));
     node.pass(Duration.ofSeconds(2));

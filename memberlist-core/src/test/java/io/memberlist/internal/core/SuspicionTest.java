@@ -53,7 +53,7 @@ class SuspicionTest {
   }
 
   @Test
-  void susp_07_unconfirmedItFiresAtTheMaximum() {
+  void unconfirmedItFiresAtTheMaximum() {
     start(3, 500, 2000);
 
     fire();
@@ -62,7 +62,7 @@ class SuspicionTest {
   }
 
   @Test
-  void susp_08_eachAccuserCountsOnceTheFirstNever() {
+  void eachAccuserCountsOnceTheFirstNever() {
     start(3, 500, 2000);
 
     assertThat(confirm("me")).isFalse();
@@ -74,7 +74,7 @@ class SuspicionTest {
   }
 
   @Test
-  void susp_09_moreConfirmationsShortenItToTheMinimum() {
+  void moreConfirmationsShortenItToTheMinimum() {
     start(3, 500, 2000);
     confirm("foo");
     confirm("bar");
@@ -88,7 +88,7 @@ class SuspicionTest {
   }
 
   @Test
-  void susp_10_confirmationsDoNotAddUp() {
+  void confirmationsDoNotAddUp() {
     start(3, 500, 2000);
     at(25);
     confirm("foo");
@@ -103,7 +103,7 @@ class SuspicionTest {
   }
 
   @Test
-  void susp_11_firesOnlyOnce() {
+  void firesOnlyOnce() {
     start(3, 500, 2000);
     fire();
 
@@ -115,7 +115,7 @@ class SuspicionTest {
   }
 
   @Test
-  void susp_12_withoutWantedConfirmationsItFiresAtTheMinimum() {
+  void withoutWantedConfirmationsItFiresAtTheMinimum() {
     start(0, 25, 30_000);
 
     assertThat(confirm("foo")).isFalse();
@@ -125,7 +125,7 @@ class SuspicionTest {
   }
 
   @Test
-  void susp_13_lateConfirmationFiresAtOnceButNotInside() {
+  void lateConfirmationFiresAtOnceButNotInside() {
     start(1, 100, 30_000);
     at(200);
 

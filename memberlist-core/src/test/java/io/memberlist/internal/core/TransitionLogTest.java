@@ -48,7 +48,7 @@ class TransitionLogTest {
   }
 
   @Test
-  void def_10_conflictsAboutOneNameAreOneSubject() {
+  void conflictsAboutOneNameAreOneSubject() {
     node.knowing("b");
 
     node.learns(MembershipFixture.alive("b", 2, MembershipFixture.address("10.0.0.98", 1), null));

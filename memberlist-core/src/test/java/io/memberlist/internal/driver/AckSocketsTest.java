@@ -60,7 +60,7 @@ class AckSocketsTest {
   }
 
   @Test
-  void ack_01_aPingIsAnsweredByABareAck() {
+  void aPingIsAnsweredByABareAck() {
     var node = drained(Duration.ofMinutes(10));
 
     peer.say(node, ping(42, ""));
@@ -70,7 +70,7 @@ class AckSocketsTest {
   }
 
   @Test
-  void ack_02_eachPingOfACompoundHasItsOwnAck() {
+  void eachPingOfACompoundHasItsOwnAck() {
     var node = drained(Duration.ofMinutes(10));
     var ping = new MessageWriter().encode(ping(42, ""));
     var compound = new ByteArrayOutputStream();
@@ -91,7 +91,7 @@ class AckSocketsTest {
   }
 
   @Test
-  void ack_03_aPingForAnotherNodeIsNotAnswered() {
+  void aPingForAnotherNodeIsNotAnswered() {
     var node = drained(Duration.ofMinutes(10));
 
     peer.say(node, ping(42, "a-bad"), ping(43, "a"));
@@ -101,7 +101,7 @@ class AckSocketsTest {
   }
 
   @Test
-  void ack_04_anIndirectPingOfThisNodeItselfIsAnsweredUnderTheRequestersNumber() {
+  void anIndirectPingOfThisNodeItselfIsAnsweredUnderTheRequestersNumber() {
     var node = drained(Duration.ofMinutes(10));
     var self = node.localNode();
     var address = new NodeAddress(self.addressBytes(), self.port());
@@ -113,7 +113,7 @@ class AckSocketsTest {
   }
 
   @Test
-  void gos_04_rumoursRideAlongBehindTheAck() {
+  void rumoursRideAlongBehindTheAck() {
     var node = drained(Duration.ofMinutes(10));
     peer.say(node, new Alive(10, "rand", peer.address(), null, RawMember.NEWEST));
     Nodes.members(node, 2);
@@ -138,7 +138,7 @@ class AckSocketsTest {
   }
 
   @Test
-  void gos_01_everybodyLearnsOfEverybody() {
+  void everybodyLearnsOfEverybody() {
     var m1 = nodes.start("m1", c -> c.probeInterval(Duration.ZERO));
     var m2 = nodes.start("m2", c -> c.probeInterval(Duration.ZERO));
     var self = m2.localNode();
@@ -154,7 +154,7 @@ class AckSocketsTest {
   }
 
   @Test
-  void gos_02_gos_03_whoDiedLatelyIsToldAndWhoDiedLongAgoIsNot() throws IOException {
+  void whoDiedLatelyIsToldAndWhoDiedLongAgoIsNot() throws IOException {
     try (var witness = new RawMember("witness")) {
       var patient = gossiping("patient", Duration.ofMinutes(10), witness);
       var impatient = gossiping("impatient", Duration.ofNanos(1), witness);

@@ -12,7 +12,7 @@ class AllowListTest {
   @RegisterExtension final Nodes nodes = new Nodes();
 
   @Test
-  void cidr_06_nodesOfTwoNetworksWithinOneAllowedOneJoin() {
+  void nodesOfTwoNetworksWithinOneAllowedOneJoin() {
     var a = nodes.start("a", c -> c.cidrsAllowed(List.of("127.0.0.0/8")));
     var b = nodes.start("b", c -> c.bindAddr("127.0.1.1").cidrsAllowed(List.of("127.0.0.0/8")));
 
@@ -23,7 +23,7 @@ class AllowListTest {
   }
 
   @Test
-  void cidr_07_cidr_08_aNodeFromElsewhereIsListedByNobodyButItself() {
+  void aNodeFromElsewhereIsListedByNobodyButItself() {
     var networks = List.of("127.0.0.0/24", "127.0.1.0/24");
     var a = nodes.start("a", c -> c.cidrsAllowed(networks));
     var b = nodes.start("b", c -> c.bindAddr("127.0.1.1").cidrsAllowed(networks));

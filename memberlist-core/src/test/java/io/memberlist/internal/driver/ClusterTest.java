@@ -19,7 +19,7 @@ class ClusterTest {
   @RegisterExtension final Nodes nodes = new Nodes();
 
   @Test
-  void join_13_aNodeThatVanishesIsFoundDead() {
+  void aNodeThatVanishesIsFoundDead() {
     var pair =
         nodes.pair(
             c -> c.probeInterval(Duration.ofMillis(200)).probeTimeout(Duration.ofMillis(100)));
@@ -32,7 +32,7 @@ class ClusterTest {
 
   @Test
   @Tag("long")
-  void int_01_enc_11_join_12_thirtyTwoNodesConvergeSurviveAKillAndLeave() {
+  void thirtyTwoNodesConvergeSurviveAKillAndLeave() {
     var cluster = new ArrayList<Memberlist>();
     for (int i = 0; i < 32; i++) {
       var node =
@@ -68,7 +68,7 @@ class ClusterTest {
   }
 
   @Test
-  void def_01_rejoinFindsASeedThatCameBack() {
+  void rejoinFindsASeedThatCameBack() {
     var a = nodes.start("a");
     int port = a.config().bindPort();
     var b =

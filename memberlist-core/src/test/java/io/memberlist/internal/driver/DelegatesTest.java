@@ -28,7 +28,7 @@ class DelegatesTest {
   @RegisterExtension final Nodes nodes = new Nodes();
 
   @Test
-  void meta_01_meta_02_metadataAndTheirUpdatesArrive() {
+  void metadataAndTheirUpdatesArrive() {
     var first = new Recorder().meta("web");
     var second = new Recorder().meta("lb");
     var a = nodes.start("a", c -> c.delegate(first));
@@ -53,7 +53,7 @@ class DelegatesTest {
   }
 
   @Test
-  void def_13_metadataThatGrewTooLargeLeaveTheRunningNodeAsItIs() {
+  void metadataThatGrewTooLargeLeaveTheRunningNodeAsItIs() {
     var recorder = new Recorder().meta("small");
     var a = nodes.start("a", c -> c.delegate(recorder));
     recorder.meta("x".repeat(513));
@@ -67,7 +67,7 @@ class DelegatesTest {
   }
 
   @Test
-  void def_04_everythingMayBeCalledFromAnEventCallback() throws Exception {
+  void everythingMayBeCalledFromAnEventCallback() throws Exception {
     var self = new AtomicReference<Memberlist>();
     var seen = Collections.synchronizedList(new ArrayList<Integer>());
     var done = new CountDownLatch(1);
@@ -104,7 +104,7 @@ class DelegatesTest {
   }
 
   @Test
-  void def_04_hooksOnTheProtocolThreadMayAskButNotWait() throws Exception {
+  void hooksOnTheProtocolThreadMayAskButNotWait() throws Exception {
     var self = new AtomicReference<Memberlist>();
     var problems = new CopyOnWriteArrayList<Class<?>>();
     var asked = new CountDownLatch(1);
@@ -202,7 +202,7 @@ class DelegatesTest {
   }
 
   @Test
-  void def_16_aSlowMessageCallbackDelaysNeitherProbesNorEvents() throws Exception {
+  void aSlowMessageCallbackDelaysNeitherProbesNorEvents() throws Exception {
     var release = new CountDownLatch(1);
     Delegate slow =
         new Delegate() {

@@ -20,7 +20,7 @@ class EncryptionTransitionTest {
   @RegisterExtension final Nodes nodes = new Nodes();
 
   @Test
-  void enc_06_to_enc_10_leave_02_sixRestartsWithoutLosingTheCluster() {
+  void sixRestartsWithoutLosingTheCluster() {
     var pair = nodes.pair(c -> c); // enc_06
     List<UnaryOperator<Config.Builder>> steps =
         List.of(

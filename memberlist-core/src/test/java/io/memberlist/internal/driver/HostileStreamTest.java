@@ -35,8 +35,7 @@ class HostileStreamTest {
 
   @ParameterizedTest
   @CsvSource({"10000000,0", "0,30000000", "-1,0", "0,-1", "1048577,0", "0,20971521"})
-  void lim_01_lim_02_lim_04_absurdCountsCloseTheStreamWithoutReply(long count, long stateLength)
-      throws IOException {
+  void absurdCountsCloseTheStreamWithoutReply(long count, long stateLength) throws IOException {
     var a = nodes.start("a");
 
     var answer = Peer.request(address(a), pushPullHeader(count, stateLength));
@@ -48,8 +47,7 @@ class HostileStreamTest {
 
   @ParameterizedTest
   @CsvSource({"30000000", "-1", "20971521"})
-  void lim_03_lim_04_absurdMessageLengthsCloseTheStreamWithoutReply(long length)
-      throws IOException {
+  void absurdMessageLengthsCloseTheStreamWithoutReply(long length) throws IOException {
     var received = new Recorder();
     var a = nodes.start("a", c -> c.delegate(received));
 
@@ -63,7 +61,7 @@ class HostileStreamTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "blah"})
-  void lab_19_trn_07_aStreamThatEndsBeforeItsFirstByteHasNoEffect(String label) throws IOException {
+  void aStreamThatEndsBeforeItsFirstByteHasNoEffect(String label) throws IOException {
     var a = nodes.start("a", c -> c.label(label));
 
     assertThat(Peer.request(address(a), new byte[0])).isEmpty();
@@ -162,7 +160,7 @@ class HostileStreamTest {
   }
 
   @Test
-  void d7_streamsAboveTheLimitAreClosedAtOnce() throws IOException {
+  void streamsAboveTheLimitAreClosedAtOnce() throws IOException {
     var a = nodes.start("a", c -> c.limits(c.build().limits().withStreams(2)));
     var held = new ArrayList<Socket>();
     try {
@@ -184,7 +182,7 @@ class HostileStreamTest {
   }
 
   @Test
-  void lim_11_ofMoreThan127PushPullsAtOnceTheFurtherOnesAreClosed() throws IOException {
+  void ofMoreThan127PushPullsAtOnceTheFurtherOnesAreClosed() throws IOException {
     var a = nodes.start("a");
     var held = new ArrayList<Socket>();
     try {
@@ -222,7 +220,7 @@ class HostileStreamTest {
   }
 
   @Test
-  void trn_06_aPacketWhoseChecksumIsDamagedIsDropped() throws IOException {
+  void aPacketWhoseChecksumIsDamagedIsDropped() throws IOException {
     var received = new Recorder();
     var a = nodes.start("a", c -> c.delegate(received));
     try (var peer = new Peer()) {

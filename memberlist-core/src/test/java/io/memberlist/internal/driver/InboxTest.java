@@ -46,7 +46,7 @@ class InboxTest {
   }
 
   @Test
-  void def_62_aFloodOfSuspectsDoesNotDelayAnAlive() {
+  void aFloodOfSuspectsDoesNotDelayAnAlive() {
     var inbox = new Inbox(5000, MANY_BYTES);
     for (int i = 0; i < 5000; i++) {
       inbox.enter(task("suspect"), Urgency.LOW, 1);
@@ -59,7 +59,7 @@ class InboxTest {
   }
 
   @Test
-  void def_65_theHighLaneIsBoundInNumberAndInBytes() {
+  void theHighLaneIsBoundInNumberAndInBytes() {
     var byNumber = new Inbox(2, MANY_BYTES);
     var byBytes = new Inbox(10, 100);
 
@@ -96,7 +96,7 @@ class InboxTest {
   }
 
   @Test
-  void def_50_closingReleasesWhoWaitsAndDiscardsEverything() {
+  void closingReleasesWhoWaitsAndDiscardsEverything() {
     var inbox = new Inbox(1, 1);
     var discarded = Collections.synchronizedList(new ArrayList<String>());
     for (int i = 0; i < 1024; i++) {

@@ -39,7 +39,7 @@ class JoinTest {
   @RegisterExtension final Nodes nodes = new Nodes();
 
   @Test
-  void join_01_join_02_bothKnowEachOtherWhenTheCallReturns() {
+  void bothKnowEachOtherWhenTheCallReturns() {
     var a = nodes.start("a");
     var b = nodes.start("b", c -> c.requireNodeNames(true));
 
@@ -52,7 +52,7 @@ class JoinTest {
   }
 
   @Test
-  void join_01_theDefaultPortIsTheOwnOne() {
+  void theDefaultPortIsTheOwnOne() {
     var a = nodes.start("a");
     int port = a.config().bindPort();
     var b = nodes.start("b", c -> c.bindAddr("127.0.0.2").bindPort(port));
@@ -74,7 +74,7 @@ class JoinTest {
   }
 
   @Test
-  void join_03_aPeerThatAcceptsButNeverAnswersEndsWithTheTimeLimit() throws IOException {
+  void aPeerThatAcceptsButNeverAnswersEndsWithTheTimeLimit() throws IOException {
     try (var silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
       var node = nodes.start("a", c -> c.tcpTimeout(Duration.ofMillis(50)));
 
@@ -91,7 +91,7 @@ class JoinTest {
   }
 
   @Test
-  void join_04_mdel_01_mergeDelegatesOfBothSidesCanRefuse() {
+  void mergeDelegatesOfBothSidesCanRefuse() {
     var asked = new AtomicInteger();
     MergeDelegate refusing =
         peers -> {
@@ -111,7 +111,7 @@ class JoinTest {
   }
 
   @Test
-  void join_05_adel_01_aliveDelegatesOfBothSidesCanRefuseSilently() {
+  void aliveDelegatesOfBothSidesCanRefuseSilently() {
     var asked = new AtomicInteger();
     var a = nodes.start("a", c -> c.alive(onlyAdmitting("a", asked)));
     var b = nodes.start("b", c -> c.alive(onlyAdmitting("b", asked)));
@@ -134,7 +134,7 @@ class JoinTest {
   }
 
   @Test
-  void join_06_aDefaultNodeJoinsADefaultOneAndOneThatSpeaksTheNewestVersion() {
+  void aDefaultNodeJoinsADefaultOneAndOneThatSpeaksTheNewestVersion() {
     var a = nodes.start("a");
     var newest = nodes.start("newest", c -> c.protocolVersion(5));
     var b = nodes.start("b");
@@ -146,7 +146,7 @@ class JoinTest {
 
   @ParameterizedTest
   @CsvSource({"2,1", "2,3", "3,2", "3,1"})
-  void join_07_neighbouringVersionsUnderstandEachOther(int first, int second) {
+  void neighbouringVersionsUnderstandEachOther(int first, int second) {
     var a = nodes.start("a", c -> c.protocolVersion(first));
     int port = a.config().bindPort();
     var b = nodes.start("b", c -> c.protocolVersion(second).bindAddr("127.0.0.2").bindPort(port));
@@ -158,7 +158,7 @@ class JoinTest {
   }
 
   @Test
-  void join_08_overIpv6() {
+  void overIpv6() {
     Assumptions.assumeTrue(hasIpv6Loopback(), "no IPv6 loopback");
     var a = nodes.start("a", c -> c.bindAddr("::1"));
     var b = nodes.start("b", c -> c.bindAddr("::1"));
@@ -178,7 +178,7 @@ class JoinTest {
   }
 
   @Test
-  void join_10_enc_05_aWrongKeyIsToldByThePeer() {
+  void aWrongKeyIsToldByThePeer() {
     var a = nodes.start("a", c -> c.secretKey(new byte[24]));
     var other = new byte[24];
     other[0] = 1;
@@ -193,7 +193,7 @@ class JoinTest {
   }
 
   @Test
-  void join_10_aNodeWithoutKeyIsToldWhatIsWrong() {
+  void aNodeWithoutKeyIsToldWhatIsWrong() {
     var a = nodes.start("a", c -> c.secretKey(new byte[16]).gossipVerifyOutgoing(false));
     var b = nodes.start("b");
 
@@ -204,7 +204,7 @@ class JoinTest {
   }
 
   @Test
-  void join_11_everyAddressIsContacted() {
+  void everyAddressIsContacted() {
     var a = nodes.start("a");
     var b = nodes.start("b");
     var c = nodes.start("c");
@@ -214,7 +214,7 @@ class JoinTest {
   }
 
   @Test
-  void join_14_noSeedsAreNoFailure() {
+  void noSeedsAreNoFailure() {
     var a = nodes.start("a");
 
     assertThat(a.join(List.of())).isEqualTo(new JoinResult(0, 0, List.of()));
@@ -222,7 +222,7 @@ class JoinTest {
   }
 
   @Test
-  void join_15_whatFailedIsReportedBesideWhatWasReached() {
+  void whatFailedIsReportedBesideWhatWasReached() {
     var a = nodes.start("a");
     var b = nodes.start("b");
 
@@ -236,7 +236,7 @@ class JoinTest {
   }
 
   @Test
-  void join_15_ifAllFailEachIsNamed() {
+  void ifAllFailEachIsNamed() {
     var b = nodes.start("b");
 
     assertThatThrownBy(() -> b.join(List.of(Nodes.UNKNOWN_HOST, "127.0.0.1:" + closedPort())))
@@ -351,7 +351,7 @@ class JoinTest {
   }
 
   @Test
-  void def_67_silentSeedsDoNotHoldUpTheGoodOneAndTheDeadlineCounts() throws Exception {
+  void silentSeedsDoNotHoldUpTheGoodOneAndTheDeadlineCounts() throws Exception {
     var a = nodes.start("a");
     var b = nodes.start("b", c -> c.tcpTimeout(Duration.ofMinutes(2)));
     var silent = new ArrayList<ServerSocket>();
@@ -401,7 +401,7 @@ class JoinTest {
   }
 
   @Test
-  void def_67_aShutdownEndsAJoin() throws Exception {
+  void aShutdownEndsAJoin() throws Exception {
     try (var silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
       var a = nodes.start("a", c -> c.tcpTimeout(Duration.ofMinutes(2)));
       var join = Nodes.inBackground(() -> a.join(List.of("127.0.0.1:" + silent.getLocalPort())));
@@ -420,7 +420,7 @@ class JoinTest {
   }
 
   @Test
-  void pp_02_syncExchangesStateNow() {
+  void syncExchangesStateNow() {
     var pair = nodes.pair(c -> c.gossipInterval(Duration.ZERO));
     Memberlist c = nodes.start("c", s -> s.gossipInterval(Duration.ZERO));
     c.join(List.of(Nodes.seed(pair.get(0))));

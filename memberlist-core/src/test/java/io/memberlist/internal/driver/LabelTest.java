@@ -23,7 +23,7 @@ class LabelTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 16})
-  void lab_15_to_18_nodesWithOneLabelJoinOthersDoNot(int keyLength) {
+  void nodesWithOneLabelJoinOthersDoNot(int keyLength) {
     var key = new byte[keyLength];
     var pair = nodes.pair(c -> c.label("blah").secretKey(key));
     assertThat(pair.get(1).allNodes()).hasSize(2);
@@ -46,7 +46,7 @@ class LabelTest {
   }
 
   @Test
-  void lab_21_aNodeThatSkipsTheCheckTakesWhatHasNoHeaderAndRefusesWhatHas() {
+  void aNodeThatSkipsTheCheckTakesWhatHasNoHeaderAndRefusesWhatHas() {
     var skipping = nodes.start("skipping", c -> c.label("blah").skipInboundLabelCheck(true));
     var plain = nodes.start("plain");
     var labelled = nodes.start("labelled", c -> c.label("blah"));
@@ -59,7 +59,7 @@ class LabelTest {
   }
 
   @Test
-  void def_20_aPeerOfAnotherClusterIsCountedAndGetsOneLine() throws IOException {
+  void aPeerOfAnotherClusterIsCountedAndGetsOneLine() throws IOException {
     var lines = new ListAppender<ILoggingEvent>();
     var logger = (Logger) LoggerFactory.getLogger("io.memberlist.security");
     lines.start();

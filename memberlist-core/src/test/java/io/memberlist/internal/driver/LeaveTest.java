@@ -25,7 +25,7 @@ class LeaveTest {
   @RegisterExtension final Nodes nodes = new Nodes();
 
   @Test
-  void leave_01_whoLeavesIsLeftAndNotDead() {
+  void whoLeavesIsLeftAndNotDead() {
     var pair = nodes.pair(c -> c.gossipInterval(Duration.ofMillis(1)));
     Memberlist a = pair.get(0);
     Memberlist b = pair.get(1);
@@ -39,7 +39,7 @@ class LeaveTest {
   }
 
   @Test
-  void leave_02_leave_03_aNewProcessTakesNameAndPortOver() throws IOException {
+  void aNewProcessTakesNameAndPortOver() throws IOException {
     var pair = nodes.pair(c -> c);
     Memberlist b = pair.get(1);
     int port = b.config().bindPort();
@@ -57,7 +57,7 @@ class LeaveTest {
   }
 
   @Test
-  void leave_04_shuttingDownTwiceIsFine() {
+  void shuttingDownTwiceIsFine() {
     var a = nodes.start("a");
 
     a.shutdown();
@@ -68,7 +68,7 @@ class LeaveTest {
   }
 
   @Test
-  void leave_05_def_59_leavingAgainReturnsAtOnceAlsoFromEightThreads() {
+  void leavingAgainReturnsAtOnceAlsoFromEightThreads() {
     var pair = nodes.pair(c -> c);
 
     var calls =
@@ -82,7 +82,7 @@ class LeaveTest {
   }
 
   @Test
-  void leave_05_leavingAfterShutdownIsRefused() {
+  void leavingAfterShutdownIsRefused() {
     var a = nodes.start("a");
     a.shutdown();
 
@@ -90,7 +90,7 @@ class LeaveTest {
   }
 
   @Test
-  void leave_06_aloneItReturnsAtOnce() {
+  void aloneItReturnsAtOnce() {
     var a = nodes.start("a", c -> c.gossipInterval(Duration.ZERO));
 
     a.leave(Duration.ZERO); // without a limit, and nothing will ever be sent
@@ -99,7 +99,7 @@ class LeaveTest {
   }
 
   @Test
-  void def_08_whatIsNotConfirmedInTimeHasLeftAllTheSame() {
+  void whatIsNotConfirmedInTimeHasLeftAllTheSame() {
     var pair =
         nodes.pair(c -> c.gossipInterval(Duration.ofMinutes(1)).probeInterval(Duration.ZERO));
 
@@ -121,7 +121,7 @@ class LeaveTest {
   }
 
   @Test
-  void def_07_joiningAfterLeavingAnnouncesTheNodeAnew() {
+  void joiningAfterLeavingAnnouncesTheNodeAnew() {
     var pair = nodes.pair(c -> c);
     Memberlist a = pair.get(0);
     Memberlist b = pair.get(1);

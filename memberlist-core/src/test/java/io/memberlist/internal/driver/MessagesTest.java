@@ -24,7 +24,7 @@ class MessagesTest {
   @RegisterExtension final Nodes nodes = new Nodes();
 
   @Test
-  void user_01_user_02_broadcastsAndStatesArrive() {
+  void broadcastsAndStatesArrive() {
     var numbers = IntStream.range(0, 256).mapToObj(Integer::toString).toList();
     var first = new Recorder().state("something");
     var second = new Recorder().state("my state").broadcasts(numbers);
@@ -40,7 +40,7 @@ class MessagesTest {
   }
 
   @Test
-  void user_03_toAnAddress() {
+  void toAnAddress() {
     var first = new Recorder();
     var second = new Recorder();
     var a = nodes.start("a", c -> c.delegate(first).requireNodeNames(true));
@@ -59,7 +59,7 @@ class MessagesTest {
   }
 
   @Test
-  void user_04_allThreeWaysArrive() {
+  void allThreeWaysArrive() {
     var received = new Recorder();
     var a = nodes.start("a");
     var b = nodes.start("b", c -> c.delegate(received));
@@ -75,7 +75,7 @@ class MessagesTest {
   }
 
   @Test
-  void user_05_anEmptyMessageArrivesOverAPacketOnly() {
+  void anEmptyMessageArrivesOverAPacketOnly() {
     var received = new Recorder();
     var a = nodes.start("a");
     var b = nodes.start("b", c -> c.delegate(received));
@@ -102,7 +102,7 @@ class MessagesTest {
   }
 
   @Test
-  void d8_whatNobodyWouldAcceptIsRefusedHere() {
+  void whatNobodyWouldAcceptIsRefusedHere() {
     var a = nodes.start("a");
 
     assertThatThrownBy(() -> a.sendReliable(a.localNode(), new byte[20 * 1024 * 1024 + 1]))
@@ -134,7 +134,7 @@ class MessagesTest {
   }
 
   @Test
-  void d9_writingEndsWithTheTimeLimit() throws IOException {
+  void writingEndsWithTheTimeLimit() throws IOException {
     try (var silent = new Peer()) {
       silent.streams.setReceiveBufferSize(1024);
       var a = nodes.start("a", c -> c.tcpTimeout(Duration.ofMillis(200)).enableCompression(false));
@@ -147,7 +147,7 @@ class MessagesTest {
   }
 
   @Test
-  void trn_03_trn_04_theChecksumIsSentToWhoIsKnownToUnderstandIt() throws IOException {
+  void theChecksumIsSentToWhoIsKnownToUnderstandIt() throws IOException {
     try (var peer = new Peer()) {
       var a = nodes.start("a", c -> c.enableCompression(false).probeInterval(Duration.ZERO));
       var message = new byte[] {3, 3, 3};
@@ -164,7 +164,7 @@ class MessagesTest {
   }
 
   @Test
-  void trn_05_aRecordNamedLikeTheAddressDecidesOnTheChecksum() throws IOException {
+  void aRecordNamedLikeTheAddressDecidesOnTheChecksum() throws IOException {
     try (var peer = new Peer()) {
       var a = nodes.start("a", c -> c.enableCompression(false).probeInterval(Duration.ZERO));
       var named = nodes.start("127.0.0.1");

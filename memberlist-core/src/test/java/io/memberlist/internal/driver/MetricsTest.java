@@ -33,14 +33,14 @@ class MetricsTest {
       };
 
   @Test
-  void met_01_theLengthOfTheBroadcastQueueIsCurrent() {
+  void theLengthOfTheBroadcastQueueIsCurrent() {
     var a = nodes.start("a", c -> c.gossipInterval(Duration.ZERO));
 
     Nodes.eventually(() -> a.statistics().get(Metric.QUEUE_BROADCASTS) == 1);
   }
 
   @Test
-  void met_02_pp_03_def_37_aStateExchangeSetsItsGauges() {
+  void aStateExchangeSetsItsGauges() {
     var pair = nodes.pair(c -> c.metricsListener(listener));
     pair.get(1).sync();
 
@@ -113,7 +113,7 @@ class MetricsTest {
   }
 
   @Test
-  void met_03_theLengthOfAnEncryptedFrameIsSampled() {
+  void theLengthOfAnEncryptedFrameIsSampled() {
     nodes.pair(c -> c.metricsListener(listener).secretKey(new byte[16]));
 
     assertThat(measured.get(Metric.SIZE_REMOTE)).isBetween(50L, 2000L);

@@ -20,7 +20,7 @@ class PingTest {
   @RegisterExtension final Nodes nodes = new Nodes();
 
   @Test
-  void ack_09_anAnswerHasARoundTripTime() {
+  void anAnswerHasARoundTripTime() {
     var pair = nodes.pair(c -> c.probeInterval(Duration.ofSeconds(10)));
 
     Duration rtt = pair.get(0).ping("b", pair.get(1).localNode().address());
@@ -29,7 +29,7 @@ class PingTest {
   }
 
   @Test
-  void ack_10_aWrongNameIsNotAnswered() {
+  void aWrongNameIsNotAnswered() {
     var pair =
         nodes.pair(
             c -> c.probeInterval(Duration.ofSeconds(10)).probeTimeout(Duration.ofMillis(100)));
@@ -52,7 +52,7 @@ class PingTest {
   private record Completed(Node node, Duration rtt, byte[] payload) {}
 
   @Test
-  void pdel_01_thePingDelegateIsToldOfProbes() throws Exception {
+  void thePingDelegateIsToldOfProbes() throws Exception {
     var told = new LinkedBlockingQueue<Completed>();
     PingDelegate delegate =
         new PingDelegate() {

@@ -63,7 +63,7 @@ class ProbeSocketsTest {
   }
 
   @Test
-  void probe_01_probe_02_whoAnswersStaysAliveWithVersionsOrWithout() throws IOException {
+  void whoAnswersStaysAliveWithVersionsOrWithout() throws IOException {
     var m1 = prober();
     var m2 = member(m1, "m2", RawMember.NEWEST);
     var m3 = member(m1, "m3", OLD);
@@ -76,8 +76,7 @@ class ProbeSocketsTest {
   }
 
   @Test
-  void probe_03_probe_06_withoutAckAllOthersAreAskedAndTheirNacksKeepTheHealth()
-      throws IOException {
+  void withoutAckAllOthersAreAskedAndTheirNacksKeepTheHealth() throws IOException {
     var m1 = prober();
     var m2 = member(m1, "m2", RawMember.NEWEST);
     var m3 = member(m1, "m3", RawMember.NEWEST);
@@ -92,7 +91,7 @@ class ProbeSocketsTest {
   }
 
   @Test
-  void probe_04_aSuspectIsToldWithItsPingAndObjects() throws IOException {
+  void aSuspectIsToldWithItsPingAndObjects() throws IOException {
     var m1 = prober();
     var m2 = nodes.start("m2", c -> c.probeInterval(Duration.ZERO));
     var teller = new RawMember("teller");
@@ -116,7 +115,7 @@ class ProbeSocketsTest {
   }
 
   @Test
-  void probe_07_probe_08_aMissingNackCostsAPointWhichAnAnswerGivesBack() throws IOException {
+  void aMissingNackCostsAPointWhichAnAnswerGivesBack() throws IOException {
     var m1 = prober();
     var m2 = relay(m1, "m2", RawMember.NEWEST);
     var m3 = relay(m1, "m3", RawMember.NEWEST);
@@ -141,7 +140,7 @@ class ProbeSocketsTest {
   }
 
   @Test
-  void probe_09_withoutVersionsNoNacksAreAskedForAndAFailureCostsAPoint() throws IOException {
+  void withoutVersionsNoNacksAreAskedForAndAFailureCostsAPoint() throws IOException {
     var m1 = prober();
     var m2 = relay(m1, "m2", OLD);
     var m3 = relay(m1, "m3", OLD);
@@ -157,7 +156,7 @@ class ProbeSocketsTest {
   }
 
   @Test
-  void probe_10_whoAnswersAStreamStaysAliveUntilThatIsClosedAsWell() throws IOException {
+  void whoAnswersAStreamStaysAliveUntilThatIsClosedAsWell() throws IOException {
     var m1 = prober();
     var m2 = member(m1, "m2", RawMember.NEWEST);
     var m4 = member(m1, "m4", RawMember.NEWEST);

@@ -36,7 +36,7 @@ class PushPullStreamTest {
   PushPullStreamTest() throws SocketException {}
 
   @Test
-  void pp_01_theAnswerIsComposedBeforeTheRequestIsMerged() throws IOException {
+  void theAnswerIsComposedBeforeTheRequestIsMerged() throws IOException {
     var a = nodes.start("a");
     // the node gossips to these members, so their port must be one that the test holds
     var request = codec.encodePushPull(false, records(3, silent.getLocalPort()), null);
@@ -73,7 +73,7 @@ class PushPullStreamTest {
   }
 
   @Test
-  void join_09_trn_01_nothingButTheTransportTouchesTheNetwork() {
+  void nothingButTheTransportTouchesTheNetwork() {
     var network = new MockNetwork();
     var a = nodes.start("a", c -> c.transportFactory(network.factory()));
     var b = nodes.start("b", c -> c.transportFactory(network.factory()));

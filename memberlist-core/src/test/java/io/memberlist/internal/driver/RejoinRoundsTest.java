@@ -38,7 +38,7 @@ class RejoinRoundsTest {
       };
 
   @Test
-  void def_01_seedsThatDidNotAnswerAreTriedAgain() throws IOException {
+  void seedsThatDidNotAnswerAreTriedAgain() throws IOException {
     int port = freePort();
     var a =
         nodes.start(

@@ -62,7 +62,7 @@ class SerfTest {
   }
 
   @Test
-  void serf_02_aFailedNodeThatStartsAgainIsBroughtBackWithoutJoining() {
+  void aFailedNodeThatStartsAgainIsBroughtBackWithoutJoining() {
     var story = new Story("b");
     var a = nodes.start("a", c -> quick(c).events(story));
     var b = nodes.start("b", SerfTest::quick);
@@ -81,7 +81,7 @@ class SerfTest {
   }
 
   @Test
-  void serf_03_whoRestartsUnnoticedWithOtherTagsAndVersionIsUpdated() {
+  void whoRestartsUnnoticedWithOtherTagsAndVersionIsUpdated() {
     var story = new Story("b");
     var a =
         nodes.start("a", c -> c.events(story).delegateProtocolMax(5).delegateProtocolVersion(4));
@@ -112,7 +112,7 @@ class SerfTest {
   }
 
   @Test
-  void serf_10_keysAreInstalledUsedAndRemovedWhileTheNodesKeepTalking() {
+  void keysAreInstalledUsedAndRemovedWhileTheNodesKeepTalking() {
     var rings =
         List.of(
             Keyring.of(List.of(key(2), key(3)), key(1)),
@@ -153,7 +153,7 @@ class SerfTest {
   }
 
   @Test
-  void serf_11_aBlockedEventDelegateHoldsNobodyUp() {
+  void aBlockedEventDelegateHoldsNobodyUp() {
     var release = new CountDownLatch(1);
     EventDelegate blocked =
         new EventDelegate() {

@@ -58,7 +58,7 @@ class ShutdownTest {
   }
 
   @Test
-  void def_50_shutdownEndsUnderAFloodOfPackets() throws Exception {
+  void shutdownEndsUnderAFloodOfPackets() throws Exception {
     var a = nodes.start("a", c -> c.delegate(new Recorder()));
     var to = a.localNode().address();
     var stop = new AtomicBoolean();

@@ -39,7 +39,7 @@ class StartTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 4, 5})
-  void cfg_02_cfg_11_everyProtocolVersionFromOneToFiveStarts(int version) {
+  void everyProtocolVersionFromOneToFiveStarts(int version) {
     var node = nodes.start("a", c -> c.protocolVersion(version));
 
     assertThat(node.localNode().versions().current()).isEqualTo(version);
@@ -48,14 +48,14 @@ class StartTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 6})
-  void cfg_02_otherProtocolVersionsAreRefused(int version) {
+  void otherProtocolVersionsAreRefused(int version) {
     assertThatThrownBy(() -> Nodes.config("a").protocolVersion(version).build())
         .isInstanceOf(ConfigException.class);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0, 16, 24, 32})
-  void cfg_03_keysOfUsableLengthStart(int length) {
+  void keysOfUsableLengthStart(int length) {
     var node = nodes.start("a", c -> c.secretKey(new byte[length]));
 
     assertThat(node.keyring().map(Keyring::size).orElse(0)).isEqualTo(length == 0 ? 0 : 1);
@@ -63,7 +63,7 @@ class StartTest {
 
   @ParameterizedTest
   @ValueSource(ints = {3, 38})
-  void cfg_03_otherKeysAreRefused(int length) {
+  void otherKeysAreRefused(int length) {
     assertThatThrownBy(() -> Nodes.config("a").secretKey(new byte[length]).build())
         .isInstanceOf(InvalidKeyException.class);
   }
@@ -92,7 +92,7 @@ class StartTest {
   }
 
   @Test
-  void cfg_08_theOwnVersionsAreAnnounced() {
+  void theOwnVersionsAreAnnounced() {
     var node =
         nodes.start(
             "a",
@@ -109,7 +109,7 @@ class StartTest {
   }
 
   @Test
-  void cfg_09_aFreePortIsUsedForPacketsAndStreamsAndShown() throws IOException {
+  void aFreePortIsUsedForPacketsAndStreamsAndShown() throws IOException {
     var node = nodes.start("a");
     int port = node.config().bindPort();
 
@@ -121,7 +121,7 @@ class StartTest {
   }
 
   @Test
-  void cfg_10_aNodeCanBeShutDownRightAfterItsStart() {
+  void aNodeCanBeShutDownRightAfterItsStart() {
     var node = nodes.start("a", c -> c.pushPullInterval(Duration.ofMillis(1)));
 
     node.shutdown();
@@ -131,7 +131,7 @@ class StartTest {
   }
 
   @Test
-  void cfg_12_theConfiguredAddressIsAnnounced() {
+  void theConfiguredAddressIsAnnounced() {
     var node = nodes.start("a", c -> c.advertiseAddr("127.0.1.100").advertisePort(23456));
 
     assertThat(node.members())
@@ -153,7 +153,7 @@ class StartTest {
   }
 
   @Test
-  void cfg_17_theOwnJoinWasToldBeforeStartReturns() {
+  void theOwnJoinWasToldBeforeStartReturns() {
     var told = Collections.synchronizedList(new ArrayList<String>());
 
     nodes.start(
@@ -266,7 +266,7 @@ class StartTest {
   }
 
   @Test
-  void cfg_16_aFixedPortIsTriedOnceAndAFreeOneIsSearched() throws IOException {
+  void aFixedPortIsTriedOnceAndAFreeOneIsSearched() throws IOException {
     var attempts = new AtomicInteger();
     try (var taken = takenForPacketsOnly()) {
       var config =
@@ -289,7 +289,7 @@ class StartTest {
   }
 
   @Test
-  void lab_20_aLabelThatIsTooLongIsRefusedBeforeAnythingIsBound() {
+  void aLabelThatIsTooLongIsRefusedBeforeAnythingIsBound() {
     assertThatThrownBy(() -> Nodes.config("a").label("x".repeat(256)).build())
         .isInstanceOf(ConfigException.class)
         .hasMessageContaining("label");
@@ -297,7 +297,7 @@ class StartTest {
   }
 
   @Test
-  void meta_05_metadataOf513BytesAreRefusedAndNothingStaysBound() {
+  void metadataOf513BytesAreRefusedAndNothingStaysBound() {
     var bound = new AtomicInteger();
     var config =
         Nodes.config("a")
@@ -318,7 +318,7 @@ class StartTest {
   }
 
   @Test
-  void cidr_09_aNodeWhoseOwnAddressIsNotAllowedDoesNotStart() {
+  void aNodeWhoseOwnAddressIsNotAllowedDoesNotStart() {
     var node = Memberlist.of(Nodes.config("a").cidrsAllowed(List.of("10.0.0.0/8")).build());
 
     assertThatThrownBy(node::start)

@@ -53,7 +53,7 @@ class AddressChoiceTest {
   }
 
   @Test
-  void def_14_machineWithOnlyAPublicAddressAnnouncesIt() {
+  void machineWithOnlyAPublicAddressAnnouncesIt() {
     var choice = choose(LOOPBACK, PUBLIC);
 
     assertThat(choice)
@@ -63,7 +63,7 @@ class AddressChoiceTest {
   }
 
   @Test
-  void def_14_carrierGradeNatIsPrivate() {
+  void carrierGradeNatIsPrivate() {
     var carrier = address("100.64.3.4", 10, "rmnet0");
 
     assertThat(choose(LOOPBACK, PUBLIC, carrier))
@@ -71,7 +71,7 @@ class AddressChoiceTest {
   }
 
   @Test
-  void def_14_machineWithOnlyLinkLocalAddressesAnnouncesLoopback() {
+  void machineWithOnlyLinkLocalAddressesAnnouncesLoopback() {
     var choice =
         choose(address("169.254.3.4", 16, "eth0"), address("fe80::1", 64, "eth0"), LOOPBACK);
 

@@ -21,18 +21,18 @@ class AllowListTest {
         "fe80::aede:48ff:fe00:1122",
         "::1"
       })
-  void cidr_01_cfg_13_noListAllowsAll(String address) {
+  void noListAllowsAll(String address) {
     assertThat(AllowList.of(List.of()).allows(ip(address))).isTrue();
     assertThat(AllowList.of(List.of()).active()).isFalse();
   }
 
   @Test
-  void cidr_02_absentListAllowsAll() {
+  void absentListAllowsAll() {
     assertAllows(List.of(), "127.0.0.5", "10.0.0.9", "192.168.1.7", "::1");
   }
 
   @Test
-  void cidr_03_allOfIpv4() {
+  void allOfIpv4() {
     var list = List.of("0.0.0.0/0");
 
     assertAllows(list, "127.0.0.5", "10.0.0.9", "192.168.1.7");
@@ -41,7 +41,7 @@ class AllowListTest {
   }
 
   @Test
-  void cidr_04_allOfIpv6() {
+  void allOfIpv6() {
     var list = List.of("::0/0");
 
     assertAllows(list, "fe80::38bc:4dff:fe62:b1ae", "::1");
@@ -50,7 +50,7 @@ class AllowListTest {
   }
 
   @Test
-  void cidr_05_loopbackOfBothFamilies() {
+  void loopbackOfBothFamilies() {
     var list = List.of("::1/128", "127.0.0.0/8");
 
     assertAllows(list, "127.0.0.5", "::1");

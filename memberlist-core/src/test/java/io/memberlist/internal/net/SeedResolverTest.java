@@ -26,7 +26,7 @@ class SeedResolverTest {
   }
 
   @Test
-  void addr_12_allAddressesGetPortAndNodeName() throws Exception {
+  void allAddressesGetPortAndNodeName() throws Exception {
     assertThat(seeds.resolve("foo.bar/many:80"))
         .containsExactly(target("10.0.0.1", 80, "foo.bar"), target("fd00::1", 80, "foo.bar"));
   }
@@ -40,7 +40,7 @@ class SeedResolverTest {
   }
 
   @Test
-  void def_40_targetsOfAServiceAreContactedAtTheirPorts() throws Exception {
+  void targetsOfAServiceAreContactedAtTheirPorts() throws Exception {
     assertThat(seeds.resolve("n/srv+gossip"))
         .containsExactly(
             target("10.0.0.1", 1, "n"), target("fd00::1", 1, "n"), target("10.9.9.9", 3, "n"));
@@ -49,7 +49,7 @@ class SeedResolverTest {
   }
 
   @Test
-  void addr_01_localhostHasAnAddress() throws Exception {
+  void localhostHasAnAddress() throws Exception {
     var system = new SeedResolver(new SystemResolver("/nonexistent/resolv.conf"), 7946);
 
     assertThat(system.resolve("localhost"))

@@ -30,8 +30,7 @@ class SeedTest {
     "def_53, 10.1.2.3:32768, 10.1.2.3, 32768",
     "def_53, 10.1.2.3:65535, 10.1.2.3, 65535"
   })
-  void addr_01_02_05_to_10_def_52_def_53_goodEntries(
-      String row, String entry, String host, int port) {
+  void goodEntries(String row, String entry, String host, int port) {
     assertThat(Seed.parse(entry, DEFAULT_PORT))
         .as(row)
         .isEqualTo(new Seed(null, host, port, false));
@@ -48,7 +47,7 @@ class SeedTest {
         "[::1]",
         "[2001:db8:a0b:12f0::1]"
       })
-  void addr_12_nodeNameInFrontOfGoodEntries(String entry) {
+  void nodeNameInFrontOfGoodEntries(String entry) {
     var bare = Seed.parse(entry, DEFAULT_PORT);
 
     assertThat(Seed.parse("foo.bar/" + entry, DEFAULT_PORT))
@@ -73,7 +72,7 @@ class SeedTest {
         "[]:80",
         "[]"
       })
-  void addr_03_04_12_badEntriesAreRefusedWithAndWithoutName(String entry) {
+  void badEntriesAreRefusedWithAndWithoutName(String entry) {
     assertThatThrownBy(() -> Seed.parse(entry, DEFAULT_PORT))
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> Seed.parse("foo.bar/" + entry, DEFAULT_PORT))
@@ -81,19 +80,19 @@ class SeedTest {
   }
 
   @Test
-  void addr_03_portIsNamedInTheReason() {
+  void portIsNamedInTheReason() {
     assertThatThrownBy(() -> Seed.parse("localhost:80000", DEFAULT_PORT))
         .hasMessage("\"localhost:80000\" has no port within 0..65535 after the colon");
   }
 
   @Test
-  void addr_04_missingHostIsNamedInTheReason() {
+  void missingHostIsNamedInTheReason() {
     assertThatThrownBy(() -> Seed.parse(":80", DEFAULT_PORT)).hasMessage("\":80\" has no host");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"/127.0.0.1:80", "/x", "/"})
-  void addr_11_emptyNodeNameIsRefused(String entry) {
+  void emptyNodeNameIsRefused(String entry) {
     assertThatThrownBy(() -> Seed.parse(entry, DEFAULT_PORT))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("empty node name");
@@ -130,7 +129,7 @@ class SeedTest {
     "hashicorp.com, false",
     "hashicorp.com:1234, true"
   })
-  void addr_13_hasPort(String address, boolean expected) {
+  void hasPort(String address, boolean expected) {
     assertThat(Seed.hasPort(address)).isEqualTo(expected);
   }
 
@@ -146,12 +145,12 @@ class SeedTest {
     "hashicorp.com, hashicorp.com:8301",
     "hashicorp.com:1234, hashicorp.com:1234"
   })
-  void addr_14_ensurePort(String address, String expected) {
+  void ensurePort(String address, String expected) {
     assertThat(Seed.ensurePort(address, 8301)).isEqualTo(expected);
   }
 
   @Test
-  void def_15_portBehindABareIpv6AddressTellsHowToWriteIt() {
+  void portBehindABareIpv6AddressTellsHowToWriteIt() {
     assertThatThrownBy(() -> Seed.parse("2001:db8:1:2:3:4:5:6:7946", DEFAULT_PORT))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("use [addr]:port");
@@ -160,7 +159,7 @@ class SeedTest {
   }
 
   @Test
-  void def_40_serviceHasNoPort() {
+  void serviceHasNoPort() {
     assertThat(Seed.parse("srv+_gossip._tcp.example.org", DEFAULT_PORT))
         .isEqualTo(new Seed(null, "_gossip._tcp.example.org", 0, true));
     assertThat(Seed.parse("a/srv+x", DEFAULT_PORT)).isEqualTo(new Seed("a", "x", 0, true));

@@ -41,7 +41,7 @@ class SystemResolverTest {
   @TempDir Path directory;
 
   @Test
-  void addr_15_firstNameServerIsAskedOverTcpForEverything() throws Exception {
+  void firstNameServerIsAskedOverTcpForEverything() throws Exception {
     try (var server =
         new StubNameServer(answering(0, address("127.0.0.1"), address("2001:db8:a0b:12f0::1")))) {
       var seeds = new SeedResolver(resolverAsking(server), 7946);
@@ -70,7 +70,7 @@ class SystemResolverTest {
   }
 
   @Test
-  void addr_16_trailingDotMakesNoDifference() throws Exception {
+  void trailingDotMakesNoDifference() throws Exception {
     try (var server = new StubNameServer(answering(0, address("127.0.0.1")))) {
       var resolver = resolverAsking(server);
 
@@ -83,7 +83,7 @@ class SystemResolverTest {
   }
 
   @Test
-  void addr_17_failureOfTheFirstStepDoesNotSurface() throws Exception {
+  void failureOfTheFirstStepDoesNotSurface() throws Exception {
     var missing = new SystemResolver(DNS, directory.resolve("missing").toString(), this::system);
     assertThat(missing.addresses(NAME)).containsExactly(SYSTEMS_ANSWER);
     for (var configuration :
@@ -100,7 +100,7 @@ class SystemResolverTest {
   }
 
   @Test
-  void addr_17_malformedAnswersDoNotSurface() throws Exception {
+  void malformedAnswersDoNotSurface() throws Exception {
     var whole = answering(0, address("127.0.0.9"));
     assertSystemAnswers(question -> new byte[0]);
     assertSystemAnswers(question -> Arrays.copyOf(question, question.length));
@@ -121,23 +121,23 @@ class SystemResolverTest {
   }
 
   @Test
-  void def_68_anyRefused() throws Exception {
+  void anyRefused() throws Exception {
     assertSystemAnswers(answering(StubNameServer.REFUSED));
   }
 
   @Test
-  void def_68_anyAnsweredWithHostInformationOnly() throws Exception {
+  void anyAnsweredWithHostInformationOnly() throws Exception {
     assertSystemAnswers(
         answering(0, record(13, new byte[] {7, 'R', 'F', 'C', '8', '4', '8', '2', 0})));
   }
 
   @Test
-  void def_40_def_68_aliasOnly() throws Exception {
+  void aliasOnly() throws Exception {
     assertSystemAnswers(answering(0, record(5, name("elsewhere.example.org"))));
   }
 
   @Test
-  void def_68_nameWithoutDotGoesStraightToTheSystem() throws Exception {
+  void nameWithoutDotGoesStraightToTheSystem() throws Exception {
     try (var server = new StubNameServer(answering(0, address("10.9.9.9")))) {
       assertThat(resolverAsking(server).addresses("host")).containsExactly(SYSTEMS_ANSWER);
     }
@@ -152,7 +152,7 @@ class SystemResolverTest {
   }
 
   @Test
-  void def_15_bareIpv6NameServerIsUnderstood() throws Exception {
+  void bareIpv6NameServerIsUnderstood() throws Exception {
     assertThat(nameServer("nameserver 2001:db8::1\n"))
         .isEqualTo(new InetSocketAddress("2001:db8::1", 53));
     assertThat(nameServer("nameserver [2001:db8::1]:5353\n"))
@@ -162,7 +162,7 @@ class SystemResolverTest {
   }
 
   @Test
-  void def_40_servicesComeByPriorityThenWeight() throws Exception {
+  void servicesComeByPriorityThenWeight() throws Exception {
     var reply =
         answering(
             0,
@@ -181,7 +181,7 @@ class SystemResolverTest {
   }
 
   @Test
-  void def_40_serviceWithoutAnswerIsUnknown() throws Exception {
+  void serviceWithoutAnswerIsUnknown() throws Exception {
     try (var server = new StubNameServer(answering(3))) {
       var resolver = resolverAsking(server);
 
@@ -193,7 +193,7 @@ class SystemResolverTest {
   }
 
   @Test
-  void def_40_serviceThatIsNotOfferedIsUnknown() throws Exception {
+  void serviceThatIsNotOfferedIsUnknown() throws Exception {
     try (var server = new StubNameServer(answering(0, record(33, new byte[7])))) {
       var resolver = resolverAsking(server);
 
@@ -203,7 +203,7 @@ class SystemResolverTest {
   }
 
   @Test
-  void addr_17_nameServerThatDoesNotAnswerIsGivenUp() throws Exception {
+  void nameServerThatDoesNotAnswerIsGivenUp() throws Exception {
     var silence = new CountDownLatch(1);
     try (var server =
         new StubNameServer(

@@ -45,7 +45,7 @@ class JoinRunTest {
   }
 
   @Test
-  void join_11_everyAddressIsContactedAlsoAfterTheFirstSuccess() throws Exception {
+  void everyAddressIsContactedAlsoAfterTheFirstSuccess() throws Exception {
     var run =
         new JoinRun(seed -> List.of(address(1), address(2)), reached(contacted::add), threads);
     run.addSeed("two");
@@ -69,7 +69,7 @@ class JoinRunTest {
   }
 
   @Test
-  void join_15_failuresNameSeedAddressAndReasonInTheOrderOfTheSeeds() throws Exception {
+  void failuresNameSeedAddressAndReasonInTheOrderOfTheSeeds() throws Exception {
     var run =
         new JoinRun(
             seed -> {
@@ -99,7 +99,7 @@ class JoinRunTest {
   }
 
   @Test
-  void def_67_atMostTenAreContactedAtATime() throws Exception {
+  void atMostTenAreContactedAtATime() throws Exception {
     var active = new AtomicInteger();
     var most = new AtomicInteger();
     var together = new CountDownLatch(10);
@@ -126,7 +126,7 @@ class JoinRunTest {
   }
 
   @Test
-  void def_67_whatIsNotFinishedAtTheLimitTimedOutAndTheRestCounts() throws Exception {
+  void whatIsNotFinishedAtTheLimitTimedOutAndTheRestCounts() throws Exception {
     var never = new CountDownLatch(1);
     var reached = new CountDownLatch(1);
     var run =

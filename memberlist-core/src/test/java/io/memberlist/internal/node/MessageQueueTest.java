@@ -19,7 +19,7 @@ class MessageQueueTest {
       new MessageQueue(new TestRuntime(), new Recorder(), 2, 100, measurements);
 
   @Test
-  void def_39_messagesArriveInTheirOrder() {
+  void messagesArriveInTheirOrder() {
     lane.offer(new byte[1]);
     lane.offer(new byte[2]);
     lane.close();
@@ -30,7 +30,7 @@ class MessageQueueTest {
   }
 
   @Test
-  void def_16_aMessageOfAPacketThatFindsNoRoomIsDroppedAndCounted() {
+  void aMessageOfAPacketThatFindsNoRoomIsDroppedAndCounted() {
     lane.offer(new byte[1]);
     lane.offer(new byte[1]);
 
@@ -41,7 +41,7 @@ class MessageQueueTest {
   }
 
   @Test
-  void def_65_theLaneIsBoundInBytesAsWell() {
+  void theLaneIsBoundInBytesAsWell() {
     lane.offer(new byte[90]);
 
     assertThat(lane.offer(new byte[11])).isFalse();

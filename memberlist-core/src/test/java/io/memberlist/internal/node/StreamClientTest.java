@@ -48,7 +48,7 @@ class StreamClientTest {
   }
 
   @Test
-  void ack_11_aPeerThatAnswersIsReached() {
+  void aPeerThatAnswersIsReached() {
     runtime.peer =
         request -> {
           var asked = codec.accept(new ByteArrayInputStream(request)).readPing();
@@ -62,7 +62,7 @@ class StreamClientTest {
   }
 
   @Test
-  void ack_12_anotherSequenceNumberIsNoAnswer() {
+  void anotherSequenceNumberIsNoAnswer() {
     runtime.peer = request -> codec.encodeAck(new Ack(24, null));
 
     assertThat(failure().result()).isEqualTo(StreamResult.FAILURE);
@@ -70,14 +70,14 @@ class StreamClientTest {
   }
 
   @Test
-  void ack_13_anotherMessageIsNoAnswer() {
+  void anotherMessageIsNoAnswer() {
     runtime.peer = request -> new byte[] {1, (byte) 0x80};
 
     assertThat(failure().typed()).hasMessageContaining("unexpected message type 1");
   }
 
   @Test
-  void ack_14_whereNobodyListensTheConnectionIsRefused() {
+  void whereNobodyListensTheConnectionIsRefused() {
     var refusing =
         new TestRuntime() {
           @Override

@@ -158,7 +158,7 @@ class MemberTableTest {
   }
 
   @Test
-  void frm_06_shufflingKeepsAllRecords() {
+  void shufflingKeepsAllRecords() {
     for (int i = 0; i < 8; i++) {
       add("n" + i, NodeState.ALIVE, 0);
     }
@@ -170,7 +170,7 @@ class MemberTableTest {
   }
 
   @Test
-  void def_54_shufflingIsUniform() {
+  void shufflingIsUniform() {
     for (int i = 0; i < 5; i++) {
       add("n" + i, NodeState.ALIVE, 0);
     }
@@ -195,7 +195,7 @@ class MemberTableTest {
   }
 
   @Test
-  void frm_08_randomMembersAreDistinctAndWanted() {
+  void randomMembersAreDistinctAndWanted() {
     NodeState[] cycle = {NodeState.ALIVE, NodeState.SUSPECT, NodeState.DEAD};
     for (int i = 0; i < 90; i++) {
       add("test" + i, cycle[i % 3], 0);
@@ -222,7 +222,7 @@ class MemberTableTest {
   }
 
   @Test
-  void frm_09_fewMembersAreAlwaysAllFound() {
+  void fewMembersAreAlwaysAllFound() {
     NodeState[] cycle = {NodeState.ALIVE, NodeState.SUSPECT, NodeState.DEAD};
     for (int i = 0; i < 8; i++) {
       add("test" + i, cycle[i % 3], 0);

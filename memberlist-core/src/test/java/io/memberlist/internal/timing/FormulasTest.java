@@ -15,7 +15,7 @@ class FormulasTest {
 
   @ParameterizedTest
   @CsvSource({"5, 1000", "10, 1000", "50, 1698", "100, 2000", "500, 2698", "1000, 3000"})
-  void frm_01_suspicionTimeoutGrowsWithTheLogarithm(int nodes, long thirdMillis) {
+  void suspicionTimeoutGrowsWithTheLogarithm(int nodes, long thirdMillis) {
     assertThat(Formulas.suspicionTimeout(3, nodes, SECOND) / 3).isEqualTo(thirdMillis * MILLI);
   }
 
@@ -38,14 +38,14 @@ class FormulasTest {
   }
 
   @Test
-  void def_33_probeIntervalsBelowAMillisecondKeepTheirSuspicionTime() {
+  void probeIntervalsBelowAMillisecondKeepTheirSuspicionTime() {
     assertThat(Formulas.suspicionTimeout(4, 2, 100_000)).isEqualTo(400_000);
     assertThat(Formulas.suspicionTime(0, 0, 400_000, 2_400_000)).isEqualTo(400_000);
     assertThat(Formulas.suspicionTime(2, 2, 400_000, 2_400_000)).isEqualTo(400_000);
   }
 
   @Test
-  void frm_03_pushPullIntervalStretchesFrom33NodesOn() {
+  void pushPullIntervalStretchesFrom33NodesOn() {
     assertThat(IntStream.rangeClosed(0, 32))
         .allMatch(nodes -> Formulas.pushPullInterval(SECOND, nodes) == SECOND);
     assertThat(IntStream.rangeClosed(33, 64))
@@ -58,7 +58,7 @@ class FormulasTest {
   }
 
   @Test
-  void frm_04_randomOffsetsDoNotCollide() {
+  void randomOffsetsDoNotCollide() {
     var random = new Random(4);
 
     var drawn =
@@ -71,7 +71,7 @@ class FormulasTest {
   }
 
   @Test
-  void frm_05_offsetInNoIntervalIsZero() {
+  void offsetInNoIntervalIsZero() {
     assertThat(Formulas.randomOffset(new Random(5), 0)).isZero();
   }
 
@@ -86,7 +86,7 @@ class FormulasTest {
     "1, 2, 0, 4, 24, 11381",
     "2, 2, 0, 4, 24, 4000"
   })
-  void susp_14_remainingTimeShrinksWithConfirmations(
+  void remainingTimeShrinksWithConfirmations(
       int confirmations, int wanted, long elapsed, long min, long max, long remainingMillis) {
     long end = Formulas.suspicionTime(confirmations, wanted, min * SECOND, max * SECOND);
 

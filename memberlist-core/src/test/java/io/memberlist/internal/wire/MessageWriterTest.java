@@ -84,7 +84,7 @@ class MessageWriterTest {
   }
 
   @Test
-  void cod_01_encodeAndDecode() {
+  void encodeAndDecode() {
     byte[] written = writer.encode(new Ping(100, "", null, ""));
 
     assertThat(new MessageReader().read(0, written, 1, written.length - 1))
@@ -165,7 +165,7 @@ class MessageWriterTest {
   }
 
   @Test
-  void def_35_missingAddressAndVersionsAreNil() {
+  void missingAddressAndVersionsAreNil() {
     byte[] written = writer.encode(new Alive(1, "a", address("", 1), null, new byte[0]));
 
     assertThat(hex(written)).contains("a441646472c0").contains("a356736ec0");

@@ -281,7 +281,7 @@ class MsgpackDialectTest {
   }
 
   @Test
-  void def_57_userStateInPiecesArrivesWhole() throws IOException {
+  void userStateInPiecesArrivesWhole() throws IOException {
     byte[] state = new byte[5 * 1024 * 1024];
     state[state.length - 1] = 1;
     var writer = new MessageWriter().encodePushPull(true, List.of(), state);

@@ -46,7 +46,7 @@ class AllowListTest {
   }
 
   @Test
-  void cidr_06_nodesOfTwoNetworksWithinOneAllowedOneJoin() {
+  void nodesOfTwoNetworksWithinOneAllowedOneJoin() {
     var cluster = cluster(ALL, ALL);
     cluster.node(0).start();
 
@@ -57,7 +57,7 @@ class AllowListTest {
   }
 
   @Test
-  void cidr_07_cidr_08_aNodeFromElsewhereIsListedByNobodyButItself() {
+  void aNodeFromElsewhereIsListedByNobodyButItself() {
     var cluster = cluster(TWO, TWO, ALL);
     cluster.node(0).start();
     join(cluster, 1, 0);
@@ -72,7 +72,7 @@ class AllowListTest {
   }
 
   @Test
-  void cidr_09_aNodeWhoseOwnAddressIsNotAllowedDoesNotStart() {
+  void aNodeWhoseOwnAddressIsNotAllowedDoesNotStart() {
     var cluster = cluster(TWO, TWO, ALL, TWO);
     cluster.node(0).start();
     join(cluster, 1, 0);

@@ -22,7 +22,7 @@ class BusySeedTest {
   }
 
   @Test
-  void lim_11_joinsBeyondThatAreClosedWithoutAnAnswer() {
+  void joinsBeyondThatAreClosedWithoutAnAnswer() {
     var cluster = slowSeed(200).started();
     var joins = new ArrayList<SimJoin>();
 

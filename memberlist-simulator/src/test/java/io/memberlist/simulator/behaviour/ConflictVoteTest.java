@@ -71,7 +71,7 @@ class ConflictVoteTest {
   }
 
   @Test
-  void serf_07_theMajorityKeepsTheNameAndTheOtherShutsItselfDown() {
+  void theMajorityKeepsTheNameAndTheOtherShutsItselfDown() {
     var cluster = new SimCluster[1];
     var voting = new ArrayList<Voting>();
     for (int i = 0; i < 3; i++) {

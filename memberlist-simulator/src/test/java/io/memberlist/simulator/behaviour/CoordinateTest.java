@@ -84,7 +84,7 @@ class CoordinateTest {
   }
 
   @Test
-  void serf_08_coordinatesTravelWithAcksAndGoWithTheNode() {
+  void coordinatesTravelWithAcksAndGoWithTheNode() {
     var a = new Coordinates();
     var b = new Coordinates();
     var cluster = cluster(a, b);
@@ -109,7 +109,7 @@ class CoordinateTest {
   }
 
   @Test
-  void serf_09_payloadsNobodyUnderstandsAreIgnoredAndHarmNoMembership() {
+  void payloadsNobodyUnderstandsAreIgnoredAndHarmNoMembership() {
     var anotherVersion = ByteBuffer.allocate(17).put((byte) 200).array();
     var anotherDimension = ByteBuffer.allocate(25).put(VERSION).array();
     for (byte[] payload : List.of(anotherVersion, anotherDimension)) {

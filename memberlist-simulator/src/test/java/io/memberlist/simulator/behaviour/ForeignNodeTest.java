@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ForeignNodeTest {
 
   @Test
-  void def_20_aClusterThatReusesAnAddressStaysAnotherOne() {
+  void aClusterThatReusesAnAddressStaysAnotherOne() {
     var cluster =
         SimCluster.of(20)
             .nodes(6)
@@ -65,7 +65,7 @@ class ForeignNodeTest {
   }
 
   @Test
-  void def_21_seedsThatAreLivingMembersAreNotContactedAgain() {
+  void seedsThatAreLivingMembersAreNotContactedAgain() {
     var cluster =
         SimCluster.of(21)
             .nodes(20)

@@ -33,8 +33,7 @@ class HostileStreamTest {
 
   @ParameterizedTest
   @CsvSource({"10000000,0", "0,30000000", "-1,0", "0,-1", "1048577,0", "0,20971521"})
-  void lim_01_lim_02_lim_04_absurdCountsCloseTheStreamWithoutReply(long nodes, long stateLength)
-      throws IOException {
+  void absurdCountsCloseTheStreamWithoutReply(long nodes, long stateLength) throws IOException {
     var header = new ByteArrayOutputStream();
     header.write(PUSH_PULL);
     try (var packer = MessagePack.newDefaultPacker(header)) {
@@ -49,8 +48,7 @@ class HostileStreamTest {
 
   @ParameterizedTest
   @ValueSource(longs = {30_000_000, -1, 20_971_521})
-  void lim_03_lim_04_absurdMessageLengthsCloseTheStreamWithoutReply(long length)
-      throws IOException {
+  void absurdMessageLengthsCloseTheStreamWithoutReply(long length) throws IOException {
     var header = new ByteArrayOutputStream();
     header.write(USER);
     try (var packer = MessagePack.newDefaultPacker(header)) {

@@ -34,7 +34,7 @@ class JoinLeaveTest {
   }
 
   @Test
-  void join_04_bothMergeDelegatesAreAskedAndRefuse() {
+  void bothMergeDelegatesAreAskedAndRefuse() {
     var delegates = List.of(new Refusing(), new Refusing());
     var cluster =
         SimCluster.of(4).nodes(2).config((number, c) -> c.merge(delegates.get(number))).started();
@@ -67,7 +67,7 @@ class JoinLeaveTest {
   }
 
   @Test
-  void join_05_aliveDelegatesThatRefuseLeaveBothAlone() {
+  void aliveDelegatesThatRefuseLeaveBothAlone() {
     var delegates = List.of(new Only("n0000000"), new Only("n0000001"));
     var cluster =
         SimCluster.of(5).nodes(2).config((number, c) -> c.alive(delegates.get(number))).started();
@@ -81,7 +81,7 @@ class JoinLeaveTest {
   }
 
   @Test
-  void join_07_differentProtocolVersionsUnderstandEachOther() {
+  void differentProtocolVersionsUnderstandEachOther() {
     int[][] pairs = {{2, 1}, {2, 3}, {3, 2}, {3, 1}};
     for (int[] pair : pairs) {
       var cluster =
@@ -99,7 +99,7 @@ class JoinLeaveTest {
   }
 
   @Test
-  void join_11_everyAddressIsContacted() {
+  void everyAddressIsContacted() {
     var cluster = SimCluster.of(11).nodes(3).started();
 
     var join = cluster.node(2).join(cluster.node(0), cluster.node(1));
@@ -110,7 +110,7 @@ class JoinLeaveTest {
   }
 
   @Test
-  void join_15_someEntriesMayFail() {
+  void someEntriesMayFail() {
     var cluster = SimCluster.of(15).nodes(3).started();
     cluster.node(1).kill();
     var seeds =
@@ -132,7 +132,7 @@ class JoinLeaveTest {
 
   /** Its only other acquaintance does not know it yet and passes nothing on. */
   @Test
-  void d36_whoLeavesRightAfterItsJoinIsGoneAtOnceForItsSeed() {
+  void whoLeavesRightAfterItsJoinIsGoneAtOnceForItsSeed() {
     for (int seed = 1; seed <= 300; seed++) {
       var cluster = SimCluster.of(seed).nodes(4).preset(Config::local).started();
       for (int i = 1; i < 4; i++) {
@@ -150,7 +150,7 @@ class JoinLeaveTest {
   }
 
   @Test
-  void leave_05_leavingAgainEndsAtOnce() {
+  void leavingAgainEndsAtOnce() {
     var cluster = SimCluster.of(5).nodes(3).joined();
     var first = cluster.node(2).leave();
     cluster.runUntil(first::done, ofSeconds(10));
@@ -161,14 +161,14 @@ class JoinLeaveTest {
   }
 
   @Test
-  void leave_06_aNodeAloneLeavesAtOnce() {
+  void aNodeAloneLeavesAtOnce() {
     var cluster = SimCluster.of(6).nodes(1).started();
 
     assertThat(cluster.node(0).leave().done()).isTrue();
   }
 
   @Test
-  void def_07_whoHasLeftMayJoinAgain() {
+  void whoHasLeftMayJoinAgain() {
     var cluster = SimCluster.of(7).nodes(3).joined();
     var node = cluster.node(2);
     var leave = node.leave();
@@ -190,7 +190,7 @@ class JoinLeaveTest {
   }
 
   @Test
-  void serf_01_aNodeComesBackWithAnotherRole() {
+  void aNodeComesBackWithAnotherRole() {
     var cluster =
         SimCluster.of(1).nodes(2).config((number, c) -> c.delegate(new Role("foo"))).joined();
     var node = cluster.node(1);
@@ -208,7 +208,7 @@ class JoinLeaveTest {
   }
 
   @Test
-  void meta_04_whoRestartsBeforeItsFailureIsNoticedHasItsNewMetadataEverywhere() {
+  void whoRestartsBeforeItsFailureIsNoticedHasItsNewMetadataEverywhere() {
     var cluster =
         SimCluster.of(2).nodes(4).config((number, c) -> c.delegate(new Role("foo"))).joined();
     var events = EventRecorder.on(cluster);
@@ -228,7 +228,7 @@ class JoinLeaveTest {
   }
 
   @Test
-  void user_05_anEmptyMessageIsDeliveredFromAPacketButNotFromAStream() {
+  void anEmptyMessageIsDeliveredFromAPacketButNotFromAStream() {
     var received = new ArrayList<byte[]>();
     var delegate =
         new Delegate() {

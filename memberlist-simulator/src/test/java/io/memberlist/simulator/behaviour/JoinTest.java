@@ -21,7 +21,7 @@ class JoinTest {
   }
 
   @Test
-  void join_01_join_02_join_09_bothKnowEachOtherWhenTheJoinEnds() {
+  void bothKnowEachOtherWhenTheJoinEnds() {
     var cluster = SimCluster.of(1).nodes(2).started();
     var a = cluster.node(0);
     var b = cluster.node(1);
@@ -37,7 +37,7 @@ class JoinTest {
   }
 
   @Test
-  void join_03_aPeerThatAcceptsButNeverAnswersEndsWithTheTimeLimit() {
+  void aPeerThatAcceptsButNeverAnswersEndsWithTheTimeLimit() {
     var cluster = SimCluster.of(3).nodes(2).config(c -> c.tcpTimeout(ofMillis(50))).started();
     cluster.node(0).pause(ofSeconds(10));
     long start = cluster.clock().now();
@@ -51,7 +51,7 @@ class JoinTest {
   }
 
   @Test
-  void join_06_aDefaultNodeJoinsADefaultOneAndOneThatSpeaksTheNewestVersion() {
+  void aDefaultNodeJoinsADefaultOneAndOneThatSpeaksTheNewestVersion() {
     var cluster =
         SimCluster.of(6)
             .nodes(3)
@@ -69,7 +69,7 @@ class JoinTest {
   }
 
   @Test
-  void join_10_enc_05_aWrongKeyIsToldByThePeer() {
+  void aWrongKeyIsToldByThePeer() {
     var cluster =
         SimCluster.of(10)
             .nodes(2)
@@ -89,7 +89,7 @@ class JoinTest {
   }
 
   @Test
-  void int_01_join_12_enc_11_sixteenNodesThatEachJoinTheOneBeforeAllKnowEachOther() {
+  void sixteenNodesThatEachJoinTheOneBeforeAllKnowEachOther() {
     var cluster =
         SimCluster.of(12)
             .nodes(16)
@@ -115,7 +115,7 @@ class JoinTest {
   }
 
   @Test
-  void join_13_whoVanishesWithoutLeavingIsFoundDead() {
+  void whoVanishesWithoutLeavingIsFoundDead() {
     var link = LinkConditions.DEFAULT.withDelay(ofNanos(10_000), ofNanos(20_000));
     var cluster =
         SimCluster.of(13)

@@ -69,7 +69,7 @@ class KeyRotationTest {
   }
 
   @Test
-  void serf_10_keysAreInstalledUsedAndRemovedWhileTheNodesKeepTalking() {
+  void keysAreInstalledUsedAndRemovedWhileTheNodesKeepTalking() {
     var events = EventRecorder.on(cluster);
 
     everywhere('i', key(4));

@@ -16,7 +16,7 @@ class LabelTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 16})
-  void lab_15_to_18_nodesWithOneLabelJoinOthersDoNot(int keyLength) {
+  void nodesWithOneLabelJoinOthersDoNot(int keyLength) {
     var cluster =
         SimCluster.of(15)
             .nodes(4)
@@ -40,7 +40,7 @@ class LabelTest {
   }
 
   @Test
-  void lab_19_aStreamThatEndsBeforeItsFirstByteHasNoEffect() {
+  void aStreamThatEndsBeforeItsFirstByteHasNoEffect() {
     var cluster = SimCluster.of(19).nodes(2).config(c -> c.label("blah")).joined();
     var peer = new RawPeer(cluster);
 
@@ -52,7 +52,7 @@ class LabelTest {
   }
 
   @Test
-  void lab_21_whoSkipsTheCheckTakesWhatHasNoHeaderRefusesWhatHasAndSendsIt() {
+  void whoSkipsTheCheckTakesWhatHasNoHeaderRefusesWhatHasAndSendsIt() {
     var cluster =
         SimCluster.of(21)
             .nodes(1)

@@ -22,7 +22,7 @@ class LeaveTest {
   }
 
   @Test
-  void leave_01_whoLeavesIsLeftAndNotDead() {
+  void whoLeavesIsLeftAndNotDead() {
     var cluster = SimCluster.of(1).nodes(2).config(c -> c.gossipInterval(ofMillis(1))).joined();
     var a = cluster.node(0);
     var b = cluster.node(1);
@@ -56,7 +56,7 @@ class LeaveTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void d32_whoReturnsIsListedThoughItsSeedNeverKnewIt(boolean elsewhere) {
+  void whoReturnsIsListedThoughItsSeedNeverKnewIt(boolean elsewhere) {
     for (int seed = 1; seed <= 10; seed++) {
       var cluster = SimCluster.of(seed).nodes(30).joined();
       var returning = cluster.node(3);
@@ -83,7 +83,7 @@ class LeaveTest {
   }
 
   @Test
-  void enc_06_to_enc_10_leave_02_sixRestartsWithoutLosingTheCluster() {
+  void sixRestartsWithoutLosingTheCluster() {
     var key = new byte[24];
     var cluster = SimCluster.of(6).nodes(2).config(c -> c.gossipInterval(ofMillis(100))).joined();
     List<UnaryOperator<Config.Builder>> steps =

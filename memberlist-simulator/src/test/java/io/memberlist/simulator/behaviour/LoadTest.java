@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class LoadTest {
 
   @Test
-  void def_08_leavingAThousandNodesTakesLessThanTwoSecondsAndIsNoFailure() {
+  void leavingAThousandNodesTakesLessThanTwoSecondsAndIsNoFailure() {
     var cluster = SimCluster.of(8).nodes(1000).withoutHash().warm();
     cluster.run(ofSeconds(5));
     var leaver = cluster.node(500);
@@ -51,7 +51,7 @@ class LoadTest {
   }
 
   @Test
-  void def_09_whoLingersAfterLeavingIsFailedForNobodyInSpiteOfLoss() {
+  void whoLingersAfterLeavingIsFailedForNobodyInSpiteOfLoss() {
     var cluster = SimCluster.of(9).nodes(100).network(LinkConditions.DEFAULT.withLoss(0.1)).warm();
     cluster.run(ofSeconds(5));
     var leaver = cluster.node(50);
@@ -76,7 +76,7 @@ class LoadTest {
   }
 
   @Test
-  void def_16_slowMessageHandlersCauseNoSuspicion() {
+  void slowMessageHandlersCauseNoSuspicion() {
     var delegates = new ArrayList<Counting>();
     var cluster =
         SimCluster.of(16)
@@ -139,7 +139,7 @@ class LoadTest {
 
   @Tag("long")
   @Test
-  void def_17_applicationBroadcastsAreNotStarvedByChurn() {
+  void applicationBroadcastsAreNotStarvedByChurn() {
     var delegate = new Broadcasting();
     var cluster =
         SimCluster.of(17)
@@ -219,7 +219,7 @@ class LoadTest {
   }
 
   @Test
-  void def_18_aClusterBroadcastReachesEverybodyInSpiteOfLoss() {
+  void aClusterBroadcastReachesEverybodyInSpiteOfLoss() {
     var cluster = new SimCluster[1];
     var delegates = new ArrayList<Relaying>();
     for (int i = 0; i < 100; i++) {
@@ -246,7 +246,7 @@ class LoadTest {
 
   @Tag("long")
   @Test
-  void def_25_nodesThatLoseMostOfWhatIsSentToThemCostTheHealthyOnesNothing() {
+  void nodesThatLoseMostOfWhatIsSentToThemCostTheHealthyOnesNothing() {
     var cluster = SimCluster.of(25).nodes(100).withoutHash().warm();
     cluster.run(ofSeconds(5));
     var bad = cluster.node(42);
@@ -265,7 +265,7 @@ class LoadTest {
   }
 
   @Test
-  void def_38_aNodeWhoseHelpersAnswerInTimeStaysHealthy() {
+  void aNodeWhoseHelpersAnswerInTimeStaysHealthy() {
     for (int seed = 1; seed <= 10; seed++) {
       var cluster = SimCluster.of(seed).nodes(3).joined();
       var node = cluster.node(0);
@@ -283,7 +283,7 @@ class LoadTest {
   }
 
   @Test
-  void def_67_silentSeedsAreContactedInParallel() {
+  void silentSeedsAreContactedInParallel() {
     var cluster = SimCluster.of(67).nodes(34).config(c -> c.tcpTimeout(ofSeconds(2))).off();
     cluster.node(0).start();
     cluster.node(33).start();

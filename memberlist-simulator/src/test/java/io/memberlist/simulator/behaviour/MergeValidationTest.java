@@ -54,7 +54,7 @@ class MergeValidationTest {
     "129, 4, 0, true, 1",
     "129, 4, 0, false, 2"
   })
-  void serf_06_addressesMetadataAndIfWishedNamesAreChecked(
+  void addressesMetadataAndIfWishedNamesAreChecked(
       String name, int addressLength, int metaLength, boolean names, int members) {
     var delegate = new Validating(names);
     var cluster = SimCluster.of(6).nodes(1).config(c -> c.merge(delegate)).started();

@@ -29,7 +29,7 @@ class MessagesTest {
   }
 
   @Test
-  void user_03_eachGetsExactlyWhatWasSentToIt() {
+  void eachGetsExactlyWhatWasSentToIt() {
     var a = new Recorder();
     var b = new Recorder();
     var cluster = pair(a, b);
@@ -43,7 +43,7 @@ class MessagesTest {
   }
 
   @Test
-  void user_04_allThreeWaysArrive() {
+  void allThreeWaysArrive() {
     var b = new Recorder();
     var cluster = pair(new Recorder(), b);
     var from = cluster.node(0);
@@ -58,7 +58,7 @@ class MessagesTest {
   }
 
   @Test
-  void trn_03_trn_04_theChecksumIsSentToWhoIsKnownToUnderstandIt() {
+  void theChecksumIsSentToWhoIsKnownToUnderstandIt() {
     var cluster = SimCluster.of(3).nodes(1).started();
     var node = cluster.node(0);
     var peer = new RawPeer(cluster);
@@ -79,7 +79,7 @@ class MessagesTest {
   }
 
   @Test
-  void trn_05_aRecordNamedLikeTheAddressDecidesOnTheChecksum() {
+  void aRecordNamedLikeTheAddressDecidesOnTheChecksum() {
     var cluster = SimCluster.of(5).nodes(1).started();
     var node = cluster.node(0);
     var peer = new RawPeer(cluster);
@@ -94,7 +94,7 @@ class MessagesTest {
   }
 
   @Test
-  void def_39_messagesOfOnePacketArriveInTheirOrder() {
+  void messagesOfOnePacketArriveInTheirOrder() {
     var a = new Recorder();
     var cluster = SimCluster.of(39).nodes(1).config(c -> c.delegate(a)).started();
     var peer = new RawPeer(cluster);
@@ -110,7 +110,7 @@ class MessagesTest {
   private record Completed(Node node, Duration rtt, byte[] payload) {}
 
   @Test
-  void pdel_01_thePingDelegateIsToldOfProbes() {
+  void thePingDelegateIsToldOfProbes() {
     var told = new ArrayList<Completed>();
     PingDelegate delegate =
         new PingDelegate() {
@@ -148,7 +148,7 @@ class MessagesTest {
   }
 
   @Test
-  void def_04_everythingMayBeCalledFromAnEventCallback() {
+  void everythingMayBeCalledFromAnEventCallback() {
     var cluster = new SimCluster[1];
     var seen = new ArrayList<Integer>();
     EventDelegate curious =

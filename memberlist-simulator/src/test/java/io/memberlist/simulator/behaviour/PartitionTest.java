@@ -44,7 +44,7 @@ class PartitionTest {
   }
 
   @Test
-  void def_01_twoHalvesFindEachOtherAgain() {
+  void twoHalvesFindEachOtherAgain() {
     var slowest = Duration.ZERO;
     for (int seed = 1; seed <= 10; seed++) {
       var cluster = rejoining(seed);
@@ -75,7 +75,7 @@ class PartitionTest {
   }
 
   @Test
-  void def_01_aSingleIsolatedNodeFindsTheOthersAgain() {
+  void aSingleIsolatedNodeFindsTheOthersAgain() {
     var slowest = Duration.ZERO;
     for (int seed = 1; seed <= 10; seed++) {
       var cluster = rejoining(seed);
@@ -92,7 +92,7 @@ class PartitionTest {
   }
 
   @Test
-  void def_01_fiveIsolatedNodesFindEachOtherAgain() {
+  void fiveIsolatedNodesFindEachOtherAgain() {
     var slowest = Duration.ZERO;
     for (int seed = 1; seed <= 10; seed++) {
       var cluster = rejoining(seed);
@@ -112,7 +112,7 @@ class PartitionTest {
 
   @Tag("long")
   @Test
-  void def_01_aDayLongPartitionHealsAsFast() {
+  void aDayLongPartitionHealsAsFast() {
     var cluster = rejoining(3);
     cluster.network().partition(List.of(0, 1), List.of(2, 3, 4));
 
@@ -123,7 +123,7 @@ class PartitionTest {
   }
 
   @Test
-  void def_01_whoWasCutOffWithFewDoesNotMissOthersForLong() {
+  void whoWasCutOffWithFewDoesNotMissOthersForLong() {
     for (long seed : new long[] {1, 11, 16}) {
       var cluster = SimCluster.of(seed).nodes(100).improved().warm();
       cluster.run(ofSeconds(5));
@@ -137,7 +137,7 @@ class PartitionTest {
   }
 
   @Test
-  void def_01_withoutRejoinThePartitionIsPermanent() {
+  void withoutRejoinThePartitionIsPermanent() {
     var cluster = SimCluster.of(1).nodes(5).joined();
     cluster.network().partition(List.of(0, 1), List.of(2, 3, 4));
     cluster.run(ofMinutes(5));
@@ -150,7 +150,7 @@ class PartitionTest {
   }
 
   @Test
-  void def_02_aClusterRestartedAtOnceIsCompleteWithoutStateExchanges() {
+  void aClusterRestartedAtOnceIsCompleteWithoutStateExchanges() {
     var slowest = Duration.ZERO;
     for (int seed = 1; seed <= 3; seed++) {
       var cluster =
@@ -191,7 +191,7 @@ class PartitionTest {
 
   @Tag("long")
   @Test
-  void def_03_aDeadNodeDoesNotComeBackInARestartStorm() {
+  void aDeadNodeDoesNotComeBackInARestartStorm() {
     var cluster = SimCluster.of(31).nodes(500).withoutHash().warm();
     cluster.run(ofSeconds(5));
     var events = EventRecorder.on(cluster);
@@ -236,7 +236,7 @@ class PartitionTest {
   }
 
   @Test
-  void def_10_aNodeThatComesBackElsewhereIsTakenAfterTheReclaimTime() {
+  void aNodeThatComesBackElsewhereIsTakenAfterTheReclaimTime() {
     var cluster =
         SimCluster.of(10).nodes(5).config(c -> c.deadNodeReclaimTime(ofSeconds(10))).joined();
     var node = cluster.node(2);
@@ -257,7 +257,7 @@ class PartitionTest {
   }
 
   @Test
-  void def_27_aStaleAliveRevivesNobody() {
+  void aStaleAliveRevivesNobody() {
     var cluster = SimCluster.of(27).nodes(4).joined();
     var gone = cluster.node(3);
     gone.learn(new Dead(6, gone.name(), "n0000000"), cluster.node(0));
@@ -287,7 +287,7 @@ class PartitionTest {
   }
 
   @Test
-  void def_28_afterAForgedGoodbyeTheNameGoesToNobodyWithoutANewerIncarnation() {
+  void afterAForgedGoodbyeTheNameGoesToNobodyWithoutANewerIncarnation() {
     var cluster = SimCluster.of(28).nodes(4).joined();
     var victim = cluster.node(3);
     var info = cluster.node(0).state().info(victim.name());
@@ -315,7 +315,7 @@ class PartitionTest {
   }
 
   @Test
-  void def_44_aFrozenNodeAccusesNobodyAndRefutesAfterwards() {
+  void aFrozenNodeAccusesNobodyAndRefutesAfterwards() {
     for (int seed = 1; seed <= 10; seed++) {
       var cluster = SimCluster.of(seed).nodes(10).joined();
       cluster.run(ofSeconds(3));

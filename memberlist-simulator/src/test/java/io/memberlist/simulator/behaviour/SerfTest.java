@@ -51,7 +51,7 @@ class SerfTest {
   }
 
   @Test
-  void serf_02_aFailedNodeThatStartsAgainIsBroughtBackWithoutJoining() {
+  void aFailedNodeThatStartsAgainIsBroughtBackWithoutJoining() {
     var cluster = cluster(2, 2);
     var events = EventRecorder.on(cluster);
     var a = cluster.node(0);
@@ -79,7 +79,7 @@ class SerfTest {
   }
 
   @Test
-  void serf_03_whoRestartsUnnoticedWithOtherTagsAndVersionIsUpdated() {
+  void whoRestartsUnnoticedWithOtherTagsAndVersionIsUpdated() {
     var tags = new Announcing();
     var cluster = cluster(3, 2);
     var events = EventRecorder.on(cluster);
@@ -107,7 +107,7 @@ class SerfTest {
   }
 
   @Test
-  void serf_04_changedTagsAreAnUpdateAndWhoJoinsLaterSeesThem() {
+  void changedTagsAreAnUpdateAndWhoJoinsLaterSeesThem() {
     var tags = new Announcing();
     tags.tags.put("port", "8000");
     var cluster =
@@ -148,7 +148,7 @@ class SerfTest {
   }
 
   @Test
-  void serf_05_refusingMergeDelegatesKeepBothApart() {
+  void refusingMergeDelegatesKeepBothApart() {
     var delegates = List.of(new Refusing(), new Refusing());
     var cluster =
         SimCluster.of(5).nodes(2).config((number, c) -> c.merge(delegates.get(number))).started();
@@ -164,7 +164,7 @@ class SerfTest {
   }
 
   @Test
-  void serf_11_whoDoesNotReadItsEventsHoldsNobodyUp() {
+  void whoDoesNotReadItsEventsHoldsNobodyUp() {
     var unread = new LinkedBlockingQueue<MembershipChange>();
     var cluster =
         SimCluster.of(11)

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class StartTest {
 
   @Test
-  void cfg_08_theOwnVersionsAreAnnounced() {
+  void theOwnVersionsAreAnnounced() {
     var cluster =
         SimCluster.of(8)
             .nodes(1)
@@ -35,7 +35,7 @@ class StartTest {
   }
 
   @Test
-  void cfg_10_leave_04_aNodeCanBeShutDownRightAfterItsStartAndOnceMore() {
+  void aNodeCanBeShutDownRightAfterItsStartAndOnceMore() {
     var cluster = SimCluster.of(10).nodes(2).started();
     var node = cluster.node(0);
 
@@ -49,7 +49,7 @@ class StartTest {
   }
 
   @Test
-  void cfg_17_theOwnJoinWasToldBeforeStartReturns() {
+  void theOwnJoinWasToldBeforeStartReturns() {
     var joined = new ArrayList<String>();
     EventDelegate events =
         new EventDelegate() {

@@ -27,7 +27,7 @@ class StateTest {
   private static final byte[] VERSIONS = {1, 5, 2, 0, 0, 0};
 
   @Test
-  void conf_01_whoClaimsANameThatIsTakenIsReported() {
+  void whoClaimsANameThatIsTakenIsReported() {
     var conflicts = new ArrayList<Node>();
     var cluster =
         SimCluster.of(1)
@@ -56,7 +56,7 @@ class StateTest {
   }
 
   @Test
-  void pp_01_theAnswerIsComposedBeforeTheRequestIsMerged() throws IOException {
+  void theAnswerIsComposedBeforeTheRequestIsMerged() throws IOException {
     var cluster = SimCluster.of(1).nodes(1).started();
     var node = cluster.node(0);
     var peer = new RawPeer(cluster);
@@ -91,7 +91,7 @@ class StateTest {
   }
 
   @Test
-  void pp_02_stateSpreadsWithoutGossip() {
+  void stateSpreadsWithoutGossip() {
     var cluster = SimCluster.of(2).nodes(2).config(c -> c.gossipInterval(ofSeconds(10))).started();
     var events = EventRecorder.on(cluster);
     var a = cluster.node(0);
@@ -108,7 +108,7 @@ class StateTest {
   }
 
   @Test
-  void user_01_user_02_pp_05_broadcastsAndStatesArrive() {
+  void broadcastsAndStatesArrive() {
     var offered = IntStream.range(0, 256).mapToObj(Integer::toString).toList();
     var a = new Recorder().state("something");
     var b = new Recorder().state("my state").broadcasts(offered);
@@ -132,7 +132,7 @@ class StateTest {
   }
 
   @Test
-  void meta_01_meta_02_metadataAndTheirUpdatesArrive() {
+  void metadataAndTheirUpdatesArrive() {
     var delegates = List.of(new Recorder().meta("web"), new Recorder().meta("lb"));
     var cluster =
         SimCluster.of(1)

@@ -57,7 +57,7 @@ class StreamPingTest {
   }
 
   @Test
-  void ack_11_aPeerThatAnswersIsReached() {
+  void aPeerThatAnswersIsReached() {
     answering(ping -> codec.encodeAck(new Ack(ping.seqNo(), null)));
 
     cluster.run(ofSeconds(10));
@@ -69,7 +69,7 @@ class StreamPingTest {
   }
 
   @Test
-  void ack_12_anotherSequenceNumberIsNoAnswer() {
+  void anotherSequenceNumberIsNoAnswer() {
     answering(ping -> codec.encodeAck(new Ack(ping.seqNo() + 1, null)));
 
     suspectedAfterOneInterval();
@@ -77,7 +77,7 @@ class StreamPingTest {
   }
 
   @Test
-  void ack_13_anotherMessageIsNoAnswer() {
+  void anotherMessageIsNoAnswer() {
     answering(ping -> codec.encodePing(ping));
 
     suspectedAfterOneInterval();
@@ -85,7 +85,7 @@ class StreamPingTest {
   }
 
   @Test
-  void ack_14_whereNobodyListensNobodyIsReached() {
+  void whereNobodyListensNobodyIsReached() {
     mongo.reach(Reach.REFUSING);
 
     suspectedAfterOneInterval();

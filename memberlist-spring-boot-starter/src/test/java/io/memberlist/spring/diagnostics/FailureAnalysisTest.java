@@ -131,7 +131,7 @@ class FailureAnalysisTest extends StartFailures {
   }
 
   @Test
-  void cfg_07_f_03_thereIsAKeyringBeanAsWell(CapturedOutput output) {
+  void thereIsAKeyringBeanAsWell(CapturedOutput output) {
     var printed = start(output, List.of(WithKeyring.class), "memberlist.secret-key=" + KEY);
 
     assertThat(printed.description())

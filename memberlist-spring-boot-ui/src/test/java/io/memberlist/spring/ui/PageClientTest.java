@@ -99,7 +99,7 @@ class PageClientTest {
   }
 
   @Test
-  void j21_whoIsTooSlowReadsAGoodbyeInsteadOfWhatWasMissed() {
+  void whoIsTooSlowReadsAGoodbyeInsteadOfWhatWasMissed() {
     behind(0);
     assertThat(client.tooSlow(15_001)).isTrue();
     client.dismiss(15_001);
@@ -113,7 +113,7 @@ class PageClientTest {
   }
 
   @Test
-  void j21_whoDoesNotReadTheGoodbyeEitherIsCutOff15SecondsLater() {
+  void whoDoesNotReadTheGoodbyeEitherIsCutOff15SecondsLater() {
     behind(0);
     assertThat(client.tooSlow(15_001)).isTrue();
     client.dismiss(15_001);
@@ -136,7 +136,7 @@ class PageClientTest {
 
   /** Else a page that takes nothing would hold up all others. */
   @Test
-  void j21_cuttingOffDoesNotWaitForAWriteInProgress() throws InterruptedException {
+  void cuttingOffDoesNotWaitForAWriteInProgress() throws InterruptedException {
     var stuck = new Stuck();
     var pool = Executors.newCachedThreadPool();
     var taking = new PageClient("a", false, stuck, pool, 0);

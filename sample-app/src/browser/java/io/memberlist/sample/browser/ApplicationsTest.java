@@ -32,7 +32,7 @@ class ApplicationsTest {
   }
 
   @Test
-  void j9_aKeyIsExchangedInThreeStepsAndNobodyIsLost(Browser browser) {
+  void aKeyIsExchangedInThreeStepsAndNobodyIsLost(Browser browser) {
     var key = Base64.getEncoder().encodeToString(new byte[32]);
     var sample = start("sample-1", "--sample.demo-nodes=2", "--memberlist.secret-key=" + key);
     browser.go(sample.url());
@@ -61,7 +61,7 @@ class ApplicationsTest {
   }
 
   @Test
-  void j12_withoutDemoNodesThereIsNothingToControl(Browser browser) {
+  void withoutDemoNodesThereIsNothingToControl(Browser browser) {
     var sample = start("sample-1");
     browser.go(sample.url());
     browser.awaitVerdict("Alone – nobody has joined yet");
@@ -75,7 +75,7 @@ class ApplicationsTest {
   }
 
   @Test
-  void j13_seedsThatDoNotAnswerAreSaid(Browser browser) {
+  void seedsThatDoNotAnswerAreSaid(Browser browser) {
     var sample = start("sample-1", "--memberlist.join.seeds=127.0.0.1:1," + UNKNOWN_HOST + ":7946");
     browser.go(sample.url());
     browser.awaitVerdict("Alone so far – no seed has answered");
@@ -87,7 +87,7 @@ class ApplicationsTest {
   }
 
   @Test
-  void j24_everyApplicationShowsTheSameCluster(Browser browser) {
+  void everyApplicationShowsTheSameCluster(Browser browser) {
     var first = start("sample-1");
     start("sample-2", "--memberlist.join.seeds=" + first.address());
     start("sample-3", "--memberlist.join.seeds=" + first.address());

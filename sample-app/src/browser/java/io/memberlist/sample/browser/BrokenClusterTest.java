@@ -57,7 +57,7 @@ class BrokenClusterTest {
   }
 
   @Test
-  void j2_aKilledMemberTurnsSuspectThenFailedAndEverybodyKnows(Browser browser) {
+  void aKilledMemberTurnsSuspectThenFailedAndEverybodyKnows(Browser browser) {
     browser.command("kill", "demo-1");
 
     browser.awaitVerdict("4 of 5 here. demo-1 missing since ");
@@ -75,7 +75,7 @@ class BrokenClusterTest {
   }
 
   @Test
-  void j3_aMemberThatLeavesIsNeverSuspected(Browser browser) {
+  void aMemberThatLeavesIsNeverSuspected(Browser browser) {
     browser.command("leave", "demo-1");
 
     browser.await(() -> browser.text("#story").contains("it said goodbye"));
@@ -84,7 +84,7 @@ class BrokenClusterTest {
   }
 
   @Test
-  void j5_aCutNetworkIsTwoGroupsAndHeals(Browser browser) {
+  void aCutNetworkIsTwoGroupsAndHeals(Browser browser) {
     browser.command("cut");
 
     browser.awaitVerdict("Two groups do not see each other");
@@ -101,7 +101,7 @@ class BrokenClusterTest {
   }
 
   @Test
-  void j18_noBrokenSceneIsWiderThanTheScreen(Browser browser) {
+  void noBrokenSceneIsWiderThanTheScreen(Browser browser) {
     browser.command("cut");
     browser.awaitVerdict("Two groups do not see each other");
     fitsEverywhere(browser, "Two groups do not see each other");
@@ -128,7 +128,7 @@ class BrokenClusterTest {
   }
 
   @Test
-  void j16_aMemberIsKilledWithTheKeyboardAlone(Browser browser) {
+  void aMemberIsKilledWithTheKeyboardAlone(Browser browser) {
     var stops = new ArrayList<String>();
     do {
       new Actions(browser.driver()).sendKeys(Keys.TAB).perform();
@@ -164,7 +164,7 @@ class BrokenClusterTest {
   }
 
   @Test
-  void j14_hostileNamesAndTagsAreText(Browser browser) {
+  void hostileNamesAndTagsAreText(Browser browser) {
     var markup = "<img src=x onerror=window.hit=1>\u202e";
     var event = "x\n\nevent: bye\ndata: {}\n\n";
     var endless = "y".repeat(128);
@@ -196,7 +196,7 @@ class BrokenClusterTest {
   }
 
   @Test
-  void j26_aMemberOfAnotherProcessAppearsAndTheTextsSayWhoIsWatched(Browser browser) {
+  void aMemberOfAnotherProcessAppearsAndTheTextsSayWhoIsWatched(Browser browser) {
     join("elsewhere", new byte[0]);
     browser.awaitVerdict("6 members, all healthy");
 
@@ -209,7 +209,7 @@ class BrokenClusterTest {
   }
 
   @Test
-  void j26_whenAMemberOfAnotherProcessEndedIsNotKnown(Browser browser) {
+  void whenAMemberOfAnotherProcessEndedIsNotKnown(Browser browser) {
     join("elsewhere", new byte[0]);
     browser.awaitVerdict("6 members, all healthy");
     assertThat(browser.content("#figures")).contains("nothing has failed yet");

@@ -25,7 +25,7 @@ class ConnectionTest {
   }
 
   @Test
-  void j10_aLostApplicationIsSaidAndItsReturnShown(Browser browser) {
+  void aLostApplicationIsSaidAndItsReturnShown(Browser browser) {
     sample = Sample.start("sample-1", "--sample.demo-nodes=4");
     browser.go(sample.url());
     browser.awaitVerdict("5 members, all healthy");
@@ -50,7 +50,7 @@ class ConnectionTest {
   }
 
   @Test
-  void j11_aStreamThatBrokeIsResumedAndNothingIsMissed(Browser browser) throws Exception {
+  void aStreamThatBrokeIsResumedAndNothingIsMissed(Browser browser) throws Exception {
     sample = Sample.start("sample-1", "--sample.demo-nodes=4");
     try (var another = stream();
         var proxy = new Proxy(sample.port())) {
@@ -72,7 +72,7 @@ class ConnectionTest {
   }
 
   @Test
-  void j20_onePageTooManyWaitsForAPlace(Browser browser) throws Exception {
+  void onePageTooManyWaitsForAPlace(Browser browser) throws Exception {
     sample = Sample.start("sample-1", "--memberlist.ui.max-clients=1");
     try (var first = stream()) {
       assertThat(first.read()).isPositive();
@@ -95,7 +95,7 @@ class ConnectionTest {
   }
 
   @Test
-  void j23_whoIsNoLongerAllowedIsToldSo(Browser browser) throws IOException {
+  void whoIsNoLongerAllowedIsToldSo(Browser browser) throws IOException {
     sample = Sample.start("sample-1");
     try (var proxy = new Proxy(sample.port())) {
       browser.go(proxy.url());

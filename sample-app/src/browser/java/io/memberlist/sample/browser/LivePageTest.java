@@ -68,7 +68,7 @@ class LivePageTest {
   }
 
   @Test
-  void j1_theMembersAppearAndAllIsWell(Browser browser) {
+  void theMembersAppearAndAllIsWell(Browser browser) {
     assertThat(browser.all("#picture .node")).hasSize(5);
     assertThat(browser.all("#members tbody tr")).hasSize(5);
     assertThat(browser.text("header")).contains("sample", "live", "not encrypted");
@@ -84,7 +84,7 @@ class LivePageTest {
   }
 
   @Test
-  void j4_aPausedMemberIsSuspectedAndRefutes(Browser browser) {
+  void aPausedMemberIsSuspectedAndRefutes(Browser browser) {
     long before = Long.parseLong(browser.cell("demo-3", "incarnation"));
     browser.command("pause", "demo-3");
 
@@ -99,7 +99,7 @@ class LivePageTest {
   }
 
   @Test
-  void j6_aSlowMemberDoubtsItselfAndNobodyIsLost(Browser browser) {
+  void aSlowMemberDoubtsItselfAndNobodyIsLost(Browser browser) {
     assertThat(browser.cell("demo-2", "health")).isEqualTo("ok");
     browser.command("slow", "demo-2");
 
@@ -113,7 +113,7 @@ class LivePageTest {
   }
 
   @Test
-  void j7_changedTagsAppear(Browser browser) {
+  void changedTagsAppear(Browser browser) {
     assertThat(browser.row("demo-4")).contains("zone a");
     browser.command("tags");
 
@@ -124,7 +124,7 @@ class LivePageTest {
   }
 
   @Test
-  void j8_anEventReachesAll(Browser browser) {
+  void anEventReachesAll(Browser browser) {
     browser.click(".more-commands summary");
     var text = browser.driver().findElement(By.id("event-text"));
     text.clear();
@@ -138,7 +138,7 @@ class LivePageTest {
   }
 
   @Test
-  void j9_withoutEncryptionThereIsNoKeyToRotateAndThePageSaysWhy(Browser browser) {
+  void withoutEncryptionThereIsNoKeyToRotateAndThePageSaysWhy(Browser browser) {
     browser.click("[data-command=key]");
 
     browser.await(() -> browser.text("#controls").contains("start with memberlist.secret-key"));
@@ -184,7 +184,7 @@ class LivePageTest {
   }
 
   @Test
-  void j16_withTheKeyboardAlone(Browser browser) {
+  void withTheKeyboardAlone(Browser browser) {
     browser.script("document.querySelector('#picture .node[tabindex=\"0\"]').focus()");
     var keys = new Actions(browser.driver());
 
@@ -217,7 +217,7 @@ class LivePageTest {
 
   @ParameterizedTest
   @CsvSource({"320,light", "390,dark", "900,light", "1440,dark"})
-  void j18_nothingIsWiderThanTheScreen(int width, String scheme, Browser browser) {
+  void nothingIsWiderThanTheScreen(int width, String scheme, Browser browser) {
     browser.screen(width, 900, Map.of("prefers-color-scheme", scheme));
     browser.go(sample.url());
     browser.awaitVerdict("all healthy");
@@ -230,7 +230,7 @@ class LivePageTest {
   }
 
   @Test
-  void j22_nobodyWatchesAndNothingRuns(Browser browser) {
+  void nobodyWatchesAndNothingRuns(Browser browser) {
     assertThat(pageThreads()).isPositive();
 
     browser.go("about:blank");

@@ -57,7 +57,7 @@ class ManyMembersTest {
   }
 
   @Test
-  void j15_hundredsOfMembersNeedFewUpdatesAndStayReadable() {
+  void hundredsOfMembersNeedFewUpdatesAndStayReadable() {
     try (var browser = page(500)) {
       double before = browser.heapMegabytes();
       var many = watch(browser);

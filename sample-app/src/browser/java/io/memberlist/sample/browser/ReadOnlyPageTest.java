@@ -43,7 +43,7 @@ class ReadOnlyPageTest {
   }
 
   @Test
-  void j17_whoWantsLessMotionReadsInsteadAndTheCanvasStaysUntouched(Browser browser) {
+  void whoWantsLessMotionReadsInsteadAndTheCanvasStaysUntouched(Browser browser) {
     var context = applications.plain("shop-1");
     applications.member("shop-2", context);
     browser.screen(1440, 1000, Browser.STILL);
@@ -152,7 +152,7 @@ class ReadOnlyPageTest {
   }
 
   @Test
-  void j25_openPagesAreToldGoodbye(Browser browser) {
+  void openPagesAreToldGoodbye(Browser browser) {
     var listening =
         """
         window.EventSource = class extends window.EventSource {
@@ -205,7 +205,7 @@ class ReadOnlyPageTest {
   }
 
   @Test
-  void section9_ofANodeThatWasStoppedTheLastRecordsStay(Browser browser) {
+  void ofANodeThatWasStoppedTheLastRecordsStay(Browser browser) {
     var context = applications.plain("shop-1");
     applications.member("shop-2", context);
     browser.go(Applications.url(context));

@@ -54,7 +54,7 @@ class SlowClientTest {
   @RegisterExtension final Applications applications = new Applications();
 
   @Test
-  void j21_whoNeverReadsIsCutOffAndThePageBesideStaysUpToDate() throws IOException {
+  void whoNeverReadsIsCutOffAndThePageBesideStaysUpToDate() throws IOException {
     var context =
         applications.run(
             ManyMembers.class,

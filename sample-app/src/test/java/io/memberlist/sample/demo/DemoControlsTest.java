@@ -137,7 +137,7 @@ class DemoControlsTest {
   }
 
   @Test
-  void j8_anEventOfAnyNodeReachesAll() throws Exception {
+  void anEventOfAnyNodeReachesAll() throws Exception {
     var answer = command("POST", "/demo/events", "{\"node\":\"demo-2\",\"text\":\"hello\"}");
 
     assertThat(answer.statusCode()).isEqualTo(202);
@@ -160,7 +160,7 @@ class DemoControlsTest {
 
   @DirtiesContext
   @Test
-  void j6_aSlowNodeDoubtsItselfAndNobodyIsLost() throws Exception {
+  void aSlowNodeDoubtsItselfAndNobodyIsLost() throws Exception {
     assertThat(state()).contains("\"n\":\"own\"").containsPattern("\"n\":\"demo-1\"[^}]*\"h\":0");
 
     command("POST", "/demo/nodes/demo-1/slow", "{\"delay\":\"1500ms\"}");
@@ -231,7 +231,7 @@ class DemoControlsTest {
     "1, application/json, '', http://evil.example",
     "1, application/json, '', null"
   })
-  void j19_aStrangersPageCommandsNothing(String header, String type, String site, String origin)
+  void aStrangersPageCommandsNothing(String header, String type, String site, String origin)
       throws Exception {
     var request = "POST /demo/nodes/demo-1/kill HTTP/1.1\r\nHost: 127.0.0.1:" + port + "\r\n";
     request += header.isEmpty() ? "" : "X-Memberlist-Demo: " + header + "\r\n";
@@ -244,7 +244,7 @@ class DemoControlsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"/events", "/messages"})
-  void j19_aStrangersPageSendsNothingEither(String path) throws Exception {
+  void aStrangersPageSendsNothingEither(String path) throws Exception {
     var head = "POST " + path + " HTTP/1.1\r\nHost: 127.0.0.1:" + port + "\r\n";
 
     assertThat(raw(head + "Sec-Fetch-Site: cross-site\r\nContent-Type: text/plain\r\n"))
@@ -253,7 +253,7 @@ class DemoControlsTest {
   }
 
   @Test
-  void j19_anotherNameForTheLoopbackAddressIsRefusedEverywhere() throws Exception {
+  void anotherNameForTheLoopbackAddressIsRefusedEverywhere() throws Exception {
     for (var path : List.of("/", "/events", "/state", "/demo")) {
       assertThat(raw("GET " + path + " HTTP/1.1\r\nHost: evil.example\r\n"))
           .startsWith("HTTP/1.1 403");

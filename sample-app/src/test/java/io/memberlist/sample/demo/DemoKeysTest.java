@@ -37,7 +37,7 @@ class DemoKeysTest {
   }
 
   @Test
-  void j9_threeStepsExchangeTheKeyAndNobodyIsLost(CapturedOutput output) {
+  void threeStepsExchangeTheKeyAndNobodyIsLost(CapturedOutput output) {
     var before = keys(0).get(0);
 
     assertThat(step("add"))

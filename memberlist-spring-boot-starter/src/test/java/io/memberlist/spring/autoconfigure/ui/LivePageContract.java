@@ -395,7 +395,7 @@ abstract class LivePageContract {
   /** What it is told in vain is bounded, so the storm may go on for as long as it takes. */
   @Tag("long")
   @Test
-  void j21_whoNeverReadsIsCutOffAndHoldsUpNobody() throws Exception {
+  void whoNeverReadsIsCutOffAndHoldsUpNobody() throws Exception {
     var clock = runWithClock();
     var reads = stream(null);
     reads.await("state");
