@@ -41,9 +41,9 @@
     <module>memberlist-spring-boot-starter</module>
     <module>memberlist-spring-boot-starter-test</module>
     <module>sample-app</module>
-    <module>memberlist-research</module>
+    <module>verification/research</module>
     <module>memberlist-cli</module>
-    <module>memberlist-compatibility</module>
+    <module>verification/compatibility</module>
   </modules>
 
   <properties>
@@ -170,7 +170,7 @@
         <directory>src/main/resources</directory>
       </resource>
       <resource>
-        <directory>${project.basedir}/..</directory>
+        <directory>${maven.multiModuleProjectDirectory}</directory>
         <includes>
           <include>LICENSE</include>
           <include>NOTICE</include>
@@ -518,7 +518,7 @@
         </property>
       </activation>
       <modules>
-        <module>memberlist-interop</module>
+        <module>verification/interop</module>
       </modules>
       <properties>
         <excluded.tests/>

@@ -66,7 +66,7 @@ class DocumentationTest {
 
   /**
    * Those of testing.md need libraries for tests, and are compiled beside these; what needs Spring
-   * Security is compiled in memberlist-interop.
+   * Security is compiled in verification/interop.
    */
   private static final String ELSEWHERE = "testing.md";
 

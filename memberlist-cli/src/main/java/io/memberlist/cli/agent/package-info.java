@@ -4,7 +4,7 @@
  * <p>Start at {@link io.memberlist.cli.agent.AgentCommand}.
  *
  * <p>With {@code --json} the agent takes commands on standard input and prints events, one object a
- * line. The peer around HashiCorp's library ({@code memberlist-interop/src/test/go/peer}) has the
+ * line. The peer around HashiCorp's library ({@code verification/interop/src/test/go/peer}) has the
  * same options, events and commands, so that one test can drive either; change both together. When
  * standard input ends, the node shuts down without leaving.
  *
