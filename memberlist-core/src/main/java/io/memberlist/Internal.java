@@ -1,0 +1,18 @@
+package io.memberlist;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Marks a type that is public only so that other packages of this library can reach it.
+ *
+ * <p>Such a type is not meant for applications and is left out of the Javadoc, together with its
+ * nested types. Code that already uses it keeps working within a major version.
+ */
+@Documented
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.TYPE)
+public @interface Internal {}
