@@ -98,7 +98,7 @@ public enum Metric {
   private final @Nullable String tagValue;
   private final @Nullable String referenceName;
 
-  /** One of HashiCorp's memberlist, under its name there. */
+  /** Creates a metric that HashiCorp's memberlist has under the same name. */
   Metric(String meter, Kind kind, String unit) {
     this(meter, kind, unit, null, null, meter);
   }
@@ -129,6 +129,71 @@ public enum Metric {
   /** Returns the name of the meter, lower case with dots. */
   public String meter() {
     return meter;
+  }
+
+  /** Returns the help text, which is the same for all metrics of one {@link #meter}. */
+  public String description() {
+    return switch (this) {
+      case TCP_ACCEPT -> "TCP connections accepted";
+      case TCP_CONNECT -> "TCP connections opened for state exchanges";
+      case TCP_SENT -> "Bytes sent over TCP";
+      case UDP_SENT -> "Bytes sent in packets";
+      case UDP_RECEIVED -> "Bytes received in packets";
+      case MSG_ALIVE -> "Alive messages that took effect";
+      case MSG_SUSPECT -> "Suspect messages that took effect";
+      case MSG_DEAD -> "Deaths and leaves that took effect";
+      case DEGRADED_PROBE -> "Probes slowed by poor local health";
+      case DEGRADED_TIMEOUT -> "Suspicions that expired with too few confirmations";
+      case HEALTH_SCORE -> "Local health of this node, where 0 is best";
+      case NODE_INSTANCES_ALIVE, NODE_INSTANCES_SUSPECT, NODE_INSTANCES_DEAD, NODE_INSTANCES_LEFT ->
+          "Nodes in the member list, by state";
+      case SIZE_LOCAL -> "Size of the last state sent in an exchange";
+      case SIZE_REMOTE -> "Sizes of encrypted messages received over TCP";
+      case QUEUE_BROADCASTS -> "Broadcasts waiting to be gossiped";
+      case PROBE_NODE -> "Duration of probes, failed ones included";
+      case GOSSIP -> "Duration of gossip rounds";
+      case PUSH_PULL_NODE_SUCCESS, PUSH_PULL_NODE_FAILURE ->
+          "Duration of state exchanges, by outcome";
+      case PROBE_RTT -> "Round-trip times of answered probes";
+      case MEMBERS -> "Alive and suspected members, including this node";
+      case NODE_CHANGES_JOINED,
+          NODE_CHANGES_LEFT,
+          NODE_CHANGES_FAILED,
+          NODE_CHANGES_UPDATED,
+          NODE_CHANGES_SUSPECTED,
+          NODE_CHANGES_RECOVERED ->
+          "Changes of other members, by kind of change";
+      case REFUTATIONS -> "Accusations that this node refuted";
+      case JOINS_SUCCESS, JOINS_FAILURE -> "Attempts to join, by outcome";
+      case PACKETS_DROPPED_LABEL,
+          PACKETS_DROPPED_DECRYPT,
+          PACKETS_DROPPED_CRC,
+          PACKETS_DROPPED_DECODE,
+          PACKETS_DROPPED_UNSUPPORTED,
+          PACKETS_DROPPED_QUEUE_FULL,
+          PACKETS_DROPPED_CIDR,
+          PACKETS_DROPPED_OVERSIZE,
+          PACKETS_DROPPED_BUSY ->
+          "Packets dropped, by reason";
+      case MESSAGES_SENT_PROBE,
+          MESSAGES_SENT_GOSSIP,
+          MESSAGES_SENT_EXCHANGE,
+          MESSAGES_SENT_APPLICATION ->
+          "Messages sent, by kind";
+      case STREAMS_REFUSED_LABEL,
+          STREAMS_REFUSED_DECRYPT,
+          STREAMS_REFUSED_DECODE,
+          STREAMS_REFUSED_UNSUPPORTED,
+          STREAMS_REFUSED_LIMIT,
+          STREAMS_REFUSED_BUSY,
+          STREAMS_REFUSED_TIMEOUT ->
+          "TCP connections refused, by reason";
+      case MEMBERS_STREAM_ONLY -> "Members that answer over TCP only";
+      case BROADCASTS_DROPPED -> "Broadcasts of the application dropped from a full queue";
+      case HOOKS_SLOW -> "Delegate calls that blocked the protocol for more than 10 ms";
+      case EVENTS_PENDING -> "Events waiting for listeners";
+      case EVENTS_DROPPED -> "Events merged or dropped because the queue for listeners was full";
+    };
   }
 
   /** Returns the type of this metric. */

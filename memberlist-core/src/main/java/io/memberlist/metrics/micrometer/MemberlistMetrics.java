@@ -83,7 +83,8 @@ public final class MemberlistMetrics implements MeterBinder, MetricsListener, Au
     var source = statistics.get();
     for (var metric : Metric.values()) {
       var meter = register(metric, source, registry);
-      // not twice, if the registry is bound again; meters of two registries may be equal
+      // A registry that is bound again returns the same meter, which must record only once.
+      // Meters of two registries can be equal, so they are compared by identity.
       if (bound.stream().noneMatch(other -> other.meter == meter)) {
         bound.add(new Bound(registry, metric, meter));
       }
@@ -94,18 +95,25 @@ public final class MemberlistMetrics implements MeterBinder, MetricsListener, Au
     return switch (metric.kind()) {
       case COUNTER ->
           FunctionCounter.builder(name(metric), source, s -> s.get(metric))
+              .description(metric.description())
               .tags(tags(metric))
               .baseUnit(unit(metric))
               .register(registry);
       case GAUGE ->
           Gauge.builder(name(metric), gauge(metric, source))
+              .description(metric.description())
               .tags(tags(metric))
               .baseUnit(unit(metric))
               .strongReference(true)
               .register(registry);
-      case TIMER -> Timer.builder(name(metric)).tags(tags(metric)).register(registry);
+      case TIMER ->
+          Timer.builder(name(metric))
+              .description(metric.description())
+              .tags(tags(metric))
+              .register(registry);
       case SAMPLE ->
           DistributionSummary.builder(name(metric))
+              .description(metric.description())
               .tags(tags(metric))
               .baseUnit(unit(metric))
               .register(registry);
@@ -132,7 +140,7 @@ public final class MemberlistMetrics implements MeterBinder, MetricsListener, Au
     return tags.and(reference ? tag.replace('.', '_') : tag, value);
   }
 
-  /** Null for none: an empty text would end up in the name as Prometheus spells it. */
+  /** Returns null for no unit, because Prometheus would append an empty one to the name. */
   private static @Nullable String unit(Metric metric) {
     return metric.unit().isEmpty() ? null : metric.unit();
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.metrics.Metric;
 import io.memberlist.metrics.Statistics;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.Arrays;
 import java.util.Map;
@@ -41,6 +42,23 @@ class MemberlistMetricsTest {
               assertThat(meter.getId().getTag("name")).isEqualTo("node");
               assertThat(meter.getId().getTag("zone")).isEqualTo("a");
             });
+  }
+
+  /** Prometheus prints one help text for a name, whichever of its tags comes first. */
+  @Test
+  void everyMeterHasOneHelpTextOfItsOwn() {
+    bind(false);
+
+    var ids = registry.getMeters().stream().map(Meter::getId).toList();
+    assertThat(ids).allSatisfy(id -> assertThat(id.getDescription()).as(id.getName()).isNotBlank());
+    var helpByName =
+        ids.stream()
+            .collect(
+                Collectors.groupingBy(
+                    Meter.Id::getName,
+                    Collectors.mapping(Meter.Id::getDescription, Collectors.toSet())));
+    assertThat(helpByName).allSatisfy((name, texts) -> assertThat(texts).as(name).hasSize(1));
+    assertThat(helpByName.values()).doesNotHaveDuplicates();
   }
 
   @Test

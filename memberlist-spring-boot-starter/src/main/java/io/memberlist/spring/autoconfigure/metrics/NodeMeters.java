@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 
 /**
- * Meters of every node of the context, told apart by the names of their beans, and of the cluster
- * events and the coordinator of the starter's own. Takes the timers of that node; removes all
- * meters when the context closes.
+ * Registers the meters of every {@link Memberlist} bean, tagged with the bean's name, and those of
+ * cluster events and the coordinator. Timers are recorded only for the auto-configured node. The
+ * meters are removed when the context closes.
  */
 final class NodeMeters implements MeterBinder, MetricsListener, AutoCloseable {
 
@@ -73,7 +73,8 @@ final class NodeMeters implements MeterBinder, MetricsListener, AutoCloseable {
       for (var outcome : ClusterEventCounts.Outcome.values()) {
         var counter =
             FunctionCounter.builder(
-                "memberlist.cluster.events", events.counts(), counts -> counts.get(outcome));
+                    "memberlist.cluster.events", events.counts(), counts -> counts.get(outcome))
+                .description("Cluster events, by outcome");
         clusterMeters.put(
             counter.tags(tags.and("outcome", outcome.text())).register(registry), registry);
       }
@@ -83,12 +84,13 @@ final class NodeMeters implements MeterBinder, MetricsListener, AutoCloseable {
     if (coordinator != null && node != null) {
       var gauge =
           Gauge.builder(
-              "memberlist.coordinator",
-              coordinator,
-              bean ->
-                  bean.peek().filter(name -> name.equals(node.config().name())).isPresent()
-                      ? 1
-                      : 0);
+                  "memberlist.coordinator",
+                  coordinator,
+                  bean ->
+                      bean.peek().filter(name -> name.equals(node.config().name())).isPresent()
+                          ? 1
+                          : 0)
+              .description("1 if this node is the coordinator, otherwise 0");
       clusterMeters.put(gauge.tags(tags).register(registry), registry);
     }
   }

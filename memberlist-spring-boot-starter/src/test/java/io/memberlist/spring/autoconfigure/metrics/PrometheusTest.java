@@ -71,6 +71,13 @@ class PrometheusTest {
   }
 
   @Test
+  void everyMeterHasAHelpText() {
+    assertThat(scraped.lines().filter(line -> line.startsWith("# HELP memberlist_")))
+        .hasSizeGreaterThan(25)
+        .allMatch(line -> line.matches("# HELP \\S+ \\S.*"));
+  }
+
+  @Test
   void countersBeginWithZero() {
     var counters =
         Arrays.stream(scraped.split("\n"))
