@@ -45,11 +45,12 @@ final class AliveFilter {
     if (!hooks.asksAliveDelegate()) {
       return true;
     }
-    if (versions.length < NodeInfo.VERSIONS) {
+    if (versions.length < NodeInfo.VERSIONS_LENGTH) {
       return ignore(message, "it has no protocol versions");
     }
     var candidate =
-        NodeInfo.of(message).node(NodeState.ALIVE, message.incarnation(), hooks.instant(now), null);
+        NodeInfo.of(message)
+            .toNode(NodeState.ALIVE, message.incarnation(), hooks.instant(now), null);
     return hooks.admits(candidate) || ignore(message, "refused by the alive delegate");
   }
 

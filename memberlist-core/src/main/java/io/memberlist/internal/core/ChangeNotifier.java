@@ -46,7 +46,7 @@ final class ChangeNotifier {
             : "Node " + record.name() + (goodbye ? " left" : " failed"),
         record,
         goodbye ? "left" : "dead");
-    output.gauge(Metric.MEMBERS_STREAM_ONLY, table.streamOnly());
+    output.gauge(Metric.MEMBERS_STREAM_ONLY, table.numStreamOnly());
     change(Kind.LEAVE, goodbye ? Metric.NODE_CHANGES_LEFT : Metric.NODE_CHANGES_FAILED, record);
   }
 
@@ -71,7 +71,7 @@ final class ChangeNotifier {
   /** The own node gives its name up; nobody else has seen it. */
   void renamed(MemberRecord record) {
     output.event(
-        new MemberEvent.Change(Kind.LEAVE, record.node(context.hooks::instant), List.of()));
+        new MemberEvent.Change(Kind.LEAVE, record.toNode(context.hooks::instant), List.of()));
   }
 
   /** The name of this node belongs to another one, which was there first. */
@@ -108,8 +108,8 @@ final class ChangeNotifier {
             .with(Map.of("node", other.node(), "address", other.address().toString())));
     Node claimant =
         new NodeInfo(other.node(), other.address(), other.meta(), new byte[0])
-            .node(NodeState.ALIVE, other.incarnation(), context.hooks.instant(now), null);
-    output.event(new MemberEvent.Conflict(record.node(context.hooks::instant), claimant));
+            .toNode(NodeState.ALIVE, other.incarnation(), context.hooks.instant(now), null);
+    output.event(new MemberEvent.Conflict(record.toNode(context.hooks::instant), claimant));
   }
 
   private void change(Kind kind, Metric counter, MemberRecord record, String... accusers) {
@@ -120,11 +120,11 @@ final class ChangeNotifier {
       output.count(counter, 1);
     }
     output.event(
-        new MemberEvent.Change(kind, record.node(context.hooks::instant), List.of(accusers)));
+        new MemberEvent.Change(kind, record.toNode(context.hooks::instant), List.of(accusers)));
   }
 
   private void gauge() {
-    output.gauge(Metric.MEMBERS, table.members());
+    output.gauge(Metric.MEMBERS, table.numMembers());
     output.gauge(Metric.NODE_INSTANCES_ALIVE, table.count(NodeState.ALIVE));
     output.gauge(Metric.NODE_INSTANCES_SUSPECT, table.count(NodeState.SUSPECT));
     output.gauge(Metric.NODE_INSTANCES_DEAD, table.count(NodeState.DEAD));

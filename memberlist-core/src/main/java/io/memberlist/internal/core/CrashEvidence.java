@@ -45,7 +45,7 @@ final class CrashEvidence {
    * have to detect the failure itself.
    */
   void crashed(String name, int incarnation, String evidence, long now) {
-    prober.task.sent();
+    prober.task.onSend();
     if (prober.membership.crashed(name, incarnation, evidence, now)) {
       var verdict = new Dead(incarnation, name, context.localName);
       for (var member : context.table.random(MAX_DIRECT_NOTIFICATIONS, this::alive)) {

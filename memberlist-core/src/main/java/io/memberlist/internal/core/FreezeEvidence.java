@@ -44,7 +44,7 @@ final class FreezeEvidence {
   void unanswered(Probe probe, MemberRecord member, long now) {
     if (!enabled
         || !probe.witnessedBy(WITNESSES)
-        || context.table.members() > CrashEvidence.MAX_DIRECT_NOTIFICATIONS) {
+        || context.table.numMembers() > CrashEvidence.MAX_DIRECT_NOTIFICATIONS) {
       return;
     }
     if (probe == second) {

@@ -67,14 +67,14 @@ final class Gossip {
    * repeated only if the cluster turns out to be twice as large.
    */
   void joined(PeerAddress seed) {
-    int members = context.table.members();
+    int members = context.table.numMembers();
     if (context.left || !announcesDirectly() || members < 2 * announcedTo) {
       return;
     }
     announcedTo = members;
     // the seed has this node's state, and may still be deciding whether to accept it
     announce(
-        context.localRecord.info().alive(context.localRecord.incarnation()),
+        context.localRecord.info().toAlive(context.localRecord.incarnation()),
         member -> members > 2 && !member.info().address().sameEndpoint(seed.address()));
   }
 
@@ -91,7 +91,7 @@ final class Gossip {
   }
 
   private boolean announcesDirectly() {
-    return context.config.join().resync() && context.table.members() <= MOST_ANNOUNCED_TO;
+    return context.config.join().resync() && context.table.numMembers() <= MOST_ANNOUNCED_TO;
   }
 
   private void announce(Message message, Predicate<MemberRecord> to) {
@@ -110,7 +110,7 @@ final class Gossip {
       if (!broadcasts.gossip(info.address(), info.name(), info.readsCrc())) {
         break;
       }
-      task.sent();
+      task.onSend();
     }
     broadcasts.endOfRound();
     context.output.sample(Metric.GOSSIP, Math.max(0, context.hooks.nanos() - begin));
@@ -121,6 +121,6 @@ final class Gossip {
   private boolean wanted(MemberRecord member, long now) {
     return !context.isLocal(member)
         && member.state() != NodeState.LEFT
-        && (member.state() != NodeState.DEAD || now - member.since() <= deadNanos);
+        && (member.state() != NodeState.DEAD || now - member.stateChangedAt() <= deadNanos);
   }
 }

@@ -84,7 +84,7 @@ final class MemberFlood {
   }
 
   private boolean unverified(MemberRecord record) {
-    return record.burst == burst && record.isMember() && record.observed().rttNanos() == 0;
+    return record.burst == burst && record.isMember() && record.probeStats().rttNanos() == 0;
   }
 
   private void pingSample(int round, long now) {

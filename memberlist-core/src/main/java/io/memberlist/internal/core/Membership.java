@@ -118,7 +118,7 @@ final class Membership {
       context.output.count(Metric.PACKETS_DROPPED_CIDR, 1);
       return;
     }
-    alive(message.at(context.withPort(message.address())), true, now);
+    alive(message.withAddress(context.withPort(message.address())), true, now);
   }
 
   /** An announcement of another node. {@code packet}: it came in a packet, not in a push/pull. */
@@ -161,9 +161,9 @@ final class Membership {
 
   /** A member that counts as dead or left is told so at most once per probe interval. */
   private boolean mayTellAgain(MemberRecord record, long now) {
-    boolean due = now - record.toldAt >= repeatNanos;
+    boolean due = now - record.lastDeathNoticeAt >= repeatNanos;
     if (due) {
-      record.toldAt = now;
+      record.lastDeathNoticeAt = now;
     }
     return due;
   }
@@ -175,7 +175,7 @@ final class Membership {
   /** A known name at another address: whether it may take over the record. */
   private boolean mayMove(MemberRecord record, Alive message, long now) {
     long reclaimNanos = context.config.deadNodeReclaimTime().toNanos();
-    boolean reclaimable = reclaimNanos > 0 && now - record.since() > reclaimNanos;
+    boolean reclaimable = reclaimNanos > 0 && now - record.stateChangedAt() > reclaimNanos;
     if (record.state() == NodeState.LEFT || (record.state() == NodeState.DEAD && reclaimable)) {
       var before = record.info().address();
       notifier.log(
@@ -211,7 +211,7 @@ final class Membership {
   private void accept(MemberRecord record, Alive message, @Nullable Runnable done, long now) {
     var before = record.state();
     var known = record.info();
-    boolean changed = !known.says(message);
+    boolean changed = !known.matches(message);
     suspicions.end(record.name());
     broadcasts.queue(record.name(), message, done);
     if (changed) {
@@ -227,7 +227,7 @@ final class Membership {
       rejoin.revived(record.name(), now);
       var older = table.otherMemberAt(message.address(), record.name());
       if (older != null && !context.isLocal(older)) {
-        table.probeSoon(older); // it may be gone
+        table.probeNext(older); // it may be gone
       }
     }
   }
@@ -397,7 +397,7 @@ final class Membership {
     table.setIncarnation(context.localRecord, incarnation);
     context.health.apply(1);
     context.output.count(Metric.REFUTATIONS, 1);
-    broadcasts.queue(context.localName, context.localRecord.info().alive(incarnation), null);
+    broadcasts.queue(context.localName, context.localRecord.info().toAlive(incarnation), null);
   }
 
   /** Removes dead and left records that are too old for gossip. */

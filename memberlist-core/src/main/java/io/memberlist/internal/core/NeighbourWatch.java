@@ -98,7 +98,7 @@ final class NeighbourWatch {
     long latest = now + MAX_AGE;
     watched.add(member.name());
     long id = context.acks.beginStream((result, end) -> ended(member, now, end));
-    var ping = context.ping(Ping.STAY, member.name());
+    var ping = context.ping(Ping.KEEP_OPEN_SEQ_NO, member.name());
     context.output.startStreamPing(id, member.address(), member.name(), ping, latest);
   }
 

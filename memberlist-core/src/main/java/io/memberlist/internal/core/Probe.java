@@ -8,7 +8,7 @@ import io.memberlist.internal.core.Output.StreamResult;
 import io.memberlist.internal.log.LogEvent;
 import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.table.MemberRecord;
-import io.memberlist.internal.table.MemberRecord.Observed;
+import io.memberlist.internal.table.MemberRecord.ProbeStats;
 import io.memberlist.internal.table.NodeInfo;
 import io.memberlist.internal.timing.TimerQueue;
 import io.memberlist.internal.wire.IndirectPing;
@@ -118,7 +118,7 @@ final class Probe implements AckHandlers.AckHandler {
   }
 
   private SendResult sendPing() {
-    prober.task.sent();
+    prober.task.onSend();
     if (alive || !context.options.buddy()) {
       return prober.broadcasts.send(target.address(), target.name(), ping);
     }
@@ -135,12 +135,12 @@ final class Probe implements AckHandlers.AckHandler {
     if (direct) {
       long rtt = Math.max(1, receivedNanos - start);
       if (member != null) {
-        observe(member, new Observed(rtt, receivedNanos, 0, false));
+        observe(member, new ProbeStats(rtt, receivedNanos, 0, false));
         tell(member, rtt, payload);
       }
       context.output.sample(Metric.PROBE_RTT, rtt);
     } else if (member != null) {
-      observe(member, member.observed().answered());
+      observe(member, member.probeStats().withLateAck());
     }
     if (pingsAfterRefusal > 0) {
       prober.crashes.answersThoughRefused(target.name());
@@ -150,17 +150,17 @@ final class Probe implements AckHandlers.AckHandler {
 
   private void tell(MemberRecord member, long rtt, byte @Nullable [] payload) {
     if (context.output.wantsPings()) {
-      var node = member.node(context.hooks::instant);
+      var node = member.toNode(context.hooks::instant);
       context.output.event(new MemberEvent.PingComplete(node, Duration.ofNanos(rtt), payload));
     }
   }
 
   /** Changes what is known of the member, and the gauge with it. */
-  private void observe(MemberRecord member, Observed observed) {
-    int before = context.table.streamOnly();
-    context.table.observe(member, observed);
-    if (context.table.streamOnly() != before) {
-      context.output.gauge(Metric.MEMBERS_STREAM_ONLY, context.table.streamOnly());
+  private void observe(MemberRecord member, ProbeStats observed) {
+    int before = context.table.numStreamOnly();
+    context.table.setProbeStats(member, observed);
+    if (context.table.numStreamOnly() != before) {
+      context.output.gauge(Metric.MEMBERS_STREAM_ONLY, context.table.numStreamOnly());
     }
   }
 
@@ -182,7 +182,7 @@ final class Probe implements AckHandlers.AckHandler {
   @Override
   public void expired(long now) {
     expired = true;
-    prober.task.step(this::conclude, now);
+    prober.task.runStep(this::conclude, now);
   }
 
   private void conclude(long now) {
@@ -225,7 +225,7 @@ final class Probe implements AckHandlers.AckHandler {
       expectedNacks++;
     }
     helpers.add(helper.name());
-    prober.task.sent();
+    prober.task.onSend();
     var request =
         new IndirectPing(
             ping.seqNo(),
@@ -263,7 +263,7 @@ final class Probe implements AckHandlers.AckHandler {
       return;
     }
     pingsAfterRefusal++;
-    prober.task.sent();
+    prober.task.onSend();
     prober.broadcasts.bare(target.address(), target.name(), false, ping);
     long pause = prober.timeoutNanos / 2 / PINGS_AFTER_REFUSAL;
     nextStep = prober.task.schedule(now + pause, this::pingAfterRefusal);
@@ -277,7 +277,7 @@ final class Probe implements AckHandlers.AckHandler {
     if (streamAnswered) {
       var member = current();
       if (member != null) {
-        observe(member, member.observed().failed(true));
+        observe(member, member.probeStats().withoutAck(true));
       }
       log(Level.WARN, "Reached " + target.name() + " over TCP but not over UDP; is UDP blocked?");
       end(Outcome.REACHED_BY_STREAM, now);
@@ -292,7 +292,7 @@ final class Probe implements AckHandlers.AckHandler {
     tell(Outcome.UNANSWERED, now);
     var member = current();
     if (member != null) {
-      observe(member, member.observed().failed(false));
+      observe(member, member.probeStats().withoutAck(false));
       context.output.log(
           new LogEvent(Level.INFO, "probe", "Suspecting " + target.name() + ": no ack")
               .with(

@@ -74,7 +74,7 @@ final class PromptRefutation {
         && accuser.isMember()
         && !context.isLocal(accuser)
         && first(accuser.name(), name, now)) {
-      var refutation = accused.info().alive(accused.incarnation());
+      var refutation = accused.info().toAlive(accused.incarnation());
       broadcasts.bare(source, accuser.name(), false, refutation);
     }
   }

@@ -424,15 +424,15 @@ public final class Protocol {
    * at their next one, as the loops of a blocked process do; timers and internal work go on.
    */
   public void holdSends() {
-    probing.hold();
-    gossiping.hold();
+    probing.blockSends();
+    gossiping.blockSends();
   }
 
   /** For simulations: all send calls return. */
   public void releaseSends(long now) {
     if (!stopped) {
-      probing.release(now);
-      gossiping.release(now);
+      probing.unblockSends(now);
+      gossiping.unblockSends(now);
       armTimers(now);
     }
   }

@@ -100,7 +100,7 @@ final class ProtocolContext {
 
   /** Whether another node is Alive or Suspect. */
   boolean knowsOthers() {
-    return table.members() > (left ? 0 : 1);
+    return table.numMembers() > (left ? 0 : 1);
   }
 
   /** The next incarnation, raised above {@code accused} if need be; u32, wraps. */

@@ -36,7 +36,7 @@ public final class ProtocolState {
 
   /** Number of Alive and Suspect records. */
   public int members() {
-    return table.members();
+    return table.numMembers();
   }
 
   /**

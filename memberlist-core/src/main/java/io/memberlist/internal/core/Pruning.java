@@ -37,9 +37,9 @@ final class Pruning {
     boolean tooOld = expired(context.localRecord, now);
     if (tooOld != selfTooOld) {
       selfTooOld = tooOld;
-      table.changed();
+      table.markChanged();
     }
-    if (table.members() == table.size()) {
+    if (table.numMembers() == table.size()) {
       return;
     }
     remove(
@@ -49,12 +49,13 @@ final class Pruning {
   }
 
   private boolean expired(MemberRecord record, long now) {
-    return !record.isMember() && now - record.since() > ageNanos;
+    return !record.isMember() && now - record.stateChangedAt() > ageNanos;
   }
 
   /** Removes records with their rumours, and tells the application. */
   void remove(List<MemberRecord> records) {
-    List<Node> nodes = records.stream().map(record -> record.node(context.hooks::instant)).toList();
+    List<Node> nodes =
+        records.stream().map(record -> record.toNode(context.hooks::instant)).toList();
     table.remove(records);
     for (var node : nodes) {
       broadcasts.drop(node.name());
@@ -77,7 +78,7 @@ final class Pruning {
     prune(now);
     table.records().stream()
         .filter(record -> !record.isMember() && !(selfTooOld && context.isLocal(record)))
-        .mapToLong(record -> record.since())
+        .mapToLong(record -> record.stateChangedAt())
         .reduce((one, other) -> one - other < 0 ? one : other)
         .ifPresent(this::arm);
   }

@@ -103,9 +103,9 @@ final class Rejoin {
     }
     lost.remove(record.name());
     lost.put(
-        record.name(), new Lost(record.peer(), record.node(context.hooks::instant), now, false));
-    context.table.changed();
-    mostRemembered = Math.max(mostRemembered, 2 * context.table.members());
+        record.name(), new Lost(record.peer(), record.toNode(context.hooks::instant), now, false));
+    context.table.markChanged();
+    mostRemembered = Math.max(mostRemembered, 2 * context.table.numMembers());
     for (Iterator<String> oldest = lost.keySet().iterator(); lost.size() > mostRemembered; ) {
       oldest.next();
       oldest.remove();
@@ -148,7 +148,7 @@ final class Rejoin {
   boolean forget(String name) {
     boolean known = lost.remove(name) != null;
     if (known) {
-      context.table.changed();
+      context.table.markChanged();
     }
     return known;
   }
@@ -167,7 +167,7 @@ final class Rejoin {
     }
     long forgetNanos = context.config.rejoin().forgetAfter().toNanos();
     if (lost.values().removeIf(entry -> now - entry.since > forgetNanos)) {
-      context.table.changed();
+      context.table.markChanged();
     }
     streamId =
         context.acks.beginStream(
@@ -175,7 +175,7 @@ final class Rejoin {
                 timer = context.timers.schedule(next - end > 0 ? next : end, this::round));
     var sought = sought();
     if (sought.isEmpty()
-        || context.random.nextDouble() * context.table.members() >= sought.size()) {
+        || context.random.nextDouble() * context.table.numMembers() >= sought.size()) {
       context.output.startRejoin(streamId, null, "");
     } else {
       var peer = sought.get(context.random.nextInt(sought.size())).peer;

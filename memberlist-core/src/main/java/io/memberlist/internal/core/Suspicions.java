@@ -2,7 +2,7 @@ package io.memberlist.internal.core;
 
 import io.memberlist.NodeState;
 import io.memberlist.internal.table.MemberTable;
-import io.memberlist.internal.table.MembershipView.Accused;
+import io.memberlist.internal.table.MembershipView.SuspicionView;
 import io.memberlist.internal.timing.Formulas;
 import io.memberlist.internal.timing.TimerQueue;
 import java.util.ArrayList;
@@ -62,7 +62,8 @@ final class Suspicions {
     }
 
     private long deadline() {
-      return start + Formulas.suspicionTime(confirmations(), wanted, minNanos, maxNanos);
+      return start
+          + Formulas.confirmedSuspicionTimeout(confirmations(), wanted, minNanos, maxNanos);
     }
   }
 
@@ -121,7 +122,7 @@ final class Suspicions {
   void end(String name) {
     var suspicion = suspicions.remove(name);
     if (suspicion != null) {
-      table.changed();
+      table.markChanged();
       disarm(suspicion);
     }
   }
@@ -162,16 +163,17 @@ final class Suspicions {
   }
 
   /** Accusers and deadlines as they are now. */
-  Map<String, Accused> snapshot() {
-    var snapshot = new HashMap<String, Accused>();
+  Map<String, SuspicionView> snapshot() {
+    var snapshot = new HashMap<String, SuspicionView>();
     suspicions.forEach(
         (name, suspicion) ->
-            snapshot.put(name, new Accused(List.copyOf(suspicion.accusers), suspicion.deadline())));
+            snapshot.put(
+                name, new SuspicionView(List.copyOf(suspicion.accusers), suspicion.deadline())));
     return snapshot;
   }
 
   private void arm(String name, Suspicion suspicion, long now) {
-    table.changed();
+    table.markChanged();
     long deadline = suspicion.deadline();
     long at = deadline - now > 0 ? deadline : now;
     if (suspicion.timer == null || suspicion.timer.at != at) {
@@ -189,7 +191,7 @@ final class Suspicions {
   private void expire(String name, long now) {
     var suspicion = suspicions.remove(name);
     if (suspicion != null) {
-      table.changed();
+      table.markChanged();
       verdict.expired(name, suspicion, now);
     }
   }

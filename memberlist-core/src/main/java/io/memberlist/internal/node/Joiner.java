@@ -236,7 +236,7 @@ public final class Joiner {
     return localNode
         .client
         .join(to)
-        .thenApply(meeting -> meeting.others() && !localNode.isOwn(to) && joined(to));
+        .thenApply(meeting -> meeting.knowsOthers() && !localNode.isOwn(to) && joined(to));
   }
 
   private boolean joined(Address to) {
@@ -295,8 +295,8 @@ public final class Joiner {
                 .join(to)
                 .thenApply(
                     meeting -> {
-                      news.compareAndSet(false, meeting.differ());
-                      return meeting.others();
+                      news.compareAndSet(false, meeting.membersDiffer());
+                      return meeting.knowsOthers();
                     });
     var run = new JoinRun(seeds::resolve, contact, runtime);
     addresses.forEach(run::addAddress);

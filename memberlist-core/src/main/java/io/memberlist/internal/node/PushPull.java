@@ -7,7 +7,7 @@ import io.memberlist.internal.core.Protocol;
 import io.memberlist.internal.guard.Guard;
 import io.memberlist.internal.net.IpAddress;
 import io.memberlist.internal.table.PushPullChecks;
-import io.memberlist.internal.table.PushPullChecks.Meeting;
+import io.memberlist.internal.table.PushPullChecks.StateComparison;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.internal.wire.RemoteState;
 import io.memberlist.metrics.Metric;
@@ -70,7 +70,7 @@ final class PushPull {
   }
 
   /** As {@link #merge}, for the answer to a join of this node; fails if its name is taken. */
-  CompletableFuture<Meeting> join(RemoteState received) {
+  CompletableFuture<StateComparison> join(RemoteState received) {
     return Async.call(
         () -> {
           var remote = accepted(received, true);
@@ -82,7 +82,7 @@ final class PushPull {
                       throw nameTaken(view.local().name(), namesake.get());
                     }
                     takeUserState(remote, true);
-                    return PushPullChecks.meeting(view, remote);
+                    return PushPullChecks.compare(view, remote);
                   });
         });
   }
@@ -105,15 +105,14 @@ final class PushPull {
 
   /** What a peer sent, if its versions fit and the merge delegate does not object. */
   private RemoteState accepted(RemoteState received, boolean join) {
-    var remote = PushPullChecks.prepare(received, localNode.config());
-    var mismatch = PushPullChecks.verify(runner.view(), remote);
+    var remote = PushPullChecks.sanitize(received, localNode.config());
+    var mismatch = PushPullChecks.verifyVersions(runner.view(), remote);
     if (mismatch != null) {
       throw new StreamFailedException("incompatible protocol version", mismatch, true);
     }
     if (join && mergeDelegate != null) {
       try {
-        mergeDelegate.notifyMerge(
-            PushPullChecks.mergeNodes(remote, runtime.instant(runtime.nanos())));
+        mergeDelegate.notifyMerge(PushPullChecks.toNodes(remote, runtime.instant(runtime.nanos())));
       } catch (Throwable e) {
         throw StreamFailedException.vetoed(e);
       } finally {

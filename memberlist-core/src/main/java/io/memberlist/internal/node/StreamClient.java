@@ -4,7 +4,7 @@ import io.memberlist.TrafficObserver.Kind;
 import io.memberlist.internal.codec.InboundFrame;
 import io.memberlist.internal.codec.StreamCodec;
 import io.memberlist.internal.node.NodeRuntime.Conversation;
-import io.memberlist.internal.table.PushPullChecks.Meeting;
+import io.memberlist.internal.table.PushPullChecks.StateComparison;
 import io.memberlist.internal.wire.MessageType;
 import io.memberlist.internal.wire.Ping;
 import io.memberlist.internal.wire.RemoteState;
@@ -43,7 +43,7 @@ final class StreamClient {
   }
 
   /** Asks a peer to be taken into its cluster. */
-  CompletableFuture<Meeting> join(Address to) {
+  CompletableFuture<StateComparison> join(Address to) {
     return pushPull(to, true, pushPull::join);
   }
 
@@ -129,7 +129,7 @@ final class StreamClient {
                   + Integer.toUnsignedString(ping.seqNo());
           throw StreamFailedException.notMemberlist(to, what, null);
         }
-        if (number == Ping.STAY) {
+        if (number == Ping.KEEP_OPEN_SEQ_NO) {
           awaitEnd(in);
         }
         return true;

@@ -217,7 +217,7 @@ final class StreamServer {
     if (ping.node().isEmpty() || ping.node().equals(localNode.config().name())) {
       measurements.count(Metric.MESSAGES_SENT_PROBE);
       send(stream, codec.encodeAck(new Ack(ping.seqNo(), null)));
-      if (ping.seqNo() == Ping.STAY && localNode.config().detection().crashEvidence()) {
+      if (ping.seqNo() == Ping.KEEP_OPEN_SEQ_NO && localNode.config().detection().crashEvidence()) {
         stream.stay();
       }
     } else {

@@ -17,22 +17,25 @@ public final class MemberRecord {
    * What probes of a member have shown.
    *
    * @param rttNanos round-trip time of the last direct ack, 0 if there was none
-   * @param lastAck when that came
+   * @param lastAckAt when that came
    * @param failedProbes in a row
    * @param streamOnly whether it answered the last one over the stream only
    */
-  public record Observed(long rttNanos, long lastAck, int failedProbes, boolean streamOnly) {
+  public record ProbeStats(long rttNanos, long lastAckAt, int failedProbes, boolean streamOnly) {
 
-    public static final Observed NOTHING = new Observed(0, 0, 0, false);
+    public static final ProbeStats NONE = new ProbeStats(0, 0, 0, false);
 
     /** An ack came late, or by way of another member. */
-    public Observed answered() {
-      return failedProbes == 0 && !streamOnly ? this : new Observed(rttNanos, lastAck, 0, false);
+    public ProbeStats withLateAck() {
+      return failedProbes == 0 && !streamOnly
+          ? this
+          : new ProbeStats(rttNanos, lastAckAt, 0, false);
     }
 
     /** No ack came at all, but perhaps an answer over the stream. */
-    public Observed failed(boolean streamAnswered) {
-      return new Observed(rttNanos, lastAck, streamAnswered ? 0 : failedProbes + 1, streamAnswered);
+    public ProbeStats withoutAck(boolean streamAnswered) {
+      return new ProbeStats(
+          rttNanos, lastAckAt, streamAnswered ? 0 : failedProbes + 1, streamAnswered);
     }
   }
 
@@ -41,30 +44,30 @@ public final class MemberRecord {
   int incarnation;
 
   /** When the state last changed. */
-  long since;
+  long stateChangedAt;
 
   /** When the member was last told that it counts as dead or left here. */
-  public long toldAt;
+  public long lastDeathNoticeAt;
 
-  Observed observed = Observed.NOTHING;
+  ProbeStats probeStats = ProbeStats.NONE;
 
   /** The burst of new members with which it may be dropped as forged; 0 for none. */
   public int burst;
 
   /** Another one with the same address, if there is an index of addresses. */
-  @Nullable MemberRecord sameAddress;
+  @Nullable MemberRecord nextWithSameAddress;
 
-  MemberRecord(NodeInfo info, long since) {
+  MemberRecord(NodeInfo info, long stateChangedAt) {
     this.info = info;
-    this.since = since;
+    this.stateChangedAt = stateChangedAt;
   }
 
   /** The record as it is now, for a view. */
   MemberRecord copy() {
-    var copy = new MemberRecord(info, since);
+    var copy = new MemberRecord(info, stateChangedAt);
     copy.state = state;
     copy.incarnation = incarnation;
-    copy.observed = observed;
+    copy.probeStats = probeStats;
     return copy;
   }
 
@@ -80,12 +83,12 @@ public final class MemberRecord {
     return incarnation;
   }
 
-  public long since() {
-    return since;
+  public long stateChangedAt() {
+    return stateChangedAt;
   }
 
-  public Observed observed() {
-    return observed;
+  public ProbeStats probeStats() {
+    return probeStats;
   }
 
   public String name() {
@@ -108,9 +111,9 @@ public final class MemberRecord {
   }
 
   /** The public record. */
-  public Node node(LongFunction<Instant> clock) {
-    long rtt = observed.rttNanos;
-    return info.node(
-        state, incarnation, clock.apply(since), rtt == 0 ? null : Duration.ofNanos(rtt));
+  public Node toNode(LongFunction<Instant> clock) {
+    long rtt = probeStats.rttNanos;
+    return info.toNode(
+        state, incarnation, clock.apply(stateChangedAt), rtt == 0 ? null : Duration.ofNanos(rtt));
   }
 }

@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class MemberSnapshot extends AbstractList<Node> implements RandomAccess {
 
-  private final Object edition;
+  private final Object membershipToken;
   private final Supplier<List<Node>> source;
   private volatile @Nullable List<Node> nodes;
 
   /** Lists with the same edition must have equal nodes in the same order. */
-  MemberSnapshot(Object edition, Supplier<List<Node>> source) {
-    this.edition = edition;
+  MemberSnapshot(Object membershipToken, Supplier<List<Node>> source) {
+    this.membershipToken = membershipToken;
     this.source = source;
   }
 
@@ -53,7 +53,8 @@ final class MemberSnapshot extends AbstractList<Node> implements RandomAccess {
 
   @Override
   public boolean equals(@Nullable Object other) {
-    return (other instanceof MemberSnapshot that && edition == that.edition) || super.equals(other);
+    return (other instanceof MemberSnapshot that && membershipToken == that.membershipToken)
+        || super.equals(other);
   }
 
   @Override

@@ -1,7 +1,7 @@
 package io.memberlist.internal.table;
 
 import io.memberlist.NodeState;
-import io.memberlist.internal.table.MemberRecord.Observed;
+import io.memberlist.internal.table.MemberRecord.ProbeStats;
 import io.memberlist.internal.wire.NodeAddress;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,20 +16,20 @@ import org.jspecify.annotations.Nullable;
 /** All records, in the order in which members are probed. */
 public final class MemberTable {
 
-  private static final long NEVER = Long.MAX_VALUE / 4;
+  private static final long LONG_AGO = Long.MAX_VALUE / 4;
 
   private final RandomGenerator random;
   private final Map<String, MemberRecord> byName = new HashMap<>();
-  private final List<MemberRecord> order = new ArrayList<>();
+  private final List<MemberRecord> probeOrder = new ArrayList<>();
   private final int[] counts = new int[NodeState.values().length];
 
   /** Others with the same address follow the record; null until somebody asks. */
   private @Nullable Map<NodeAddress, MemberRecord> byAddress;
 
   private int nextToProbe;
-  private int streamOnly;
+  private int numStreamOnly;
   private long version;
-  private @Nullable Object edition;
+  private @Nullable Object membershipToken;
 
   public MemberTable(RandomGenerator random) {
     this.random = random;
@@ -37,7 +37,7 @@ public final class MemberTable {
 
   /** Number of records. */
   public int size() {
-    return order.size();
+    return probeOrder.size();
   }
 
   /** Number of records in a state. */
@@ -46,13 +46,13 @@ public final class MemberTable {
   }
 
   /** Number of Alive and Suspect records. */
-  public int members() {
+  public int numMembers() {
     return count(NodeState.ALIVE) + count(NodeState.SUSPECT);
   }
 
   /** Number of members whose last probe only the stream answered. */
-  public int streamOnly() {
-    return streamOnly;
+  public int numStreamOnly() {
+    return numStreamOnly;
   }
 
   /** The record of that name, null if it is unknown. */
@@ -62,19 +62,19 @@ public final class MemberTable {
 
   /** All records; not to be changed. */
   public List<MemberRecord> records() {
-    return order;
+    return probeOrder;
   }
 
   /** Adds a Dead record with incarnation 0 at a random position. */
   public MemberRecord add(NodeInfo info, long now) {
-    changed();
-    var record = new MemberRecord(info, now - NEVER);
+    markChanged();
+    var record = new MemberRecord(info, now - LONG_AGO);
     byName.put(info.name(), record);
-    order.add(record);
+    probeOrder.add(record);
     counts[record.state.ordinal()]++;
-    int last = order.size() - 1;
+    int last = probeOrder.size() - 1;
     if (last > 0) {
-      Collections.swap(order, last, random.nextInt(last));
+      Collections.swap(probeOrder, last, random.nextInt(last));
     }
     if (byAddress != null) {
       index(record, byAddress);
@@ -86,59 +86,59 @@ public final class MemberTable {
     if (records.isEmpty()) {
       return;
     }
-    changed();
+    markChanged();
     for (var record : records) {
-      observe(record, Observed.NOTHING);
+      setProbeStats(record, ProbeStats.NONE);
       counts[record.state.ordinal()]--;
       byName.remove(record.name());
     }
-    order.removeIf(record -> !byName.containsKey(record.name()));
+    probeOrder.removeIf(record -> !byName.containsKey(record.name()));
     byAddress = null;
   }
 
   /** Replaces what the node announces; of another address nothing was observed yet. */
   public void setInfo(MemberRecord record, NodeInfo info) {
-    changed();
+    markChanged();
     boolean moved = !record.info.address().equals(info.address());
     record.info = info;
     if (moved) {
       byAddress = null;
-      observe(record, Observed.NOTHING);
+      setProbeStats(record, ProbeStats.NONE);
     }
   }
 
   public void setIncarnation(MemberRecord record, int incarnation) {
-    changed();
+    markChanged();
     record.incarnation = incarnation;
   }
 
   /** Sets the state and the instant of its change. */
   public void setState(MemberRecord record, NodeState state, long now) {
-    changed();
+    markChanged();
     counts[record.state.ordinal()]--;
     counts[state.ordinal()]++;
     record.state = state;
-    record.since = now;
-    record.toldAt = now - NEVER;
-    if (state.deadOrLeft() && record.observed.streamOnly()) {
-      observe(record, record.observed.answered());
+    record.stateChangedAt = now;
+    record.lastDeathNoticeAt = now - LONG_AGO;
+    if (state.deadOrLeft() && record.probeStats.streamOnly()) {
+      setProbeStats(record, record.probeStats.withLateAck());
     }
   }
 
   /** Replaces what probes have shown. */
-  public void observe(MemberRecord record, Observed observed) {
-    if (observed != record.observed) {
+  public void setProbeStats(MemberRecord record, ProbeStats stats) {
+    if (stats != record.probeStats) {
       version++;
-      streamOnly += (observed.streamOnly() ? 1 : 0) - (record.observed.streamOnly() ? 1 : 0);
-      record.observed = observed;
+      numStreamOnly += (stats.streamOnly() ? 1 : 0) - (record.probeStats.streamOnly() ? 1 : 0);
+      record.probeStats = stats;
     }
   }
 
   /** An Alive or Suspect record with this address under another name; null if there is none. */
   public @Nullable MemberRecord otherMemberAt(NodeAddress address, String name) {
-    for (var at = firstAt(address); at != null; at = at.sameAddress) {
-      if (at.isMember() && !at.name().equals(name)) {
-        return at;
+    for (var record = firstAt(address); record != null; record = record.nextWithSameAddress) {
+      if (record.isMember() && !record.name().equals(name)) {
+        return record;
       }
     }
     return null;
@@ -149,16 +149,16 @@ public final class MemberTable {
    * the one whose state is best; null if there is none.
    */
   public @Nullable MemberRecord senderAt(NodeAddress source) {
-    var best = best(firstAt(source), null);
-    return source.ip().length == 4 ? best(firstAt(source.mapped()), best) : best;
+    var best = mostAlive(firstAt(source), null);
+    return source.ip().length == 4 ? mostAlive(firstAt(source.mapped()), best) : best;
   }
 
-  private static @Nullable MemberRecord best(
+  private static @Nullable MemberRecord mostAlive(
       @Nullable MemberRecord first, @Nullable MemberRecord other) {
     var best = other;
-    for (var at = first; at != null; at = at.sameAddress) {
-      if (best == null || at.state.compareTo(best.state) < 0) {
-        best = at;
+    for (var record = first; record != null; record = record.nextWithSameAddress) {
+      if (best == null || record.state.compareTo(best.state) < 0) {
+        best = record;
       }
     }
     return best;
@@ -168,7 +168,7 @@ public final class MemberTable {
     var index = byAddress;
     if (index == null) {
       index = new HashMap<>();
-      for (var record : order) {
+      for (var record : probeOrder) {
         index(record, index);
       }
       byAddress = index;
@@ -177,14 +177,14 @@ public final class MemberTable {
   }
 
   private static void index(MemberRecord record, Map<NodeAddress, MemberRecord> index) {
-    record.sameAddress = index.put(record.info.address(), record);
+    record.nextWithSameAddress = index.put(record.info.address(), record);
   }
 
   /** The next of this round that is wanted; null at its end. */
-  public @Nullable MemberRecord nextToProbe(Predicate<MemberRecord> wanted) {
-    while (nextToProbe < order.size()) {
-      var record = order.get(nextToProbe++);
-      if (wanted.test(record)) {
+  public @Nullable MemberRecord nextToProbe(Predicate<MemberRecord> filter) {
+    while (nextToProbe < probeOrder.size()) {
+      var record = probeOrder.get(nextToProbe++);
+      if (filter.test(record)) {
         return record;
       }
     }
@@ -193,7 +193,7 @@ public final class MemberTable {
 
   /** A new round, in another order. */
   public void beginRound() {
-    if (order.size() > 2) {
+    if (probeOrder.size() > 2) {
       shuffle();
     }
     nextToProbe = 0;
@@ -201,40 +201,40 @@ public final class MemberTable {
 
   /** Shuffles uniformly. */
   void shuffle() {
-    changed();
-    for (int i = order.size() - 1; i > 0; i--) {
-      Collections.swap(order, i, random.nextInt(i + 1));
+    markChanged();
+    for (int i = probeOrder.size() - 1; i > 0; i--) {
+      Collections.swap(probeOrder, i, random.nextInt(i + 1));
     }
   }
 
   /** Lets a member be probed next, and nobody else be left out or probed twice. */
-  public void probeSoon(MemberRecord record) {
-    changed();
-    nextToProbe = Math.min(nextToProbe, order.size());
-    int from = order.indexOf(record);
-    order.remove(from);
+  public void probeNext(MemberRecord record) {
+    markChanged();
+    nextToProbe = Math.min(nextToProbe, probeOrder.size());
+    int from = probeOrder.indexOf(record);
+    probeOrder.remove(from);
     if (from < nextToProbe) {
       nextToProbe--;
     }
-    order.add(nextToProbe, record);
+    probeOrder.add(nextToProbe, record);
   }
 
   /** Up to {@code k} distinct records that are wanted, at random. */
-  public List<MemberRecord> random(int k, Predicate<MemberRecord> wanted) {
+  public List<MemberRecord> random(int k, Predicate<MemberRecord> filter) {
     var found = new ArrayList<MemberRecord>();
-    if (order.size() < 3L * k) {
-      var rest = new ArrayList<>(order);
+    if (probeOrder.size() < 3L * k) {
+      var rest = new ArrayList<>(probeOrder);
       for (int left = rest.size(); left > 0 && found.size() < k; left--) {
         int drawn = random.nextInt(left);
         var record = rest.set(drawn, rest.get(left - 1));
-        if (wanted.test(record)) {
+        if (filter.test(record)) {
           found.add(record);
         }
       }
     } else {
-      for (long tries = 3L * order.size(); tries > 0 && found.size() < k; tries--) {
-        var record = order.get(random.nextInt(order.size()));
-        if (wanted.test(record) && !found.contains(record)) {
+      for (long tries = 3L * probeOrder.size(); tries > 0 && found.size() < k; tries--) {
+        var record = probeOrder.get(random.nextInt(probeOrder.size()));
+        if (filter.test(record) && !found.contains(record)) {
           found.add(record);
         }
       }
@@ -243,17 +243,17 @@ public final class MemberTable {
   }
 
   /** A view would show something else from now on. */
-  public void changed() {
+  public void markChanged() {
     version++;
-    edition = null;
+    membershipToken = null;
   }
 
   /** The same object for as long as only the results of probes change. */
-  Object edition() {
-    if (edition == null) {
-      edition = new Object();
+  Object membershipToken() {
+    if (membershipToken == null) {
+      membershipToken = new Object();
     }
-    return edition;
+    return membershipToken;
   }
 
   /** Grows with every change that a view would show. */

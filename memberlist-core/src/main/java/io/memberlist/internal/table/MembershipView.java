@@ -27,15 +27,15 @@ public final class MembershipView {
    * @param accusers in order of their accusations
    * @param deadline when the accused will be declared dead
    */
-  public record Accused(List<String> accusers, long deadline) {}
+  public record SuspicionView(List<String> accusers, long deadline) {}
 
-  private static final byte[] ZERO_VERSIONS = new byte[NodeInfo.VERSIONS];
+  private static final byte[] ZERO_VERSIONS = new byte[NodeInfo.VERSIONS_LENGTH];
 
   private final List<MemberRecord> records;
-  private final Map<String, Accused> accused;
+  private final Map<String, SuspicionView> suspicions;
   private final @Nullable List<Node> missing;
-  private final String self;
-  private final boolean selfTooOld;
+  private final String localName;
+  private final boolean localRecordExpired;
   private final int healthScore;
   private final int numMembers;
   private final int othersAlive;
@@ -47,27 +47,27 @@ public final class MembershipView {
    * Copies the records of a table.
    *
    * @param missing members that are remembered beyond their records; null if none can be
-   * @param selfTooOld whether the own record is not to be sent any more
+   * @param localRecordExpired whether the own record is not to be sent any more
    */
   public MembershipView(
       MemberTable table,
-      Map<String, Accused> accused,
+      Map<String, SuspicionView> suspicions,
       @Nullable List<Node> missing,
-      String self,
-      boolean selfTooOld,
+      String localName,
+      boolean localRecordExpired,
       int healthScore,
       LongFunction<Instant> clock) {
     this.records = table.records().stream().map(MemberRecord::copy).toList();
-    this.accused = accused;
+    this.suspicions = suspicions;
     this.missing = missing;
-    this.self = self;
-    this.selfTooOld = selfTooOld;
+    this.localName = localName;
+    this.localRecordExpired = localRecordExpired;
     this.healthScore = healthScore;
     this.clock = clock;
-    var own = table.find(self);
-    numMembers = table.members();
-    othersAlive = own != null && own.isMember() ? numMembers - 1 : numMembers;
-    this.members = new MemberSnapshot(table.edition(), () -> nodes(MemberRecord::isMember));
+    var local = table.find(localName);
+    numMembers = table.numMembers();
+    othersAlive = local != null && local.isMember() ? numMembers - 1 : numMembers;
+    this.members = new MemberSnapshot(table.membershipToken(), () -> nodes(MemberRecord::isMember));
   }
 
   /** A view of nothing. */
@@ -91,10 +91,10 @@ public final class MembershipView {
     return list;
   }
 
-  private List<Node> nodes(Predicate<MemberRecord> wanted) {
+  private List<Node> nodes(Predicate<MemberRecord> filter) {
     return records.stream()
-        .filter(wanted)
-        .map(record -> record.node(clock))
+        .filter(filter)
+        .map(record -> record.toNode(clock))
         .collect(toUnmodifiableList());
   }
 
@@ -115,7 +115,7 @@ public final class MembershipView {
 
   /** The record of that name. */
   public Optional<Node> node(String name) {
-    return find(name).map(record -> record.node(clock));
+    return find(name).map(record -> record.toNode(clock));
   }
 
   private Optional<MemberRecord> find(String name) {
@@ -128,13 +128,13 @@ public final class MembershipView {
   }
 
   private NodeDetails details(MemberRecord record) {
-    var suspicion = accused.get(record.name());
-    var observed = record.observed;
+    var suspicion = suspicions.get(record.name());
+    var stats = record.probeStats;
     return new NodeDetails(
-        record.node(clock),
-        observed.rttNanos() == 0 ? null : clock.apply(observed.lastAck()),
-        observed.failedProbes(),
-        observed.streamOnly(),
+        record.toNode(clock),
+        stats.rttNanos() == 0 ? null : clock.apply(stats.lastAckAt()),
+        stats.failedProbes(),
+        stats.streamOnly(),
         suspicion == null ? List.of() : suspicion.accusers(),
         suspicion == null ? null : clock.apply(suspicion.deadline()));
   }
@@ -145,7 +145,7 @@ public final class MembershipView {
    * @throws IllegalStateException in a view of nothing
    */
   public Node local() {
-    return node(self).orElseThrow(() -> new IllegalStateException("there is no own node"));
+    return node(localName).orElseThrow(() -> new IllegalStateException("there is no own node"));
   }
 
   /** Local health, 0 is healthy. */
@@ -156,12 +156,12 @@ public final class MembershipView {
   /** Records for a push/pull. */
   public List<PushNodeState> records() {
     return records.stream()
-        .filter(record -> !selfTooOld || !record.name().equals(self))
-        .map(MembershipView::record)
+        .filter(record -> !localRecordExpired || !record.name().equals(localName))
+        .map(MembershipView::toPushNodeState)
         .toList();
   }
 
-  private static PushNodeState record(MemberRecord record) {
+  private static PushNodeState toPushNodeState(MemberRecord record) {
     var info = record.info;
     var versions = info.versions().length == 0 ? ZERO_VERSIONS : info.versions();
     int state = record.state.ordinal();

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record NodeInfo(String name, NodeAddress address, byte @Nullable [] meta, byte[] versions) {
 
-  public static final int VERSIONS = 6;
+  public static final int VERSIONS_LENGTH = 6;
 
   private static final byte[] NO_VERSIONS = new byte[0];
   private static final byte[] NO_META = new byte[0];
@@ -34,7 +34,7 @@ public record NodeInfo(String name, NodeAddress address, byte @Nullable [] meta,
   }
 
   /** Whether an alive message says nothing else, apart from versions that it may leave out. */
-  public boolean says(Alive message) {
+  public boolean matches(Alive message) {
     return address.equals(message.address())
         && Arrays.equals(meta, message.meta())
         && Arrays.equals(versions, versions(message.versions(), versions));
@@ -51,10 +51,12 @@ public record NodeInfo(String name, NodeAddress address, byte @Nullable [] meta,
   }
 
   private static byte[] versions(byte[] announced, byte[] otherwise) {
-    if (announced.length < VERSIONS) {
+    if (announced.length < VERSIONS_LENGTH) {
       return otherwise;
     }
-    return announced.length == VERSIONS ? announced : Arrays.copyOf(announced, VERSIONS);
+    return announced.length == VERSIONS_LENGTH
+        ? announced
+        : Arrays.copyOf(announced, VERSIONS_LENGTH);
   }
 
   /** Whether the application would see the same: absent and empty metadata are equal. */
@@ -63,12 +65,12 @@ public record NodeInfo(String name, NodeAddress address, byte @Nullable [] meta,
   }
 
   /** The announcement with an incarnation. */
-  public Alive alive(int incarnation) {
+  public Alive toAlive(int incarnation) {
     return new Alive(incarnation, name, address, meta, versions);
   }
 
   /** The public record. */
-  public Node node(
+  public Node toNode(
       NodeState state, int incarnation, Instant stateChange, @Nullable Duration lastRtt) {
     return new Node(
         name,
@@ -84,7 +86,7 @@ public record NodeInfo(String name, NodeAddress address, byte @Nullable [] meta,
 
   /** Versions as applications see them: all 0 if there are fewer than 6 bytes. */
   static Node.Versions publicVersions(byte[] versions) {
-    return versions.length < VERSIONS
+    return versions.length < VERSIONS_LENGTH
         ? Node.Versions.NONE
         : new Node.Versions(
             versions[0] & 255,
@@ -97,7 +99,7 @@ public record NodeInfo(String name, NodeAddress address, byte @Nullable [] meta,
 
   /** Highest protocol version that it understands; 0 if that is unknown. */
   public int pMax() {
-    return versions.length < VERSIONS ? 0 : versions[1] & 255;
+    return versions.length < VERSIONS_LENGTH ? 0 : versions[1] & 255;
   }
 
   public boolean answersStreamPings() {

@@ -23,7 +23,7 @@ public final class PushPullChecks {
   private PushPullChecks() {}
 
   /** Port fix-up, and drops records whose address cannot be used where it would be needed. */
-  public static RemoteState prepare(RemoteState remote, Config config) {
+  public static RemoteState sanitize(RemoteState remote, Config config) {
     int version = config.protocolVersion();
     int port = config.bindPort();
     List<PushNodeState> usable = new ArrayList<>(remote.nodes().size());
@@ -56,11 +56,11 @@ public final class PushPullChecks {
   }
 
   /** Compatibility check of both sides' records; null if compatible, else what does not fit. */
-  public static @Nullable ProtocolMismatchException verify(
+  public static @Nullable ProtocolMismatchException verifyVersions(
       MembershipView view, RemoteState remote) {
     List<PushNodeState> local = view.records();
-    Range protocol = new Range(0);
-    Range delegate = new Range(3);
+    VersionRange protocol = new VersionRange(0);
+    VersionRange delegate = new VersionRange(3);
     for (PushNodeState node : remote.nodes()) {
       if (state(node) == NodeState.ALIVE && node.versions().length >= 5) {
         protocol.narrow(node.versions());
@@ -73,12 +73,12 @@ public final class PushPullChecks {
         delegate.narrow(node.versions());
       }
     }
-    var mismatch = misfit(remote.nodes(), protocol, delegate);
-    return mismatch != null ? mismatch : misfit(local, protocol, delegate);
+    var mismatch = findMismatch(remote.nodes(), protocol, delegate);
+    return mismatch != null ? mismatch : findMismatch(local, protocol, delegate);
   }
 
-  private static @Nullable ProtocolMismatchException misfit(
-      List<PushNodeState> nodes, Range protocol, Range delegate) {
+  private static @Nullable ProtocolMismatchException findMismatch(
+      List<PushNodeState> nodes, VersionRange protocol, VersionRange delegate) {
     for (PushNodeState node : nodes) {
       if (!protocol.contains(node.versions())) {
         return protocol.mismatch(node, false);
@@ -93,21 +93,21 @@ public final class PushPullChecks {
   /**
    * What a peer's records show of it, beside those that this node has.
    *
-   * @param others whether it knows anybody but this node; if not, this node has answered itself, by
-   *     way of an address that leads back to it
-   * @param differ whether the two do not agree about who is alive
+   * @param knowsOthers whether it knows anybody but this node; if not, this node has answered
+   *     itself, by way of an address that leads back to it
+   * @param membersDiffer whether the two do not agree about who is alive
    */
-  public record Meeting(boolean others, boolean differ) {}
+  public record StateComparison(boolean knowsOthers, boolean membersDiffer) {}
 
   /** Compares a peer's records with the own ones. */
-  public static Meeting meeting(MembershipView view, RemoteState remote) {
-    Set<String> theirs = alive(remote.nodes());
-    Set<String> ours = alive(view.records());
+  public static StateComparison compare(MembershipView view, RemoteState remote) {
+    Set<String> theirs = memberNames(remote.nodes());
+    Set<String> ours = memberNames(view.records());
     boolean alone = theirs.size() == 1 && theirs.equals(ours);
-    return new Meeting(!alone, !theirs.equals(ours));
+    return new StateComparison(!alone, !theirs.equals(ours));
   }
 
-  private static Set<String> alive(List<PushNodeState> nodes) {
+  private static Set<String> memberNames(List<PushNodeState> nodes) {
     Set<String> names = new HashSet<>();
     for (PushNodeState node : nodes) {
       NodeState state = state(node);
@@ -119,13 +119,13 @@ public final class PushPullChecks {
   }
 
   /** All remote records as the merge delegate sees them; those of an unknown state are left out. */
-  public static List<Node> mergeNodes(RemoteState remote, Instant now) {
+  public static List<Node> toNodes(RemoteState remote, Instant now) {
     List<Node> nodes = new ArrayList<>(remote.nodes().size());
     for (PushNodeState node : remote.nodes()) {
       NodeState state = state(node);
       if (state != null) {
         NodeInfo info = new NodeInfo(node.name(), node.address(), node.meta(), node.versions());
-        nodes.add(info.node(state, node.incarnation(), now, null));
+        nodes.add(info.toNode(state, node.incarnation(), now, null));
       }
     }
     return nodes;
@@ -135,12 +135,12 @@ public final class PushPullChecks {
    * Versions that all of some nodes understand; of a vector, three bytes from an offset on are
    * looked at.
    */
-  private static final class Range {
+  private static final class VersionRange {
     private final int offset;
     private int min;
     private int max = 255;
 
-    Range(int offset) {
+    VersionRange(int offset) {
       this.offset = offset;
     }
 
@@ -159,7 +159,7 @@ public final class PushPullChecks {
     }
 
     private int current(byte[] versions) {
-      return versions.length < NodeInfo.VERSIONS ? 0 : versions[offset + 2] & 255;
+      return versions.length < NodeInfo.VERSIONS_LENGTH ? 0 : versions[offset + 2] & 255;
     }
   }
 }

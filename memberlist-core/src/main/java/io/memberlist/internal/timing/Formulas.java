@@ -26,17 +26,18 @@ public final class Formulas {
    * every confirmation, in whole milliseconds.
    *
    * @param confirmations 0 up
-   * @param wanted confirmations for the minimum; below 1 the minimum applies at once
+   * @param expected confirmations for the minimum; below 1 the minimum applies at once
    */
-  public static long suspicionTime(int confirmations, int wanted, long minNanos, long maxNanos) {
-    if (wanted < 1) {
+  public static long confirmedSuspicionTimeout(
+      int confirmations, int expected, long minNanos, long maxNanos) {
+    if (expected < 1) {
       return minNanos;
     }
     if (confirmations == 0) {
       return maxNanos;
     }
-    double share = Math.log(confirmations + 1.0) / Math.log(wanted + 1.0);
-    double seconds = maxNanos / 1e9 - share * (maxNanos - minNanos) / 1e9;
+    double fraction = Math.log(confirmations + 1.0) / Math.log(expected + 1.0);
+    double seconds = maxNanos / 1e9 - fraction * (maxNanos - minNanos) / 1e9;
     long millis = (long) Math.floor(1000 * seconds);
     return Math.max(millis * 1_000_000, minNanos);
   }
@@ -51,8 +52,8 @@ public final class Formulas {
 
   /** The first instant after {@code now} that is a whole number of intervals after the origin. */
   public static long nextTick(long origin, long intervalNanos, long now) {
-    long since = now - origin;
-    return since < 0 ? origin : origin + (since / intervalNanos + 1) * intervalNanos;
+    long elapsed = now - origin;
+    return elapsed < 0 ? origin : origin + (elapsed / intervalNanos + 1) * intervalNanos;
   }
 
   /** Interval between periodic push/pulls: stretched by one for each doubling beyond 32 nodes. */

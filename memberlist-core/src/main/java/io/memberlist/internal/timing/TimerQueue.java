@@ -15,21 +15,21 @@ public final class TimerQueue {
   /** A deadline that was set. */
   public static final class Timer implements Comparable<Timer> {
     public final long at;
-    private final long number;
+    private final long sequence;
 
     /** Null once it has fired or was cancelled. */
     private @Nullable Action action;
 
-    private Timer(long at, long number, Action action) {
+    private Timer(long at, long sequence, Action action) {
       this.at = at;
-      this.number = number;
+      this.sequence = sequence;
       this.action = action;
     }
 
     /** By difference, as all instants of the monotonic clock. */
     @Override
     public int compareTo(Timer other) {
-      return at != other.at ? Long.signum(at - other.at) : Long.compare(number, other.number);
+      return at != other.at ? Long.signum(at - other.at) : Long.compare(sequence, other.sequence);
     }
   }
 
@@ -37,14 +37,14 @@ public final class TimerQueue {
   private final PriorityQueue<Timer> timers = new PriorityQueue<>();
 
   private long nextDeadline = Long.MAX_VALUE;
-  private long created;
-  private int waiting;
+  private long nextSequence;
+  private int pending;
 
   /** Fires {@code action} once, when {@link #fireDue} is called at or after {@code at}. */
   public Timer schedule(long at, Action action) {
-    var timer = new Timer(at, created++, action);
+    var timer = new Timer(at, nextSequence++, action);
     timers.add(timer);
-    waiting++;
+    pending++;
     nextDeadline = timers.element().at;
     return timer;
   }
@@ -53,7 +53,7 @@ public final class TimerQueue {
   public void cancel(Timer timer) {
     if (timer.action != null) {
       timer.action = null;
-      waiting--;
+      pending--;
       while (!timers.isEmpty() && timers.peek().action == null) {
         timers.poll();
       }
@@ -82,13 +82,13 @@ public final class TimerQueue {
 
   /** Number of deadlines that are still to come. */
   public int size() {
-    return waiting;
+    return pending;
   }
 
   public void clear() {
     timers.forEach(timer -> timer.action = null);
     timers.clear();
-    waiting = 0;
+    pending = 0;
     nextDeadline = Long.MAX_VALUE;
   }
 }

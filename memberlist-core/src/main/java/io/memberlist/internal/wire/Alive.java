@@ -23,7 +23,7 @@ public record Alive(
   }
 
   /** The same announcement with another address. */
-  public Alive at(NodeAddress other) {
+  public Alive withAddress(NodeAddress other) {
     return other == address ? this : new Alive(incarnation, node, other, meta, versions);
   }
 

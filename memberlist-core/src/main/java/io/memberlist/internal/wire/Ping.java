@@ -16,7 +16,7 @@ public record Ping(int seqNo, String node, @Nullable NodeAddress source, String 
    * The number of a ping over a stream that the other side may leave open afterwards, until one of
    * the two processes ends.
    */
-  public static final int STAY = 0;
+  public static final int KEEP_OPEN_SEQ_NO = 0;
 
   public static final Body BODY =
       Body.of("u32 SeqNo", "text Node", "bytes? SourceAddr", "u16? SourcePort", "text? SourceNode");

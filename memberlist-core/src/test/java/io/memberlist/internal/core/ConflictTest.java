@@ -154,7 +154,8 @@ class ConflictTest {
   @Test
   void observationsOfTheOldAddressAreForgotten() {
     introduce(node);
-    node.table.observe(node.record("test"), new MemberRecord.Observed(5, node.now, 0, false));
+    node.table.setProbeStats(
+        node.record("test"), new MemberRecord.ProbeStats(5, node.now, 0, false));
     node.learns(new Dead(1, "test", "test"));
 
     node.learns(alive("test", 2, NEW, null));

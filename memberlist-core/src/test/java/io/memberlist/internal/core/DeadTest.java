@@ -6,7 +6,7 @@ import static io.memberlist.internal.core.MembershipFixture.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.NodeState;
-import io.memberlist.internal.table.MemberRecord.Observed;
+import io.memberlist.internal.table.MemberRecord.ProbeStats;
 import io.memberlist.internal.wire.Dead;
 import io.memberlist.internal.wire.Suspect;
 import io.memberlist.metrics.Metric;
@@ -187,7 +187,7 @@ class DeadTest {
 
   @Test
   void membersReachedByStreamOnlyAreCountedDownWhenTheyDie() {
-    node.table.observe(node.record("test"), Observed.NOTHING.failed(true));
+    node.table.setProbeStats(node.record("test"), ProbeStats.NONE.withoutAck(true));
     node.output.gauge(Metric.MEMBERS_STREAM_ONLY, 1);
 
     node.learns(new Dead(1, "test", "x"));

@@ -183,7 +183,7 @@ final class MembershipFixture {
 
   /** How long ago the state changed. */
   Duration age(String name) {
-    return Duration.ofNanos(now - record(name).since());
+    return Duration.ofNanos(now - record(name).stateChangedAt());
   }
 
   NodeInfo info(String name) {

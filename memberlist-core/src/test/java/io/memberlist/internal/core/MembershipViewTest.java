@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
 import io.memberlist.internal.table.MemberRecord;
-import io.memberlist.internal.table.MemberRecord.Observed;
+import io.memberlist.internal.table.MemberRecord.ProbeStats;
 import io.memberlist.internal.table.MembershipView;
 import io.memberlist.internal.table.NodeInfo;
 import io.memberlist.internal.wire.Alive;
@@ -94,9 +94,9 @@ class MembershipViewTest {
 
   @Test
   void detailsShowWhatWasObserved() {
-    var acked = new Observed(1_500_000, node.now, 0, false);
-    node.table.observe(node.record("alive"), acked.failed(false).failed(false));
-    node.table.observe(node.record("left"), Observed.NOTHING.failed(true));
+    var acked = new ProbeStats(1_500_000, node.now, 0, false);
+    node.table.setProbeStats(node.record("alive"), acked.withoutAck(false).withoutAck(false));
+    node.table.setProbeStats(node.record("left"), ProbeStats.NONE.withoutAck(true));
 
     var view = node.membership.view();
     var details = view.details("alive").orElseThrow();
@@ -198,7 +198,7 @@ class MembershipViewTest {
   void listsOfMembersAreEqualUntilMoreThanAProbeResultChanges() {
     var record = node.table.find("alive");
     var first = node.membership.view().members();
-    node.table.observe(record, new MemberRecord.Observed(7, node.now, 0, false));
+    node.table.setProbeStats(record, new MemberRecord.ProbeStats(7, node.now, 0, false));
     assertThat(node.membership.view().members())
         .isEqualTo(first)
         .hasSameHashCodeAs(List.copyOf(first));

@@ -37,7 +37,7 @@ class NeighbourWatchTest {
 
   private static List<String> watched(ProtocolFixture node) {
     return node.output.streamPings.stream()
-        .filter(stream -> stream.ping().seqNo() == Ping.STAY)
+        .filter(stream -> stream.ping().seqNo() == Ping.KEEP_OPEN_SEQ_NO)
         .map(RecordingOutput.StreamPing::peerName)
         .toList();
   }

@@ -67,7 +67,8 @@ class PushPullChecksTest {
     for (int i = 0; i < records.length; i++) {
       records[i] = record("remote" + i, NodeState.ALIVE, remote.get(i));
     }
-    return PushPullChecks.verify(view(local.toArray(byte[][]::new)), remote(records)) == null;
+    return PushPullChecks.verifyVersions(view(local.toArray(byte[][]::new)), remote(records))
+        == null;
   }
 
   @ParameterizedTest
@@ -90,7 +91,7 @@ class PushPullChecksTest {
   @Test
   void mismatchTellsWhoDoesNotFit() {
     var mismatch =
-        PushPullChecks.verify(
+        PushPullChecks.verifyVersions(
             view(VERSIONS),
             remote(
                 record("a", NodeState.ALIVE, VERSIONS),
@@ -103,7 +104,7 @@ class PushPullChecksTest {
   @Test
   void delegateMismatchIsToldApart() {
     var mismatch =
-        PushPullChecks.verify(
+        PushPullChecks.verifyVersions(
             view(VERSIONS), remote(record("a", NodeState.DEAD, new byte[] {1, 5, 2, 0, 0, 4})));
 
     assertThat(mismatch).hasMessage(new ProtocolMismatchException("a", true, 4, 0, 0).getMessage());
@@ -115,13 +116,14 @@ class PushPullChecksTest {
     byte[] shortened = java.util.Arrays.copyOf(VERSIONS, length);
 
     var mismatch =
-        PushPullChecks.verify(view(VERSIONS), remote(record("a", NodeState.ALIVE, shortened)));
+        PushPullChecks.verifyVersions(
+            view(VERSIONS), remote(record("a", NodeState.ALIVE, shortened)));
 
     assertThat(mismatch)
         .as("nobody with minimum 1 understands 0")
         .hasMessage(new ProtocolMismatchException("a", false, 0, 1, 5).getMessage());
     assertThat(
-            PushPullChecks.verify(
+            PushPullChecks.verifyVersions(
                 view(new byte[] {0, 5, 2, 0, 0, 0}),
                 remote(record("a", NodeState.DEAD, shortened))))
         .as("somebody who understands 0 does")
@@ -131,16 +133,16 @@ class PushPullChecksTest {
   @Test
   void rangeOfARecordThatIsNotAliveDoesNotCount() {
     var dead = record("a", NodeState.DEAD, new byte[] {3, 3, 2, 0, 0, 0});
-    assertThat(PushPullChecks.verify(view(VERSIONS), remote(dead))).isNull();
+    assertThat(PushPullChecks.verifyVersions(view(VERSIONS), remote(dead))).isNull();
 
     var alive = record("a", NodeState.ALIVE, new byte[] {3, 3, 2, 0, 0, 0});
-    assertThat(PushPullChecks.verify(view(VERSIONS), remote(alive))).isNotNull();
+    assertThat(PushPullChecks.verifyVersions(view(VERSIONS), remote(alive))).isNotNull();
   }
 
   @Test
   void localRecordsAreCheckedAsWell() {
     var mismatch =
-        PushPullChecks.verify(
+        PushPullChecks.verifyVersions(
             view(VERSIONS), remote(record("a", NodeState.ALIVE, new byte[] {3, 5, 3, 0, 0, 0})));
 
     assertThat(mismatch)
@@ -152,14 +154,14 @@ class PushPullChecksTest {
     var node = MembershipFixture.node();
     node.learns(new Alive(1, "old", addressOf("old"), null, new byte[0]));
     assertThat(
-            PushPullChecks.verify(
+            PushPullChecks.verifyVersions(
                 node.membership.view(), remote(record("a", NodeState.ALIVE, VERSIONS))))
         .isNotNull();
 
     node.learns(new Dead(1, "old", "x"));
     node.membership.forget("old");
     assertThat(
-            PushPullChecks.verify(
+            PushPullChecks.verifyVersions(
                 node.membership.view(), remote(record("a", NodeState.ALIVE, VERSIONS))))
         .isNull();
   }
@@ -169,9 +171,9 @@ class PushPullChecksTest {
     var without = new PushNodeState("a", address("10.0.0.1", 0), null, 1, 0, VERSIONS);
     var with = new PushNodeState("b", address("10.0.0.2", 80), null, 1, 0, VERSIONS);
 
-    assertThat(ports(PushPullChecks.prepare(remote(without, with), config(2))))
+    assertThat(ports(PushPullChecks.sanitize(remote(without, with), config(2))))
         .containsExactly(7946, 80);
-    assertThat(ports(PushPullChecks.prepare(remote(without, with), config(1))))
+    assertThat(ports(PushPullChecks.sanitize(remote(without, with), config(1))))
         .containsExactly(7946, 7946);
   }
 
@@ -191,7 +193,7 @@ class PushPullChecksTest {
     var mapped = new PushNodeState("c", new NodeAddress(new byte[16], 80), null, 1, 0, VERSIONS);
 
     var prepared =
-        PushPullChecks.prepare(
+        PushPullChecks.sanitize(
             new RemoteState(true, List.of(alive, suspect, mapped), bytes("user")), config(2));
 
     assertThat(prepared.nodes()).extracting(PushNodeState::name).containsExactly("b", "c");
@@ -204,7 +206,7 @@ class PushPullChecksTest {
     var now = Instant.ofEpochSecond(77);
 
     var nodes =
-        PushPullChecks.mergeNodes(
+        PushPullChecks.toNodes(
             remote(
                 record("a", NodeState.LEFT, VERSIONS),
                 record("b", NodeState.SUSPECT, (byte) 1, (byte) 5),

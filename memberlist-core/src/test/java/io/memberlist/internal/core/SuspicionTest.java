@@ -182,6 +182,6 @@ class SuspicionTest {
     assertThat(before.get("a").accusers()).containsExactly("me");
     assertThat(context.table.version()).isGreaterThan(version);
     assertThat(suspicions.snapshot().get("a"))
-        .isEqualTo(new MembershipView.Accused(List.of("me", "foo"), START + 1_250_000_000));
+        .isEqualTo(new MembershipView.SuspicionView(List.of("me", "foo"), START + 1_250_000_000));
   }
 }

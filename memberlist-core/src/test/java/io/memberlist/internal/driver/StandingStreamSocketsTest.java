@@ -43,7 +43,7 @@ class StandingStreamSocketsTest {
   @Test
   void aStreamStaysOpenIfThePeerAsksForItAndEndsWithTheNode() throws IOException {
     try (var usual = pinged(1);
-        var standing = pinged(Ping.STAY)) {
+        var standing = pinged(Ping.KEEP_OPEN_SEQ_NO)) {
       assertThat(usual.getInputStream().read()).isEqualTo(-1);
       assertThat(stands(standing)).isTrue();
 
@@ -57,7 +57,7 @@ class StandingStreamSocketsTest {
   void onlyAFewStay() throws IOException {
     var standing = new ArrayList<Socket>();
     for (int i = 0; i <= MOST; i++) {
-      standing.add(pinged(Ping.STAY));
+      standing.add(pinged(Ping.KEEP_OPEN_SEQ_NO));
     }
     Nodes.eventually(() -> standing.removeIf(StandingStreamSocketsTest::ended));
     assertThat(standing).hasSize(MOST);

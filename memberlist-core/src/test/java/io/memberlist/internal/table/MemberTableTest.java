@@ -3,7 +3,7 @@ package io.memberlist.internal.table;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.NodeState;
-import io.memberlist.internal.table.MemberRecord.Observed;
+import io.memberlist.internal.table.MemberRecord.ProbeStats;
 import io.memberlist.internal.wire.NodeAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -46,7 +46,7 @@ class MemberTableTest {
     assertThat(table.find("a")).isSameAs(record);
     assertThat(record.state).isEqualTo(NodeState.DEAD);
     assertThat(record.incarnation).isZero();
-    assertThat(NOW - record.since).isGreaterThan(365L * 24 * 3600 * SECOND);
+    assertThat(NOW - record.stateChangedAt).isGreaterThan(365L * 24 * 3600 * SECOND);
     assertThat(table.find("b")).isNull();
   }
 
@@ -79,7 +79,7 @@ class MemberTableTest {
       } else {
         table.setInfo(record, info(name, random.nextInt(50)));
         table.setState(record, NodeState.values()[random.nextInt(4)], NOW);
-        table.observe(record, record.observed.failed(random.nextBoolean()));
+        table.setProbeStats(record, record.probeStats.withoutAck(random.nextBoolean()));
       }
       if (step % 500 == 0) {
         assertThat(names()).containsExactlyInAnyOrderElementsOf(model);
@@ -93,8 +93,8 @@ class MemberTableTest {
       assertThat(table.records()).filteredOn(r -> r.state == state).hasSize(table.count(state));
     }
     assertThat(table.records())
-        .filteredOn(record -> record.observed.streamOnly())
-        .hasSize(table.streamOnly());
+        .filteredOn(record -> record.probeStats.streamOnly())
+        .hasSize(table.numStreamOnly());
     for (var record : table.records()) {
       var sender = table.senderAt(record.info.address());
       assertThat(sender).isNotNull();
@@ -124,22 +124,22 @@ class MemberTableTest {
 
     table.find("a");
     table.random(1, unused -> true);
-    table.observe(record, Observed.NOTHING);
+    table.setProbeStats(record, ProbeStats.NONE);
     assertThat(table.version()).isEqualTo(before);
 
-    table.observe(record, new Observed(5, NOW, 0, false));
+    table.setProbeStats(record, new ProbeStats(5, NOW, 0, false));
     assertThat(table.version()).isGreaterThan(before);
   }
 
   @Test
   void deathOfAMemberEndsItsStreamOnlyMark() {
     var record = add("a", NodeState.ALIVE, 0);
-    table.observe(record, Observed.NOTHING.failed(true));
-    assertThat(table.streamOnly()).isEqualTo(1);
+    table.setProbeStats(record, ProbeStats.NONE.withoutAck(true));
+    assertThat(table.numStreamOnly()).isEqualTo(1);
 
     table.setState(record, NodeState.DEAD, NOW);
 
-    assertThat(table.streamOnly()).isZero();
+    assertThat(table.numStreamOnly()).isZero();
   }
 
   @Test
@@ -256,7 +256,7 @@ class MemberTableTest {
       expected.remove(member.name());
       expected.add(moved < 2 ? 1 : 2, member.name());
 
-      table.probeSoon(member);
+      table.probeNext(member);
 
       assertThat(names()).isEqualTo(expected);
       assertThat(table.nextToProbe(unused -> true)).isSameAs(member);
@@ -271,7 +271,7 @@ class MemberTableTest {
     add("b", NodeState.ALIVE, 0);
     assertThat(table.nextToProbe(unused -> false)).isNull();
 
-    table.probeSoon(a);
+    table.probeNext(a);
 
     assertThat(table.nextToProbe(unused -> true)).isSameAs(a);
     assertThat(table.nextToProbe(unused -> true)).isNull();

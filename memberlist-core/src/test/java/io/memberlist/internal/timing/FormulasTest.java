@@ -40,8 +40,8 @@ class FormulasTest {
   @Test
   void probeIntervalsBelowAMillisecondKeepTheirSuspicionTime() {
     assertThat(Formulas.suspicionTimeout(4, 2, 100_000)).isEqualTo(400_000);
-    assertThat(Formulas.suspicionTime(0, 0, 400_000, 2_400_000)).isEqualTo(400_000);
-    assertThat(Formulas.suspicionTime(2, 2, 400_000, 2_400_000)).isEqualTo(400_000);
+    assertThat(Formulas.confirmedSuspicionTimeout(0, 0, 400_000, 2_400_000)).isEqualTo(400_000);
+    assertThat(Formulas.confirmedSuspicionTimeout(2, 2, 400_000, 2_400_000)).isEqualTo(400_000);
   }
 
   @Test
@@ -88,7 +88,8 @@ class FormulasTest {
   })
   void remainingTimeShrinksWithConfirmations(
       int confirmations, int wanted, long elapsed, long min, long max, long remainingMillis) {
-    long end = Formulas.suspicionTime(confirmations, wanted, min * SECOND, max * SECOND);
+    long end =
+        Formulas.confirmedSuspicionTimeout(confirmations, wanted, min * SECOND, max * SECOND);
 
     assertThat(end - elapsed * SECOND).isEqualTo(remainingMillis * MILLI);
   }

@@ -10,7 +10,7 @@ import io.memberlist.Config;
 import io.memberlist.Delegate;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
-import io.memberlist.internal.table.MemberRecord.Observed;
+import io.memberlist.internal.table.MemberRecord.ProbeStats;
 import io.memberlist.internal.table.MemberTable;
 import io.memberlist.internal.table.MembershipView;
 import io.memberlist.internal.table.NodeInfo;
@@ -107,7 +107,7 @@ class InstancesTest {
     var inZone = new MemberlistServiceInstanceListSupplier("stock", instances, "a", null, null);
     long least = Long.MAX_VALUE;
     for (int rtt = 1; rtt <= 10; rtt++) {
-      table.observe(table.find("n0"), new Observed(rtt, 0, 0, false));
+      table.setProbeStats(table.find("n0"), new ProbeStats(rtt, 0, 0, false));
       view.set(new MembershipView(table, Map.of(), null, "", false, 0, Instant::ofEpochMilli));
       least = Math.min(least, allocated(inZone));
       assertThat(instances.of("stock").get(0).getNode().lastRtt()).hasNanos(rtt);
