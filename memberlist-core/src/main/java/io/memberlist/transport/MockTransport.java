@@ -60,7 +60,7 @@ public final class MockTransport implements Transport {
   }
 
   private Thread thread(Runnable work) {
-    var thread = Guard.daemon(name, "udp-0", work);
+    var thread = Guard.newDaemonThread(name, "udp-0", work);
     threads.add(thread);
     return thread;
   }

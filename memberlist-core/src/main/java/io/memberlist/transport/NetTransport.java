@@ -143,8 +143,8 @@ public final class NetTransport implements Transport {
 
   private Thread thread(String role, PacketListener listener, String what, ReceiveLoop.Step step) {
     var loop = new ReceiveLoop(what, step, this::isStopped, untilStopped(stopped));
-    return Guard.daemon(
-        nodeName, role, () -> Guard.vital(loop, this::isStopped, listener::onFailure));
+    return Guard.newDaemonThread(
+        nodeName, role, () -> Guard.runEssential(loop, this::isStopped, listener::onFailure));
   }
 
   /** A pause that ends early when the latch is released. */
@@ -266,7 +266,7 @@ public final class NetTransport implements Transport {
   static void await(List<Thread> threads) {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(THREAD_END_SECONDS);
     for (var thread : threads) {
-      Guard.join(thread, Duration.ofNanos(deadline - System.nanoTime()));
+      Guard.joinUninterruptibly(thread, Duration.ofNanos(deadline - System.nanoTime()));
     }
   }
 }

@@ -219,7 +219,7 @@ final class AnnouncedAddress {
       proven = false; // perhaps only until the network is back
     } else if (missed == CHECKS_UNTIL_ERROR && !loopback()) {
       logs.transport()
-          .unlimited(
+          .logUnlimited(
               Level.ERROR,
               "This machine no longer has the announced address "
                   + IpAddress.text(current.ip())
@@ -307,7 +307,7 @@ final class AnnouncedAddress {
     boolean mapped = config.interop().mappedAddress();
     var next = new AdvertisedAddress(mapped ? IpAddress.mapped(ip) : ip, current.port(), reason);
     logs.transport()
-        .unlimited(
+        .logUnlimited(
             Level.INFO,
             "Announcing "
                 + IpAddress.text(next.ip())

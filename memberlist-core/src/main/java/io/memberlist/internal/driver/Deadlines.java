@@ -22,7 +22,9 @@ final class Deadlines {
   Deadlines(String node) {
     executor =
         new ScheduledThreadPoolExecutor(
-            1, body -> remember(Guard.daemon(node, "deadlines", () -> AsyncLog.enableFor(body))));
+            1,
+            body ->
+                remember(Guard.newDaemonThread(node, "deadlines", () -> AsyncLog.enableFor(body))));
     executor.setRemoveOnCancelPolicy(true);
     executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
   }
@@ -33,7 +35,7 @@ final class Deadlines {
   }
 
   /** Runs the action at the instant, unless cancelled; null after {@link #close()}. */
-  @Nullable Future<?> at(long nanos, Runnable action) {
+  @Nullable Future<?> scheduleAt(long nanos, Runnable action) {
     try {
       return executor.schedule(action, nanos - System.nanoTime(), TimeUnit.NANOSECONDS);
     } catch (RejectedExecutionException e) {
@@ -44,6 +46,6 @@ final class Deadlines {
   /** Cancels everything and waits for the thread, for at most a second. */
   void close() {
     executor.shutdownNow();
-    threads.forEach(thread -> Guard.join(thread, Duration.ofSeconds(1)));
+    threads.forEach(thread -> Guard.joinUninterruptibly(thread, Duration.ofSeconds(1)));
   }
 }

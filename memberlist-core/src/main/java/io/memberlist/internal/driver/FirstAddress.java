@@ -60,7 +60,7 @@ final class FirstAddress {
     boolean encrypted = CodecSettings.of(config).encryptionEnabled();
     var address = new NodeAddress(advertised.ip(), advertised.port());
     logs.state()
-        .unlimited(
+        .logUnlimited(
             Level.DEBUG, // whoever embeds the node says it in the application's words
             "Node "
                 + config.name()
@@ -75,7 +75,7 @@ final class FirstAddress {
             Map.of("node", config.name(), "address", address.toString()));
     if (waitsForNetwork(config, advertised)) {
       logs.transport()
-          .unlimited(
+          .logUnlimited(
               Level.WARN,
               "Announcing "
                   + address
@@ -87,7 +87,7 @@ final class FirstAddress {
     int mtu = MachineAddress.mtu(IpAddress.inetAddress(advertised.ip()));
     if (mtu > 0 && mtu < config.udpBufferSize()) {
       logs.transport()
-          .unlimited(
+          .logUnlimited(
               Level.WARN,
               "Packets of up to "
                   + config.udpBufferSize()
@@ -100,7 +100,7 @@ final class FirstAddress {
     }
     if (!encrypted && !AddressChoice.isPrivate(advertised.ip())) {
       logs.security()
-          .unlimited(
+          .logUnlimited(
               Level.WARN,
               "The public address "
                   + address

@@ -1,7 +1,7 @@
 package io.memberlist.internal.driver;
 
-import io.memberlist.internal.node.NodeRuntime.Input;
-import io.memberlist.internal.node.NodeRuntime.Urgency;
+import io.memberlist.internal.node.NodeRuntime.ProtocolTask;
+import io.memberlist.internal.node.NodeRuntime.TaskPriority;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,18 +38,18 @@ final class Inbox {
   }
 
   /** Queues an input for the core and returns whether there was room. Ignores interrupts. */
-  boolean enter(Input input, Urgency urgency, int bytes) {
-    var lane = urgency == Urgency.HIGH ? high : urgency == Urgency.LOW ? low : urgent;
+  boolean enter(ProtocolTask task, TaskPriority priority, int bytes) {
+    var lane = priority == TaskPriority.HIGH ? high : priority == TaskPriority.LOW ? low : urgent;
     lock.lock();
     try {
-      while (urgency == Urgency.BLOCKING && !closed && !lane.hasRoom(0)) {
+      while (priority == TaskPriority.BLOCKING && !closed && !lane.hasRoom(0)) {
         room.awaitUninterruptibly();
       }
       if (!closed) {
         if (lane != urgent && !lane.hasRoom(bytes)) {
           return false;
         }
-        lane.add(input, bytes);
+        lane.add(task, bytes);
         if (sleeping) {
           sleeping = false;
           arrived.signal();
@@ -59,7 +59,7 @@ final class Inbox {
     } finally {
       lock.unlock();
     }
-    input.discarded();
+    task.onDiscard();
     return true;
   }
 
@@ -86,7 +86,7 @@ final class Inbox {
   }
 
   /** Core thread: moves up to {@code limit} urgent inputs to {@code target}. */
-  void drainUrgent(List<Input> target, int limit) {
+  void drainUrgent(List<ProtocolTask> target, int limit) {
     lock.lock();
     try {
       boolean full = !urgent.hasRoom(0);
@@ -103,7 +103,7 @@ final class Inbox {
    * Core thread: moves up to {@code limit} inputs of the high lane to {@code target}, or of the low
    * one if that is empty.
    */
-  void drainBulk(List<Input> target, int limit) {
+  void drainBulk(List<ProtocolTask> target, int limit) {
     lock.lock();
     try {
       (high.isEmpty() ? low : high).drainTo(target, limit);
@@ -143,7 +143,7 @@ final class Inbox {
 
   /** Discards what waits and what will come. */
   void close() {
-    List<Input> waiting = new ArrayList<>();
+    List<ProtocolTask> waiting = new ArrayList<>();
     lock.lock();
     try {
       closed = true;
@@ -155,10 +155,10 @@ final class Inbox {
     } finally {
       lock.unlock();
     }
-    waiting.forEach(Input::discarded);
+    waiting.forEach(ProtocolTask::onDiscard);
   }
 
-  private record Entry(Input input, int bytes) {}
+  private record Entry(ProtocolTask task, int bytes) {}
 
   /** A queue bounded in number and bytes. */
   private static final class Bounded {
@@ -184,15 +184,15 @@ final class Inbox {
       return entries.isEmpty();
     }
 
-    private void add(Input input, int size) {
-      entries.add(new Entry(input, size));
+    private void add(ProtocolTask task, int size) {
+      entries.add(new Entry(task, size));
       bytes += size;
     }
 
-    private void drainTo(List<Input> target, int most) {
+    private void drainTo(List<ProtocolTask> target, int most) {
       for (int i = 0; i < most && !entries.isEmpty(); i++) {
         var entry = entries.element();
-        target.add(entry.input); // first, since it may fail for want of memory
+        target.add(entry.task); // first, since it may fail for want of memory
         entries.remove();
         bytes -= entry.bytes;
       }

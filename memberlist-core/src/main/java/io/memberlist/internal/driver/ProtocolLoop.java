@@ -4,7 +4,7 @@ import io.memberlist.MemberlistException;
 import io.memberlist.internal.guard.Guard;
 import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.log.RateLimitedLog;
-import io.memberlist.internal.node.NodeRuntime.Input;
+import io.memberlist.internal.node.NodeRuntime.ProtocolTask;
 import io.memberlist.internal.node.ProtocolRunner;
 import io.memberlist.internal.node.Watchdog.Activity;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ final class ProtocolLoop {
   private final RateLimitedLog log;
   private final Consumer<Throwable> bug = this::bug;
   private final Activity activity = new Activity();
-  private final List<Input> batch = new ArrayList<>(URGENT_BATCH + BULK_BATCH);
+  private final List<ProtocolTask> batch = new ArrayList<>(URGENT_BATCH + BULK_BATCH);
   private long minimumWait;
   private @Nullable VirtualMachineError shortage;
   private volatile @Nullable Thread thread;
@@ -66,7 +66,7 @@ final class ProtocolLoop {
     if (shortage != null) {
       runner.failPending(
           new MemberlistException("the node ran out of memory or stack space", shortage));
-      runner.core().recover(System.nanoTime());
+      runner.protocol().recover(System.nanoTime());
       shortage = null;
     }
     activity.end();
@@ -76,7 +76,7 @@ final class ProtocolLoop {
     inbox.drainUrgent(batch, URGENT_BATCH);
     runBatch(runner);
     if (due(runner)) {
-      runner.take((protocol, now) -> protocol.onTime(now));
+      runner.runTask((protocol, now) -> protocol.onTime(now));
     }
     inbox.drainBulk(batch, BULK_BATCH);
     runBatch(runner);
@@ -85,20 +85,20 @@ final class ProtocolLoop {
   }
 
   private long untilDeadline(ProtocolRunner runner) {
-    long deadline = runner.core().nextDeadline();
+    long deadline = runner.protocol().nextDeadline();
     return deadline == Long.MAX_VALUE
         ? Long.MAX_VALUE
         : Math.max(minimumWait, deadline - System.nanoTime());
   }
 
   private boolean due(ProtocolRunner runner) {
-    long deadline = runner.core().nextDeadline();
+    long deadline = runner.protocol().nextDeadline();
     return deadline != Long.MAX_VALUE && deadline - System.nanoTime() <= 0;
   }
 
   private void runBatch(ProtocolRunner runner) {
     for (int i = 0; i < batch.size(); i++) { // without memory there is no iterator either
-      runner.take(batch.get(i));
+      runner.runTask(batch.get(i));
     }
     batch.clear();
   }

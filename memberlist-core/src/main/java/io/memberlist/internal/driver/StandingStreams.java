@@ -42,7 +42,7 @@ final class StandingStreams {
     sweep.lock();
     try {
       for (var stream : expiries.keySet()) {
-        if (stream != newest && stream.ended()) {
+        if (stream != newest && stream.isClosedByPeer()) {
           release(stream);
         }
       }
@@ -55,7 +55,7 @@ final class StandingStreams {
     if (expiries.size() >= MOST) {
       return false;
     }
-    var expiry = deadlines.at(System.nanoTime() + maxAge.toNanos(), () -> release(stream));
+    var expiry = deadlines.scheduleAt(System.nanoTime() + maxAge.toNanos(), () -> release(stream));
     if (expiry == null) {
       return false; // the node is shut down
     }

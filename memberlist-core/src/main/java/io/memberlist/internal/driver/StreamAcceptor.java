@@ -28,7 +28,7 @@ final class StreamAcceptor implements StreamListener {
   @Override
   public void onStream(StreamConnection connection) {
     localNode.measurements().count(Metric.TCP_ACCEPT);
-    long deadline = runtime.nanos() + localNode.config().tcpTimeout().toNanos();
+    long deadline = runtime.nanoTime() + localNode.config().tcpTimeout().toNanos();
     if (accepted.incrementAndGet() > limit) {
       reject(connection, "more than " + limit + " streams at once");
       return;
@@ -42,13 +42,13 @@ final class StreamAcceptor implements StreamListener {
 
   private void reject(StreamConnection connection, String why) {
     accepted.decrementAndGet();
-    if (!runtime.closed()) {
+    if (!runtime.isClosed()) {
       localNode.measurements().count(Metric.STREAMS_REFUSED_BUSY);
       var from = connection.remoteAddress();
       runtime
           .logs()
           .transport()
-          .about(
+          .logWithKey(
               LogText.host(from) + why,
               Level.ERROR,
               "Closed stream from " + LogText.of(from) + ": " + why);
@@ -61,13 +61,13 @@ final class StreamAcceptor implements StreamListener {
     var stream = runtime.timed(connection);
     try {
       runtime.logs().transport().log(Level.DEBUG, "Stream from " + LogText.of(from));
-      stream.deadline(deadline);
+      stream.setDeadline(deadline);
       localNode.serve(stream).join();
     } catch (Throwable e) {
       runtime
           .logs()
           .transport()
-          .about(
+          .logWithKey(
               LogText.host(from) + e,
               Level.ERROR,
               "Stream from " + LogText.of(from) + " failed: " + e);

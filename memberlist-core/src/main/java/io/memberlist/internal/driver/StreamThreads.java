@@ -29,7 +29,7 @@ final class StreamThreads implements Executor {
     ThreadFactory factory =
         custom != null
             ? custom
-            : body -> Guard.daemon(node, "stream-" + numbers.getAndIncrement(), body);
+            : body -> Guard.newDaemonThread(node, "stream-" + numbers.getAndIncrement(), body);
     pool =
         new ThreadPoolExecutor(
             0,
@@ -115,9 +115,12 @@ final class StreamThreads implements Executor {
   /** Once the pool has ended, every thread it ever started has remembered itself. */
   private boolean awaitEnd(Duration limit) {
     long end = System.nanoTime() + limit.toNanos();
-    boolean ended = Guard.await(limit, left -> pool.awaitTermination(left, TimeUnit.NANOSECONDS));
+    boolean ended =
+        Guard.awaitUninterruptibly(
+            limit, left -> pool.awaitTermination(left, TimeUnit.NANOSECONDS));
     for (var thread : threads) {
-      ended &= Guard.join(thread, Duration.ofNanos(Math.max(0, end - System.nanoTime())));
+      ended &=
+          Guard.joinUninterruptibly(thread, Duration.ofNanos(Math.max(0, end - System.nanoTime())));
     }
     return ended;
   }

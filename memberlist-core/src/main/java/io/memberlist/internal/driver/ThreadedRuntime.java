@@ -10,10 +10,10 @@ import io.memberlist.internal.net.Resolver;
 import io.memberlist.internal.net.SystemResolver;
 import io.memberlist.internal.node.DeliveryQueue;
 import io.memberlist.internal.node.NodeRuntime;
-import io.memberlist.internal.node.NodeRuntime.Conversation;
-import io.memberlist.internal.node.NodeRuntime.Input;
-import io.memberlist.internal.node.NodeRuntime.TooLongException;
-import io.memberlist.internal.node.NodeRuntime.Urgency;
+import io.memberlist.internal.node.NodeRuntime.PacketTooLargeException;
+import io.memberlist.internal.node.NodeRuntime.ProtocolTask;
+import io.memberlist.internal.node.NodeRuntime.StreamExchange;
+import io.memberlist.internal.node.NodeRuntime.TaskPriority;
 import io.memberlist.transport.Address;
 import io.memberlist.transport.AdvertisedAddress;
 import io.memberlist.transport.StreamConnection;
@@ -87,11 +87,12 @@ final class ThreadedRuntime implements NodeRuntime {
     deadlines = new Deadlines(config.name());
     streams = new StreamThreads(config.name(), config.streamThreads());
     housekeeping =
-        new Housekeeping((delay, action) -> deadlines.at(nanos() + delay.toNanos(), action), check);
+        new Housekeeping(
+            (delay, action) -> deadlines.scheduleAt(nanoTime() + delay.toNanos(), action), check);
   }
 
   @Override
-  public long nanos() {
+  public long nanoTime() {
     return System.nanoTime();
   }
 
@@ -101,15 +102,15 @@ final class ThreadedRuntime implements NodeRuntime {
   }
 
   @Override
-  public boolean enter(Input input, Urgency urgency, int bytes) {
+  public boolean submit(ProtocolTask task, TaskPriority priority, int bytes) {
     if (cluster.alone()) {
-      checkSoon(); // no packet will come to show that this input has stalled the core
+      scheduleSelfCheck(); // no packet will come to show that this input has stalled the core
     }
-    return inbox.enter(input, urgency, bytes);
+    return inbox.enter(task, priority, bytes);
   }
 
   @Override
-  public int waiting() {
+  public int queuedTasks() {
     return inbox.size();
   }
 
@@ -119,12 +120,12 @@ final class ThreadedRuntime implements NodeRuntime {
   }
 
   @Override
-  public boolean threaded() {
+  public boolean isMultiThreaded() {
     return true;
   }
 
   @Override
-  public void protocolFailed(Throwable why) {
+  public void onProtocolError(Throwable why) {
     loop.failed(why);
   }
 
@@ -134,8 +135,8 @@ final class ThreadedRuntime implements NodeRuntime {
   }
 
   @Override
-  public @Nullable Future<?> later(long nanos, Runnable action) {
-    return deadlines.at(nanos, action);
+  public @Nullable Future<?> scheduleAt(long nanos, Runnable action) {
+    return deadlines.scheduleAt(nanos, action);
   }
 
   @Override
@@ -157,12 +158,12 @@ final class ThreadedRuntime implements NodeRuntime {
 
   /** The lane has a thread that waits for it, but the application may not return. */
   @Override
-  public void deliver(DeliveryQueue lane) {
-    checkSoon();
+  public void onDeliveryQueued(DeliveryQueue queue) {
+    scheduleSelfCheck();
   }
 
   @Override
-  public void checkSoon() {
+  public void scheduleSelfCheck() {
     housekeeping.checkSoon();
   }
 
@@ -173,23 +174,22 @@ final class ThreadedRuntime implements NodeRuntime {
     } catch (NoRouteToHostException e) {
       throw e;
     } catch (IOException e) {
-      throw length > SENT_EVERYWHERE ? new TooLongException(length, e) : e;
+      throw length > SENT_EVERYWHERE ? new PacketTooLargeException(length, e) : e;
     }
   }
 
   @Override
-  public <T> CompletableFuture<T> dial(Address to, long deadline, Conversation<T> conversation) {
+  public <T> CompletableFuture<T> dial(Address to, long deadline, StreamExchange<T> exchange) {
     try {
-      return CompletableFuture.completedFuture(converse(to, deadline, conversation));
+      return CompletableFuture.completedFuture(converse(to, deadline, exchange));
     } catch (Throwable e) {
       return CompletableFuture.failedFuture(e);
     }
   }
 
-  private <T> T converse(Address to, long deadline, Conversation<T> conversation)
-      throws IOException {
+  private <T> T converse(Address to, long deadline, StreamExchange<T> exchange) throws IOException {
     try {
-      if (!outbound.tryAcquire(deadline - nanos(), TimeUnit.NANOSECONDS)) {
+      if (!outbound.tryAcquire(deadline - nanoTime(), TimeUnit.NANOSECONDS)) {
         throw new SocketTimeoutException("too many outgoing streams are open");
       }
     } catch (InterruptedException e) {
@@ -197,12 +197,12 @@ final class ThreadedRuntime implements NodeRuntime {
       throw new SocketTimeoutException("the node is shut down");
     }
     try {
-      var left = Duration.ofNanos(deadline - nanos());
+      var left = Duration.ofNanos(deadline - nanoTime());
       if (left.isNegative() || left.isZero()) {
         throw new SocketTimeoutException("no time is left to connect");
       }
       try (var stream = timed(transport.dial(to, left))) {
-        return converse(stream, conversation);
+        return converse(stream, exchange);
       }
     } finally {
       outbound.release();
@@ -213,16 +213,15 @@ final class ThreadedRuntime implements NodeRuntime {
     return new TimedStream(connection, deadlines);
   }
 
-  private static <T> T converse(TimedStream stream, Conversation<T> conversation)
-      throws IOException {
+  private static <T> T converse(TimedStream stream, StreamExchange<T> exchange) throws IOException {
     try {
-      var request = conversation.request();
-      stream.deadline(conversation.deadline());
+      var request = exchange.request();
+      stream.setDeadline(exchange.deadline());
       stream.write(request);
-      stream.deadline(conversation.deadline());
-      return conversation.answer(stream.input());
+      stream.setDeadline(exchange.deadline());
+      return exchange.readResponse(stream.input());
     } catch (IOException e) {
-      if (!stream.timedOut(e)) {
+      if (!stream.isTimeout(e)) {
         throw e;
       }
       var late = new SocketTimeoutException(e.getMessage());
@@ -232,7 +231,7 @@ final class ThreadedRuntime implements NodeRuntime {
   }
 
   @Override
-  public void introduce(Address peer, boolean connected) {
+  public void prepareToAdvertise(Address peer, boolean connected) {
     announced.tell(peer, connected);
   }
 
@@ -241,14 +240,14 @@ final class ThreadedRuntime implements NodeRuntime {
    * needs no fast timer to notice it.
    */
   @Override
-  public synchronized void checkAddress() {
+  public synchronized void scheduleAddressCheck() {
     if (announced.derived() && (addressCheck == null || addressCheck.isDone())) {
       checkAddressIn(Duration.ZERO);
     }
   }
 
   private synchronized void checkAddressIn(Duration delay) {
-    addressCheck = deadlines.at(nanos() + delay.toNanos(), this::checkAddressNow);
+    addressCheck = deadlines.scheduleAt(nanoTime() + delay.toNanos(), this::checkAddressNow);
   }
 
   private void checkAddressNow() {
@@ -267,18 +266,18 @@ final class ThreadedRuntime implements NodeRuntime {
   }
 
   private void addressCheckFailed(Throwable e) {
-    if (!closed()) {
+    if (!isClosed()) {
       logs.transport().log(Level.ERROR, "Could not announce another address", e);
     }
   }
 
   @Override
-  public AdvertisedAddress advertised() {
+  public AdvertisedAddress advertisedAddress() {
     return announced.get();
   }
 
   @Override
-  public boolean closed() {
+  public boolean isClosed() {
     return streams.isClosed();
   }
 
@@ -299,7 +298,7 @@ final class ThreadedRuntime implements NodeRuntime {
   }
 
   @Override
-  public Resolver names() {
+  public Resolver resolver() {
     return names;
   }
 

@@ -59,7 +59,7 @@ final class ThreadedSession implements Session {
   /** Binds the transport; no thread runs yet. */
   static Session open(
       Config configured, Measurements measurements, BiConsumer<Session, Throwable> onFailure) {
-    var meta = Operations.meta(configured);
+    var meta = Operations.nodeMeta(configured);
     var transport =
         configured
             .transportFactory()
@@ -107,8 +107,8 @@ final class ThreadedSession implements Session {
   }
 
   private Thread vital(String role, Runnable body) {
-    return Guard.daemon(
-        localNode.config().name(), role, () -> Guard.vital(body, () -> closing, this::fail));
+    return Guard.newDaemonThread(
+        localNode.config().name(), role, () -> Guard.runEssential(body, () -> closing, this::fail));
   }
 
   /**
@@ -126,14 +126,14 @@ final class ThreadedSession implements Session {
     Guard.run(() -> logs.state().log(Level.ERROR, text, why), e -> {});
     Guard.repeat(
         () -> {
-          Guard.daemon(name, "end", () -> onFailure.accept(this, why)).start();
+          Guard.newDaemonThread(name, "end", () -> onFailure.accept(this, why)).start();
           return false;
         },
         e -> {}); // there may be no thread for a while
   }
 
   @Override
-  public boolean over() {
+  public boolean hasFailed() {
     return failure.get() != null;
   }
 
@@ -144,7 +144,7 @@ final class ThreadedSession implements Session {
 
   @Override
   public List<Problem> problems() {
-    return watch.problems(runtime.nanos());
+    return watch.problems(runtime.nanoTime());
   }
 
   @Override
@@ -153,14 +153,14 @@ final class ThreadedSession implements Session {
   }
 
   @Override
-  public boolean closing() {
+  public boolean isClosing() {
     return closing;
   }
 
   @Override
   public void start() {
     try {
-      runtime.checkSoon();
+      runtime.scheduleSelfCheck();
       localNode.warmUp();
       coreThread.start();
       callbackThread.start();
@@ -170,7 +170,7 @@ final class ThreadedSession implements Session {
       var started = localNode.start();
       Futures.await(CompletableFuture.anyOf(started, ending), "start");
       transport.start(packets(), new StreamAcceptor(localNode, runtime));
-      FirstAddress.log(localNode.config(), runtime.advertised(), logs);
+      FirstAddress.log(localNode.config(), runtime.advertisedAddress(), logs);
     } catch (RuntimeException | Error e) {
       shutdown();
       throw e;
@@ -182,12 +182,12 @@ final class ThreadedSession implements Session {
     logs.members().flush();
     watch.lookAtSocket();
     watch.tick();
-    runtime.checkAddress();
+    runtime.scheduleAddressCheck();
     return !watch.allIdle() || runtime.announced.needsPolling();
   }
 
   @Override
-  public void abandonStart(RuntimeException why) {
+  public void abortStart(RuntimeException why) {
     Guard.fail(ending, why);
   }
 
@@ -229,18 +229,18 @@ final class ThreadedSession implements Session {
     @Override
     public void move(AdvertisedAddress to) {
       var address = new NodeAddress(to.ip(), to.port());
-      var meta = Operations.meta(localNode.config());
+      var meta = Operations.nodeMeta(localNode.config());
       var runner = localNode.runner();
       CompletableFuture<Boolean> goodbye =
-          runner.command(
+          runner.startCommand(
               (moved, done, now) ->
-                  moved.moveTo(address, meta, () -> runner.finish(done, true), now));
+                  moved.moveTo(address, meta, () -> runner.completeAfterPublish(done, true), now));
       try {
         Futures.await(goodbye, GOODBYE.toNanos(), "a change of the address");
       } catch (TimeoutException e) {
         logs.state().log(Level.DEBUG, "Some members may not know of the address change yet");
       } finally {
-        runner.tell((back, now) -> back.comeBack(meta, now));
+        runner.submit((back, now) -> back.comeBack(meta, now));
       }
     }
   }
@@ -279,15 +279,15 @@ final class ThreadedSession implements Session {
     logs.members().flush();
     var name = localNode.config().name();
     logs.state()
-        .unlimited(
+        .logUnlimited(
             Level.INFO, "Node " + name + " stopped", Map.of("node", name, "state", "stopped"));
   }
 
   private void endLanes(@Nullable DeliveryQueue messages) {
-    long end = runtime.nanos() + LANES_END.toNanos();
+    long end = runtime.nanoTime() + LANES_END.toNanos();
     end(callbackThread, LANES_END, localNode.callbacks()::discard);
     if (messages != null && messageThread != null) {
-      var left = Duration.ofNanos(Math.max(1_000_000, end - runtime.nanos()));
+      var left = Duration.ofNanos(Math.max(1_000_000, end - runtime.nanoTime()));
       end(messageThread, left, messages::discard);
     }
   }
@@ -298,7 +298,7 @@ final class ThreadedSession implements Session {
    * @param discard takes away first what it would turn to after the interrupt
    */
   private static void end(Thread thread, Duration limit, Runnable discard) {
-    if (thread != Thread.currentThread() && !Guard.join(thread, limit)) {
+    if (thread != Thread.currentThread() && !Guard.joinUninterruptibly(thread, limit)) {
       discard.run();
       thread.interrupt();
     }

@@ -32,13 +32,13 @@ final class TimedStream implements IncomingStream, AutoCloseable {
   }
 
   @Override
-  public void deadline(long nanos) {
+  public void setDeadline(long nanos) {
     deadline = nanos;
     connection.deadline(nanos);
   }
 
   @Override
-  public long leftNanos() {
+  public long remainingNanos() {
     return Math.max(0, deadline - System.nanoTime());
   }
 
@@ -48,13 +48,13 @@ final class TimedStream implements IncomingStream, AutoCloseable {
   }
 
   @Override
-  public CompletableFuture<@Nullable Void> answer(byte[] bytes) throws IOException {
+  public CompletableFuture<@Nullable Void> respond(byte[] bytes) throws IOException {
     write(bytes);
     return WRITTEN;
   }
 
   void write(byte[] bytes) throws IOException {
-    var watch = deadlines.at(deadline, this::close);
+    var watch = deadlines.scheduleAt(deadline, this::close);
     try {
       var output = connection.output();
       output.write(bytes);
@@ -71,8 +71,8 @@ final class TimedStream implements IncomingStream, AutoCloseable {
   }
 
   @Override
-  public boolean timedOut(IOException e) {
-    return e instanceof SocketTimeoutException || leftNanos() == 0;
+  public boolean isTimeout(IOException e) {
+    return e instanceof SocketTimeoutException || remainingNanos() == 0;
   }
 
   @Override
@@ -98,7 +98,7 @@ final class TimedStream implements IncomingStream, AutoCloseable {
   }
 
   @Override
-  public void stay() {
+  public void keepOpen() {
     staying = true;
   }
 
@@ -107,9 +107,9 @@ final class TimedStream implements IncomingStream, AutoCloseable {
   }
 
   /** Whether the peer has closed it; takes a millisecond or two if not. */
-  boolean ended() {
+  boolean isClosedByPeer() {
     try {
-      deadline(System.nanoTime() + 1_000_000);
+      setDeadline(System.nanoTime() + 1_000_000);
       return connection.input().read() < 0;
     } catch (IOException e) {
       return !(e instanceof SocketTimeoutException);

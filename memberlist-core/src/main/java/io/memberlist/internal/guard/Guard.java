@@ -36,7 +36,7 @@ public final class Guard {
    * As {@link #run}, for a call of the application: an interrupt that it leaves behind is not meant
    * for whoever comes next on this thread.
    */
-  public static void call(Runnable delegate, Consumer<Throwable> report) {
+  public static void callDelegate(Runnable delegate, Consumer<Throwable> report) {
     boolean interrupted = Thread.currentThread().isInterrupted();
     run(delegate, report);
     restoreInterrupt(interrupted);
@@ -67,7 +67,7 @@ public final class Guard {
    * @param over whether the body may end
    * @param ended told if it has ended before that, and of what
    */
-  public static void vital(Runnable body, BooleanSupplier over, Consumer<Throwable> ended) {
+  public static void runEssential(Runnable body, BooleanSupplier over, Consumer<Throwable> ended) {
     Throwable why = null;
     try {
       AsyncLog.enableFor(body);
@@ -113,7 +113,7 @@ public final class Guard {
   }
 
   /** Waits for a limited time in spite of interrupts, of which the thread is told afterwards. */
-  public static boolean await(Duration limit, Wait wait) {
+  public static boolean awaitUninterruptibly(Duration limit, Wait wait) {
     long end = System.nanoTime() + limit.toNanos();
     boolean interrupted = false;
     try {
@@ -154,7 +154,7 @@ public final class Guard {
   }
 
   /** A daemon thread {@code memberlist-<node>-<role>}, not started. */
-  public static Thread daemon(String node, String role, Runnable body) {
+  public static Thread newDaemonThread(String node, String role, Runnable body) {
     var thread = new Thread(body, "memberlist-" + node + "-" + role);
     thread.setDaemon(true);
     return thread;
@@ -164,9 +164,9 @@ public final class Guard {
    * Waits for the thread's end, ignoring interrupts but restoring the flag; false if it goes on
    * after the limit.
    */
-  public static boolean join(Thread thread, Duration limit) {
+  public static boolean joinUninterruptibly(Thread thread, Duration limit) {
     return thread != Thread.currentThread()
-        && await(
+        && awaitUninterruptibly(
             limit,
             left -> {
               if (left > 0) { // otherwise it would wait for ever

@@ -10,12 +10,12 @@ import java.util.Map;
  * @param area which logger: {@code state}, {@code probe}, {@code gossip}, {@code pushpull} or
  *     {@code security}
  * @param text one line; names from the network already escaped by the driver, not here
- * @param subject lines of the same subject count as repeats, whatever they say
- * @param facts what the text says once more for programs: {@code node}, {@code address}, {@code
- *     state}, {@code reason}
+ * @param key lines of the same subject count as repeats, whatever they say
+ * @param attributes what the text says once more for programs: {@code node}, {@code address},
+ *     {@code state}, {@code reason}
  */
 public record LogEvent(
-    Level level, String area, String text, String subject, Map<String, String> facts) {
+    Level level, String area, String text, String key, Map<String, String> attributes) {
 
   /** A line that is its own subject. */
   public LogEvent(Level level, String area, String text) {
@@ -29,7 +29,7 @@ public record LogEvent(
 
   /** The same line with facts. */
   public LogEvent with(Map<String, String> facts) {
-    return new LogEvent(level, area, text, subject, facts);
+    return new LogEvent(level, area, text, key, facts);
   }
 
   /** As loggers have them. */

@@ -80,14 +80,14 @@ public final class Logs {
    * @param what {@code stream} or {@code packet}
    * @param protocol what it seems to speak
    */
-  public void stranger(String host, String what, String protocol) {
-    strangers.about(
+  public void foreignTraffic(String host, String what, String protocol) {
+    strangers.logWithKey(
         host, Level.INFO, "Ignored a " + what + " from " + host + " that looks like " + protocol);
   }
 
   /** Writes what the core wants to say. */
   public void write(LogEvent event) {
-    if (state.limited() && MemberLog.takes(event)) {
+    if (state.isRateLimited() && MemberLog.takes(event)) {
       members.write(event);
       return;
     }
@@ -132,13 +132,13 @@ public final class Logs {
 
     /** Whether the line tells of a member that joined, left or failed. */
     static boolean takes(LogEvent event) {
-      return event.area().equals("state") && event.facts().containsKey("state");
+      return event.area().equals("state") && event.attributes().containsKey("state");
     }
 
     /** Writes the line, or keeps the name for {@link #flush}. */
     void write(LogEvent event) {
       if (admits(event)) {
-        log.unlimited(event.level(), event.text(), event.facts());
+        log.logUnlimited(event.level(), event.text(), event.attributes());
       }
     }
 
@@ -153,8 +153,8 @@ public final class Logs {
         return true;
       }
       others
-          .computeIfAbsent(event.facts().getOrDefault("state", ""), state -> new Others())
-          .add(event.facts().getOrDefault("node", ""));
+          .computeIfAbsent(event.attributes().getOrDefault("state", ""), state -> new Others())
+          .add(event.attributes().getOrDefault("node", ""));
       return false;
     }
 
@@ -164,7 +164,8 @@ public final class Logs {
     public void flush() {
       taken()
           .forEach(
-              (state, who) -> log.unlimited(Level.INFO, who.text(state), Map.of("state", state)));
+              (state, who) ->
+                  log.logUnlimited(Level.INFO, who.text(state), Map.of("state", state)));
     }
 
     private synchronized Map<String, Others> taken() {

@@ -23,10 +23,10 @@ public final class RateLimitedLog {
   public interface Sink {
 
     /** Whether lines of that level are wanted. */
-    boolean takes(Level level);
+    boolean isEnabled(Level level);
 
     /** Whether what peers can cause at will is limited, and made fit for a log file. */
-    boolean limited();
+    boolean isRateLimited();
 
     /** Writes a line. */
     void write(Level level, String line, @Nullable Throwable cause, Map<String, String> facts);
@@ -40,19 +40,19 @@ public final class RateLimitedLog {
     }
 
     @Override
-    public boolean takes(Level level) {
+    public boolean isEnabled(Level level) {
       return log.isEnabledForLevel(slf4j(level));
     }
 
     @Override
-    public boolean limited() {
+    public boolean isRateLimited() {
       return true;
     }
 
     @Override
     public void write(
         Level level, String line, @Nullable Throwable cause, Map<String, String> facts) {
-      if (!takes(level)) {
+      if (!isEnabled(level)) {
         return; // the core would wait for the log's thread to drop the line
       }
       var event = log.atLevel(slf4j(level)).setCause(cause);
@@ -81,8 +81,8 @@ public final class RateLimitedLog {
   }
 
   /** Whether there is any limit. */
-  boolean limited() {
-    return sink.limited();
+  boolean isRateLimited() {
+    return sink.isRateLimited();
   }
 
   /** Logs the text, escaped, unless the limit is reached. */
@@ -96,13 +96,13 @@ public final class RateLimitedLog {
   }
 
   /** As {@link #log(Level, String)}; lines of the same subject count as the same line. */
-  public void about(String subject, Level level, String text) {
+  public void logWithKey(String subject, Level level, String text) {
     log(subject, level, text, null, Map.of());
   }
 
   /** Logs what the core wants to say, its facts as key/value pairs. */
   void write(LogEvent event) {
-    log(event.subject(), event.level(), event.text(), null, event.facts());
+    log(event.key(), event.level(), event.text(), null, event.attributes());
   }
 
   private void log(
@@ -111,10 +111,10 @@ public final class RateLimitedLog {
       String text,
       @Nullable Throwable cause,
       Map<String, String> facts) {
-    if (!sink.takes(level)) {
+    if (!sink.isEnabled(level)) {
       return;
     }
-    if (!sink.limited()) {
+    if (!sink.isRateLimited()) {
       sink.write(level, text, cause, facts);
       return;
     }
@@ -126,8 +126,8 @@ public final class RateLimitedLog {
   }
 
   /** Logs without a limit: for what the node itself decides. */
-  public void unlimited(Level level, String text, Map<String, String> facts) {
-    sink.write(level, sink.limited() ? LogText.escape(text) : text, null, facts);
+  public void logUnlimited(Level level, String text, Map<String, String> facts) {
+    sink.write(level, sink.isRateLimited() ? LogText.escape(text) : text, null, facts);
   }
 
   /** How many lines were left out before this one; -1 if this one is left out as well. */

@@ -30,7 +30,7 @@ public final class Addresses {
    * Whether an address is a node's own: what it announces, or an address of this machine at the
    * port it has bound.
    */
-  static boolean isOwn(Address address, AdvertisedAddress announced, Config config) {
+  static boolean isLocal(Address address, AdvertisedAddress announced, Config config) {
     var socketAddress = address.socketAddress();
     if (socketAddress.equals(IpAddress.socketAddress(announced.ip(), announced.port()))) {
       return true;

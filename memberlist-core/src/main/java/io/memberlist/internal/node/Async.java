@@ -25,11 +25,12 @@ final class Async {
   /** Maps the failure of a future, and leaves its result alone. */
   static <T> CompletableFuture<T> mapFailure(
       CompletableFuture<T> steps, UnaryOperator<Throwable> failure) {
-    return steps.exceptionallyCompose(e -> CompletableFuture.failedFuture(failure.apply(cause(e))));
+    return steps.exceptionallyCompose(
+        e -> CompletableFuture.failedFuture(failure.apply(unwrap(e))));
   }
 
   /** What a step has failed with, without what futures put around it. */
-  static Throwable cause(Throwable e) {
+  static Throwable unwrap(Throwable e) {
     var cause = e instanceof CompletionException ? e.getCause() : null;
     return cause == null ? e : cause;
   }
@@ -51,7 +52,7 @@ final class Async {
                       if (e == null) {
                         end.complete(result);
                       } else {
-                        Guard.fail(end, cause(e));
+                        Guard.fail(end, unwrap(e));
                       }
                     });
           } catch (Throwable e) { // memory is short
@@ -62,7 +63,7 @@ final class Async {
   }
 
   /** The duration in nanoseconds, however long it is. */
-  static long nanos(Duration limit) {
+  static long saturatedNanos(Duration limit) {
     try {
       return limit.toNanos();
     } catch (ArithmeticException e) {

@@ -79,7 +79,7 @@ public final class DefaultMemberlist implements Memberlist {
 
   @Override
   public Optional<Throwable> failure() {
-    return Optional.ofNullable(lifecycle.failure()).map(Session.Failure::why);
+    return Optional.ofNullable(lifecycle.failure()).map(Session.Failure::cause);
   }
 
   @Override
@@ -188,7 +188,7 @@ public final class DefaultMemberlist implements Memberlist {
       String reached) {
     var limit = timeout.isZero() ? NO_LIMIT : timeout;
     try {
-      localNode.runtime.await(done, Async.nanos(limit), operation);
+      localNode.runtime.await(done, Async.saturatedNanos(limit), operation);
     } catch (TimeoutException e) {
       throw new OperationTimeoutException(reached + LogText.of(limit));
     } finally {
@@ -275,7 +275,7 @@ public final class DefaultMemberlist implements Memberlist {
 
   @Override
   public AdvertisedAddress advertisedAddress() {
-    return existing().runtime.advertised();
+    return existing().runtime.advertisedAddress();
   }
 
   @Override

@@ -41,7 +41,7 @@ public abstract class DeliveryQueue implements Runnable {
   /** With the lock: there is one more. */
   final void arrived() {
     arrived.signal();
-    runtime.deliver(this);
+    runtime.onDeliveryQueued(this);
   }
 
   /** With the lock: whether the lane takes nothing more. */
@@ -98,7 +98,7 @@ public abstract class DeliveryQueue implements Runnable {
       return false;
     }
     activity.begin();
-    Guard.call(call, this::failed);
+    Guard.callDelegate(call, this::failed);
     activity.end();
     return true;
   }

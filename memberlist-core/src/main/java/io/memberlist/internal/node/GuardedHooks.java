@@ -54,14 +54,14 @@ final class GuardedHooks implements Hooks {
 
   /** Returns the delegate's answer, or the fallback if it throws. */
   private <T> T ask(String hook, Supplier<T> delegate, Function<Throwable, T> failed) {
-    long start = runtime.nanos();
+    long start = runtime.nanoTime();
     try {
       return delegate.get();
     } catch (Throwable e) {
       return failed.apply(e);
     } finally {
       Guard.restoreInterrupt(false);
-      if (runtime.nanos() - start > SLOW_NANOS) {
+      if (runtime.nanoTime() - start > SLOW_NANOS) {
         localNode.measurements.count(Metric.HOOKS_SLOW);
         var text = hook + " took more than 10 ms on the protocol thread, which delays acks";
         logs.state().log(Level.WARN, text);
@@ -155,17 +155,17 @@ final class GuardedHooks implements Hooks {
 
   @Override
   public NodeInfo shared(NodeInfo announced) {
-    return runtime.shared(announced);
+    return runtime.intern(announced);
   }
 
   @Override
   public NamedBroadcast shared(NamedBroadcast rumour) {
-    return runtime.shared(rumour);
+    return runtime.intern(rumour);
   }
 
   @Override
   public long nanos() {
-    return runtime.nanos();
+    return runtime.nanoTime();
   }
 
   @Override

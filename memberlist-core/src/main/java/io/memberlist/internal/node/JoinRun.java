@@ -155,7 +155,7 @@ final class JoinRun {
                   if (e == null) {
                     finish(item, null, other);
                   } else {
-                    failed(item, Async.cause(e));
+                    failed(item, Async.unwrap(e));
                   }
                   return true;
                 });

@@ -85,7 +85,7 @@ public final class Joiner {
 
     private Join(Duration limit) {
       this.limit = limit;
-      end = runtime.nanos() + Async.nanos(limit);
+      end = runtime.nanoTime() + Async.saturatedNanos(limit);
     }
 
     /** What came of it, at the latest when the limit is over; also if nobody was reached. */
@@ -145,7 +145,7 @@ public final class Joiner {
         Collection<String> wanted, JoinRun.Resolution resolution) {
       var enough = new CompletableFuture<Duration>();
       var answers = new AtomicInteger();
-      long begin = runtime.nanos();
+      long begin = runtime.nanoTime();
       JoinRun.Contact contact =
           to ->
               Joiner.this
@@ -164,7 +164,7 @@ public final class Joiner {
       if (why != null) {
         run.cancel(why);
       }
-      return Joiner.this.run(run, Math.max(1, end - runtime.nanos()), limit, enough);
+      return Joiner.this.run(run, Math.max(1, end - runtime.nanoTime()), limit, enough);
     }
 
     /**
@@ -174,8 +174,8 @@ public final class Joiner {
     private void waitForMore(
         AtomicInteger answers, long begin, CompletableFuture<Duration> enough) {
       int now = answers.incrementAndGet();
-      long waited = 2 * (runtime.nanos() - begin) + SECOND;
-      runtime.later(
+      long waited = 2 * (runtime.nanoTime() - begin) + SECOND;
+      runtime.scheduleAt(
           begin + waited,
           () -> {
             if (answers.get() == now) {
@@ -200,17 +200,17 @@ public final class Joiner {
     var unique = String.format(Locale.ROOT, "%s-%08x", taken.name(), runtime.random().nextInt());
     return localNode
         .runner
-        .ask((protocol, now) -> protocol.rename(taken.name(), unique, now))
+        .call((protocol, now) -> protocol.rename(taken.name(), unique, now))
         .thenApply(done -> done && goOn(taken));
   }
 
   private boolean goOn(NameTakenException taken) {
     var name = localNode.runner.view().local().name();
-    localNode.renamed(name);
+    localNode.rename(name);
     var text =
         "The name %s is taken by %s; it was only a default, so this node is now called %s"
             .formatted(taken.name(), LogText.of(taken.holder()), name);
-    runtime.logs().state().unlimited(Level.INFO, text, Map.of("node", name));
+    runtime.logs().state().logUnlimited(Level.INFO, text, Map.of("node", name));
     return true;
   }
 
@@ -236,13 +236,13 @@ public final class Joiner {
     return localNode
         .client
         .join(to)
-        .thenApply(meeting -> meeting.knowsOthers() && !localNode.isOwn(to) && joined(to));
+        .thenApply(meeting -> meeting.knowsOthers() && !localNode.isLocalAddress(to) && joined(to));
   }
 
   private boolean joined(Address to) {
     var name = to.nodeName() == null ? "" : to.nodeName();
     var peer = new PeerAddress(name, Addresses.of(to.socketAddress()));
-    localNode.runner.tell((protocol, now) -> protocol.onJoined(peer, now));
+    localNode.runner.submit((protocol, now) -> protocol.onJoined(peer, now));
     return true;
   }
 
@@ -255,9 +255,10 @@ public final class Joiner {
       JoinRun run, long nanos, Duration limit, CompletableFuture<Duration> enough) {
     running.add(run);
     if (closed) {
-      run.cancel(ProtocolRunner.stopped());
+      run.cancel(ProtocolRunner.shutdownException());
     }
-    var timer = nanos >= FOR_EVER ? null : runtime.later(runtime.nanos() + nanos, run::timeOut);
+    var timer =
+        nanos >= FOR_EVER ? null : runtime.scheduleAt(runtime.nanoTime() + nanos, run::timeOut);
     run.start()
         .whenComplete(
             (done, failure) -> {
@@ -314,7 +315,7 @@ public final class Joiner {
     if (news) {
       var reached = "Rejoin reached " + result.reached() + " of " + addresses + " addresses";
       runtime.logs().pushPull().log(Level.INFO, reached);
-      runtime.rejoined(result);
+      runtime.onRejoin(result);
       localNode.callbacks.addRejoin(result);
     }
     return news;
@@ -322,7 +323,7 @@ public final class Joiner {
 
   /** Whether an address is neither the own one nor that of a live member, in whichever form. */
   private boolean isNews(Address address) {
-    return !localNode.isOwn(address)
+    return !localNode.isLocalAddress(address)
         && !localNode.runner.view().hasMemberAt(Addresses.of(address.socketAddress()));
   }
 
@@ -332,10 +333,10 @@ public final class Joiner {
    * the slowness of name servers.
    */
   private List<Address> addresses() {
-    long end = runtime.nanos() + RESOLVING.toNanos();
+    long end = runtime.nanoTime() + RESOLVING.toNanos();
     var found = new LinkedHashSet<Address>();
     for (var seed : shuffled(rejoinSeeds())) {
-      if (found.size() >= REJOIN_SEEDS || runtime.nanos() - end > 0) {
+      if (found.size() >= REJOIN_SEEDS || runtime.nanoTime() - end > 0) {
         break;
       }
       found.addAll(shuffled(resolve(seed).stream().filter(this::isNews).toList()));
@@ -379,6 +380,6 @@ public final class Joiner {
   /** Ends all joins in progress. */
   void close() {
     closed = true;
-    running.forEach(run -> run.cancel(ProtocolRunner.stopped()));
+    running.forEach(run -> run.cancel(ProtocolRunner.shutdownException()));
   }
 }

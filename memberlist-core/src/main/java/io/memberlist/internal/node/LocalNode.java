@@ -8,7 +8,7 @@ import io.memberlist.internal.codec.StreamCodec;
 import io.memberlist.internal.core.Protocol;
 import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.node.NodeRuntime.IncomingStream;
-import io.memberlist.internal.node.NodeRuntime.Urgency;
+import io.memberlist.internal.node.NodeRuntime.TaskPriority;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.metrics.Metric;
 import io.memberlist.transport.Address;
@@ -47,7 +47,7 @@ public final class LocalNode {
   /**
    * Wires everything; nothing happens yet.
    *
-   * @param meta the delegate's metadata, see {@link Operations#meta}
+   * @param meta the delegate's metadata, see {@link Operations#nodeMeta}
    */
   public LocalNode(
       NodeRuntime runtime, Config config, byte @Nullable [] meta, Measurements measurements) {
@@ -69,15 +69,15 @@ public final class LocalNode {
     server = new StreamServer(this);
     sender = new PacketSender(this);
     receiver = new PacketReceiver(this);
-    seeds = new KnownSeeds(runtime.names(), runtime.seedPort());
+    seeds = new KnownSeeds(runtime.resolver(), runtime.seedPort());
     joiner = new Joiner(this);
     hooks = new GuardedHooks(this);
     operations = new Operations(this);
-    var advertised = runtime.advertised();
-    runner.use(
+    var advertised = runtime.advertisedAddress();
+    runner.setProtocol(
         new Protocol(
             config,
-            runtime.options(),
+            runtime.protocolOptions(),
             new NodeAddress(advertised.ip(), advertised.port()),
             meta,
             new ProtocolOutput(this),
@@ -100,8 +100,8 @@ public final class LocalNode {
   }
 
   /** Whether an address is the own one. */
-  boolean isOwn(Address address) {
-    return Addresses.isOwn(address, runtime.advertised(), config);
+  boolean isLocalAddress(Address address) {
+    return Addresses.isLocal(address, runtime.advertisedAddress(), config);
   }
 
   /** The first use of a cipher takes its time, so it is not left to the first packet. */
@@ -112,7 +112,7 @@ public final class LocalNode {
   /** Announces the own node; ends when the application was told of that. */
   public CompletableFuture<Boolean> start() {
     return runner
-        .ask(Protocol::start)
+        .call(Protocol::start)
         .thenCompose(
             accepted -> {
               if (!accepted) {
@@ -135,12 +135,12 @@ public final class LocalNode {
    */
   void wake() {
     if (!runtime.inProtocolThread() && waking.compareAndSet(false, true)) {
-      runtime.enter(
+      runtime.submit(
           (protocol, now) -> {
             waking.set(false);
             protocol.wake(now);
           },
-          Urgency.UNBOUNDED,
+          TaskPriority.UNBOUNDED,
           0);
     }
   }
@@ -163,7 +163,7 @@ public final class LocalNode {
   }
 
   /** The node goes on under a name that nobody has. */
-  synchronized void renamed(String name) {
+  synchronized void rename(String name) {
     config = config.toBuilder().nameUnlessTaken(name).build();
   }
 
@@ -205,12 +205,12 @@ public final class LocalNode {
   }
 
   QueueSizes queues() {
-    var progress = runner.rumours();
+    var progress = runner.rumourProgress();
     return new QueueSizes(
         runner.queuedBroadcasts(),
         progress.sent(),
         progress.limit(),
-        runtime.waiting(),
+        runtime.queuedTasks(),
         messages == null ? 0 : messages.size(),
         callbacks.size());
   }

@@ -74,7 +74,7 @@ public final class Measurements {
     if (listener == null) {
       return;
     }
-    Guard.call(
+    Guard.callDelegate(
         () -> {
           if (metric.kind() == Metric.Kind.TIMER) {
             listener.timer(metric, value);
@@ -91,7 +91,7 @@ public final class Measurements {
   }
 
   /** Whether there is an observer, so that callers can skip preparing its arguments. */
-  boolean observed() {
+  boolean hasObserver() {
     return observer.get() != null;
   }
 
@@ -102,7 +102,7 @@ public final class Measurements {
    * @param first message of the packet, with its type byte
    */
   void packetSent(Metric purpose, byte[] first, Address to, int bytes) {
-    if (observed()) {
+    if (hasObserver()) {
       var kind =
           switch (first[0]) {
             case MessageType.PING -> Kind.PING;
@@ -157,7 +157,7 @@ public final class Measurements {
   private void tell(Consumer<TrafficObserver> what) {
     var current = observer.get();
     if (current != null) {
-      Guard.call(
+      Guard.callDelegate(
           () -> what.accept(current),
           e -> {
             observer.compareAndSet(current, null); // there may be another one by now

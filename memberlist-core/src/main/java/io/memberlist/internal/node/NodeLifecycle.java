@@ -58,7 +58,7 @@ final class NodeLifecycle {
     boolean started = false;
     try {
       if (stopWanted) { // since before the life could be seen
-        fresh.abandonStart(abandoned());
+        fresh.abortStart(abandoned());
       }
       fresh.start();
       started = true;
@@ -87,7 +87,7 @@ final class NodeLifecycle {
     stopWanted = true; // for a start in progress, which may hold the lock for as long as it likes
     session = current;
     if (session != null) {
-      session.abandonStart(abandoned());
+      session.abortStart(abandoned());
     }
     if (!lockForShutdown(session)) {
       return;
@@ -107,7 +107,8 @@ final class NodeLifecycle {
    */
   private boolean lockForShutdown(@Nullable Session session) {
     if (session == null) {
-      return Guard.await(UNBOUND_START, left -> lock.tryLock(left, TimeUnit.NANOSECONDS));
+      return Guard.awaitUninterruptibly(
+          UNBOUND_START, left -> lock.tryLock(left, TimeUnit.NANOSECONDS));
     }
     if (session.ownsCurrentThread()) {
       return lock.tryLock();
@@ -161,13 +162,13 @@ final class NodeLifecycle {
   /** The present life; null if there is none, or none any more. */
   @Nullable Session present() {
     var session = current;
-    return session == null || session.over() ? null : session;
+    return session == null || session.hasFailed() ? null : session;
   }
 
   /** The present life, unless it is ending. */
   Session running() {
     var session = current;
-    if (session == null || session.closing()) {
+    if (session == null || session.isClosing()) {
       throw notRunning();
     }
     return session;
@@ -182,7 +183,7 @@ final class NodeLifecycle {
     if (session == null) {
       return Status.STOPPED;
     }
-    return session.localNode().runner.left() ? Status.LEFT : Status.RUNNING;
+    return session.localNode().runner.hasLeft() ? Status.LEFT : Status.RUNNING;
   }
 
   /** Why the last life has ended by itself; null if it has not. */
@@ -202,7 +203,7 @@ final class NodeLifecycle {
     return end == null
         ? List.of()
         : List.of(
-            new Problem(Code.ENDED, "The node stopped unexpectedly: " + end.why(), end.since()));
+            new Problem(Code.ENDED, "The node stopped unexpectedly: " + end.cause(), end.since()));
   }
 
   /** Of the present life, or of the next one. */

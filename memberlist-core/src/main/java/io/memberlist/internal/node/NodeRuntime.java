@@ -36,17 +36,17 @@ public interface NodeRuntime extends Executor {
 
   /** Something that the core is told or asked. */
   @FunctionalInterface
-  interface Input {
+  interface ProtocolTask {
 
     /** Called where the core runs; must not wait. */
     void run(Protocol protocol, long now);
 
     /** The node was shut down before it could run. */
-    default void discarded() {}
+    default void onDiscard() {}
   }
 
   /** What becomes of an input for the core if there are too many. */
-  enum Urgency {
+  enum TaskPriority {
     /** The caller waits for room. */
     BLOCKING,
     /** It is queued anyway. Only for inputs that are never queued twice at a time. */
@@ -62,7 +62,7 @@ public interface NodeRuntime extends Executor {
    *
    * @param <T> what the answer means
    */
-  interface Conversation<T> {
+  interface StreamExchange<T> {
 
     /** The connection is there: everything that is to be written. May wait for a delegate. */
     byte[] request();
@@ -70,11 +70,14 @@ public interface NodeRuntime extends Executor {
     /** Until when the next step has to be done, by the node's clock. */
     long deadline();
 
-    /** Whether the peer has anything to say; if not, {@link #answer} only tells what that means. */
-    boolean expectsAnswer();
+    /**
+     * Whether the peer has anything to say; if not, {@link #readResponse} only tells what that
+     * means.
+     */
+    boolean expectsResponse();
 
     /** Reads the answer; called where the stream, if there are sockets, has its own thread. */
-    T answer(InputStream in) throws IOException;
+    T readResponse(InputStream in) throws IOException;
   }
 
   /** A stream that a peer has opened: one request, at most one answer. Its owner closes it. */
@@ -87,38 +90,38 @@ public interface NodeRuntime extends Executor {
     InputStream input() throws IOException;
 
     /** Until when everything that follows has to be done, by the node's clock. */
-    void deadline(long nanos);
+    void setDeadline(long nanos);
 
     /** Time left until the deadline, at least 0. */
-    long leftNanos();
+    long remainingNanos();
 
     /** Whether an I/O error means that the deadline is over. */
-    boolean timedOut(IOException e);
+    boolean isTimeout(IOException e);
 
     /** Writes the answer; finished when that has left this node. */
-    CompletableFuture<@Nullable Void> answer(byte[] bytes) throws IOException;
+    CompletableFuture<@Nullable Void> respond(byte[] bytes) throws IOException;
 
     /**
      * The stream may stay open after it was served, so that the peer notices when this one ends.
      */
-    void stay();
+    void keepOpen();
 
     /** Reads what has arrived already, so that the peer gets to read the answer. */
     default void discardInput() {}
   }
 
   /** A packet was not taken that is longer than every system takes. */
-  final class TooLongException extends IOException {
+  final class PacketTooLargeException extends IOException {
     private static final long serialVersionUID = 1L;
 
     /** With what the system said. */
-    public TooLongException(int length, IOException cause) {
+    public PacketTooLargeException(int length, IOException cause) {
       super(length + " bytes may exceed the packet size limit: " + LogText.of(cause), cause);
     }
   }
 
   /** The one monotonic clock of everything that the node does; only differences mean something. */
-  long nanos();
+  long nanoTime();
 
   /**
    * The wall clock's reading at an instant of the monotonic clock; the same answer for the same
@@ -133,19 +136,19 @@ public interface NodeRuntime extends Executor {
    * @param bytes about what it occupies, for {@code HIGH} and {@code LOW}
    * @return whether there was room
    */
-  boolean enter(Input input, Urgency urgency, int bytes);
+  boolean submit(ProtocolTask task, TaskPriority priority, int bytes);
 
   /** Number of inputs that wait for the core. */
-  int waiting();
+  int queuedTasks();
 
   /** Whether the caller was called by the core, which cannot go on before it returns. */
   boolean inProtocolThread();
 
   /** Whether other threads look at the member, so that its state has to be published for them. */
-  boolean threaded();
+  boolean isMultiThreaded();
 
   /** The core has failed to take an input, which is a fault of this library. */
-  void protocolFailed(Throwable why);
+  void onProtocolError(Throwable why);
 
   /**
    * Runs a task beside the protocol, where it may wait: streams, names, delegates that take their
@@ -158,7 +161,7 @@ public interface NodeRuntime extends Executor {
   void execute(Runnable task);
 
   /** Runs an action at that time, which must not wait; null if the node is shut down. */
-  @Nullable Future<?> later(long nanos, Runnable action);
+  @Nullable Future<?> scheduleAt(long nanos, Runnable action);
 
   /**
    * An answer of the core, for a task that goes on with it where it may wait.
@@ -175,12 +178,12 @@ public interface NodeRuntime extends Executor {
   <T> T await(CompletableFuture<T> end, long limitNanos, String what) throws TimeoutException;
 
   /** There is something to deliver in the lane. */
-  void deliver(DeliveryQueue lane);
+  void onDeliveryQueued(DeliveryQueue queue);
 
   /**
    * Sends the first {@code length} bytes as one packet.
    *
-   * @throws TooLongException if that may be the reason why it was not taken
+   * @throws PacketTooLargeException if that may be the reason why it was not taken
    */
   void send(byte[] packet, int length, Address to) throws IOException;
 
@@ -196,7 +199,7 @@ public interface NodeRuntime extends Executor {
    * @return what the conversation came to, when the stream is closed; or an {@link IOException}, or
    *     what the conversation has thrown
    */
-  <T> CompletableFuture<T> dial(Address to, long deadline, Conversation<T> conversation);
+  <T> CompletableFuture<T> dial(Address to, long deadline, StreamExchange<T> exchange);
 
   /**
    * The node is about to tell a peer its address.
@@ -204,19 +207,19 @@ public interface NodeRuntime extends Executor {
    * @param connected whether a stream with it is open; false if one is only tried
    * @throws StreamFailedException if the peer could not do anything with the address
    */
-  default void introduce(Address peer, boolean connected) {}
+  default void prepareToAdvertise(Address peer, boolean connected) {}
 
   /** Begins to check whether the machine still has the announced address; does not wait. */
-  default void checkAddress() {}
+  default void scheduleAddressCheck() {}
 
   /** Something other than routine probing has happened, so the node should check on itself. */
-  default void checkSoon() {}
+  default void scheduleSelfCheck() {}
 
   /** What the node announces as its address. */
-  AdvertisedAddress advertised();
+  AdvertisedAddress advertisedAddress();
 
   /** Whether the node is being shut down: what fails from now on is no news. */
-  boolean closed();
+  boolean isClosed();
 
   /** A random generator that all of the member's threads may use. */
   RandomGenerator random();
@@ -225,12 +228,12 @@ public interface NodeRuntime extends Executor {
   NonceSource nonces();
 
   /** Reads messages for one of the threads that take packets. */
-  default MessageReader reader() {
+  default MessageReader messageReader() {
     return new MessageReader();
   }
 
   /** Looks up the names in seeds. */
-  Resolver names();
+  Resolver resolver();
 
   /** Port that a seed without one may mean, besides the usual one; 0 for none. */
   int seedPort();
@@ -239,23 +242,23 @@ public interface NodeRuntime extends Executor {
   Logs logs();
 
   /** Which parts of the protocol are on. */
-  default Protocol.Options options() {
+  default Protocol.Options protocolOptions() {
     return Protocol.Options.DEFAULT;
   }
 
   /** May return an equal copy that other nodes in this process hold, to save memory. */
-  default NodeInfo shared(NodeInfo announced) {
+  default NodeInfo intern(NodeInfo announced) {
     return announced;
   }
 
   /** The same for a queued rumour. */
-  default NamedBroadcast shared(NamedBroadcast rumour) {
+  default NamedBroadcast intern(NamedBroadcast rumour) {
     return rumour;
   }
 
   /** An event is about to be queued for the application. */
-  default void told(MemberEvent event) {}
+  default void onEvent(MemberEvent event) {}
 
   /** A rejoin round has reached somebody. */
-  default void rejoined(JoinResult result) {}
+  default void onRejoin(JoinResult result) {}
 }

@@ -48,7 +48,7 @@ public final class Operations {
   }
 
   /** The delegate's metadata, null for none. */
-  public static byte @Nullable [] meta(Config config) {
+  public static byte @Nullable [] nodeMeta(Config config) {
     var delegate = config.delegate();
     var meta = delegate == null ? null : delegate.nodeMeta(META_LIMIT);
     if (meta != null && meta.length > META_LIMIT) {
@@ -71,16 +71,16 @@ public final class Operations {
 
   /** Asks the core, since a leave may be on its way to it. */
   private CompletableFuture<Boolean> hasLeft(String operation) {
-    return runtime.resumeOnWorker(runner.ask((asked, now) -> asked.hasLeft()), operation);
+    return runtime.resumeOnWorker(runner.call((asked, now) -> asked.hasLeft()), operation);
   }
 
   private CompletableFuture<Boolean> announceAnewIfLeft(boolean left) {
     if (!left) {
       return CompletableFuture.completedFuture(true);
     }
-    var meta = meta(localNode.config());
+    var meta = nodeMeta(localNode.config());
     return runner
-        .ask((asked, now) -> asked.announceAnew(meta, now))
+        .call((asked, now) -> asked.announceAnew(meta, now))
         .thenApply(
             announced -> {
               if (!announced) {
@@ -93,8 +93,8 @@ public final class Operations {
 
   /** Says goodbye; ends when that is spread. */
   public CompletableFuture<Boolean> leave() {
-    return runner.command(
-        (leaving, done, now) -> leaving.leave(() -> runner.finish(done, true), now));
+    return runner.startCommand(
+        (leaving, done, now) -> leaving.leave(() -> runner.completeAfterPublish(done, true), now));
   }
 
   /** Announces the delegate's metadata; ends when they are spread. */
@@ -106,14 +106,15 @@ public final class Operations {
                 throw new IllegalStateException(
                     "node \"" + localNode.config().name() + "\" has left; join announces it again");
               }
-              var meta = meta(localNode.config());
-              return runner.command((updated, done, now) -> updateNode(updated, meta, done, now));
+              var meta = nodeMeta(localNode.config());
+              return runner.startCommand(
+                  (updated, done, now) -> updateNode(updated, meta, done, now));
             });
   }
 
   private void updateNode(
       Protocol updated, byte @Nullable [] meta, CompletableFuture<Boolean> done, long now) {
-    if (!updated.updateNode(meta, () -> runner.finish(done, true), now)) {
+    if (!updated.updateNode(meta, () -> runner.completeAfterPublish(done, true), now)) {
       throw new VetoException("the alive delegate refused the new metadata");
     }
   }
@@ -123,7 +124,7 @@ public final class Operations {
     var to = new Address(resolved(address), nodeName.isEmpty() ? null : nodeName);
     sender.requireName(to);
     NodeAddress target = Addresses.of(to.socketAddress());
-    return runner.command(
+    return runner.startCommand(
         (asked, done, now) ->
             asked.ping(
                 nodeName,
@@ -131,7 +132,7 @@ public final class Operations {
                 new PingCallback() {
                   @Override
                   public void answered(long rttNanos) {
-                    runner.finish(done, Duration.ofNanos(rttNanos));
+                    runner.completeAfterPublish(done, Duration.ofNanos(rttNanos));
                   }
 
                   @Override
@@ -141,7 +142,7 @@ public final class Operations {
                             ? new NoPingResponseException(
                                 nodeName, localNode.config().probeTimeout())
                             : new TransportException("could not send a ping to " + to, to, null);
-                    runner.afterwards((protocol, at) -> done.completeExceptionally(why));
+                    runner.afterPublish((protocol, at) -> done.completeExceptionally(why));
                   }
                 },
                 now));
@@ -150,7 +151,8 @@ public final class Operations {
   /** Holds a push/pull with a random member. */
   public CompletableFuture<Boolean> sync() {
     return runtime
-        .resumeOnWorker(runner.ask((asked, now) -> Optional.ofNullable(asked.randomPeer())), "sync")
+        .resumeOnWorker(
+            runner.call((asked, now) -> Optional.ofNullable(asked.randomPeer())), "sync")
         .thenCompose(
             peer ->
                 sync(
@@ -169,7 +171,7 @@ public final class Operations {
   /** Drops the record of a dead or left node; false if there is none. */
   public CompletableFuture<Boolean> forget(String name) {
     return runner
-        .ask((asked, now) -> asked.forget(name, now))
+        .call((asked, now) -> asked.forget(name, now))
         .thenApply(
             outcome -> {
               if (outcome == Protocol.Forgotten.REFUSED) {
@@ -227,7 +229,7 @@ public final class Operations {
     var address = Addresses.target(to.address(), to.name());
     sender.requireName(address);
     var copy = message.clone();
-    return stream(address, "sendReliable", () -> localNode.client.user(address, copy));
+    return stream(address, "sendReliable", () -> localNode.client.sendUserMessage(address, copy));
   }
 
   /**
@@ -241,7 +243,7 @@ public final class Operations {
           Async.runOnWorker(runtime, steps),
           e -> e instanceof StreamFailedException failure ? failure.typed() : e);
     } catch (RejectedExecutionException e) {
-      throw runtime.closed()
+      throw runtime.isClosed()
           ? new IllegalStateException("the node was shut down", e)
           : new TransportException(operation + " to " + to + " failed: " + LogText.of(e), to, e);
     }

@@ -7,7 +7,7 @@ import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.log.LogText;
 import io.memberlist.internal.log.Logs;
 import io.memberlist.internal.net.IpAddress;
-import io.memberlist.internal.node.NodeRuntime.Urgency;
+import io.memberlist.internal.node.NodeRuntime.TaskPriority;
 import io.memberlist.internal.wire.Alive;
 import io.memberlist.internal.wire.Dead;
 import io.memberlist.internal.wire.MalformedMessageException;
@@ -36,7 +36,8 @@ final class PacketReceiver {
     runtime = localNode.runtime;
     measurements = localNode.measurements;
     logs = runtime.logs();
-    decoders = new CodecPool<>(() -> new PacketDecoder(localNode::settings, runtime.reader()));
+    decoders =
+        new CodecPool<>(() -> new PacketDecoder(localNode::settings, runtime.messageReader()));
   }
 
   /** Takes a packet; the buffer belongs to the caller again afterwards. */
@@ -107,30 +108,30 @@ final class PacketReceiver {
     public void message(Message message) {
       if (!observed) {
         observed = true;
-        if (measurements.observed()) {
+        if (measurements.hasObserver()) {
           measurements.packetReceived(message, from(), length);
         }
       }
       if (message instanceof Alive alive) {
         int meta = alive.meta() == null ? 0 : alive.meta().length;
         int size = alive.node().length() + alive.address().ip().length + meta;
-        enter(alive, Urgency.HIGH, size + alive.versions().length, "alive");
+        enter(alive, TaskPriority.HIGH, size + alive.versions().length, "alive");
       } else if (message instanceof Suspect suspect) {
         int size = suspect.node().length() + suspect.from().length();
-        enter(suspect, Urgency.LOW, size, "suspect");
+        enter(suspect, TaskPriority.LOW, size, "suspect");
       } else if (message instanceof Dead dead) {
-        enter(dead, Urgency.LOW, dead.node().length() + dead.from().length(), "dead");
+        enter(dead, TaskPriority.LOW, dead.node().length() + dead.from().length(), "dead");
       } else if (message instanceof User user) {
         deliver(user.payload());
       } else {
-        enter(message, Urgency.BLOCKING, 0, "probe");
+        enter(message, TaskPriority.BLOCKING, 0, "probe");
       }
     }
 
-    private void enter(Message message, Urgency urgency, int size, String type) {
-      NodeRuntime.Input input =
+    private void enter(Message message, TaskPriority priority, int size, String type) {
+      NodeRuntime.ProtocolTask task =
           (protocol, now) -> protocol.onMessage(message, source, receivedNanos, now);
-      if (!runtime.enter(input, urgency, MESSAGE_BYTES + size)) {
+      if (!runtime.submit(task, priority, MESSAGE_BYTES + size)) {
         measurements.count(Metric.PACKETS_DROPPED_QUEUE_FULL);
         warn("Queue full, dropped " + type + " message from " + LogText.of(from()));
       }
@@ -152,13 +153,13 @@ final class PacketReceiver {
       var host = LogText.host(from());
       var protocol = ForeignProtocol.of(bytes, offset, length);
       if (protocol != null) {
-        logs.stranger(host, "packet", protocol);
+        logs.foreignTraffic(host, "packet", protocol);
         return;
       }
       var security = refusal.reason() == Reason.LABEL || refusal.reason() == Reason.DECRYPT;
       var level = refusal.reason() == Reason.CRC ? Level.WARN : Level.ERROR;
       (security ? logs.security() : logs.transport())
-          .about(
+          .logWithKey(
               host + refusal.getMessage(),
               level,
               "Dropped packet from " + LogText.of(from()) + ": " + refusal.getMessage());

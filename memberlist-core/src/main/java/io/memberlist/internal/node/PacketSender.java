@@ -48,7 +48,7 @@ final class PacketSender {
   /** Sends without creating a socket address, which simulations do not need. */
   void send(NodeAddress to, String name, List<byte[]> messages, boolean crc, Metric kind)
       throws IOException {
-    if (requireNodeNames || measurements.observed()) {
+    if (requireNodeNames || measurements.hasObserver()) {
       send(Addresses.target(to, name), messages, crc, kind);
       return;
     }

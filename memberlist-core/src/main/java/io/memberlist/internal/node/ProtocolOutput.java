@@ -11,8 +11,8 @@ import io.memberlist.internal.log.LogEvent;
 import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.log.LogText;
 import io.memberlist.internal.log.Logs;
-import io.memberlist.internal.node.NodeRuntime.Input;
-import io.memberlist.internal.node.NodeRuntime.TooLongException;
+import io.memberlist.internal.node.NodeRuntime.PacketTooLargeException;
+import io.memberlist.internal.node.NodeRuntime.ProtocolTask;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.internal.wire.Ping;
 import io.memberlist.metrics.Metric;
@@ -52,11 +52,11 @@ final class ProtocolOutput implements Output {
       return SendResult.SENT;
     } catch (Throwable e) {
       boolean network = e instanceof IOException;
-      if (!network || !runtime.closed()) {
+      if (!network || !runtime.isClosed()) {
         var why = network ? LogText.of(e) : e.toString();
         logs.transport().log(Level.ERROR, "Could not send a packet to " + to + ": " + why);
       }
-      return network && !(e instanceof TooLongException)
+      return network && !(e instanceof PacketTooLargeException)
           ? SendResult.REMOTE_FAILURE
           : SendResult.LOCAL_FAILURE;
     }
@@ -72,7 +72,7 @@ final class ProtocolOutput implements Output {
           return localNode.client.pushPull(to);
         },
         e -> {
-          if (!runtime.closed()) { // otherwise this node has ended it itself
+          if (!runtime.isClosed()) { // otherwise this node has ended it itself
             var text = "Push/pull with " + to + " failed: " + e.reason();
             logs.pushPull().log(Level.ERROR, text);
           }
@@ -110,7 +110,7 @@ final class ProtocolOutput implements Output {
     try {
       runtime.execute(running);
     } catch (RejectedExecutionException | OutOfMemoryError e) {
-      runner.afterwards(running); // not from within the core's own call
+      runner.afterPublish(running); // not from within the core's own call
     }
   }
 
@@ -118,7 +118,7 @@ final class ProtocolOutput implements Output {
    * A stream that the core has started. It doubles as the input that reports its end, so that this
    * needs no allocation when memory is short.
    */
-  private final class Running implements Runnable, Input {
+  private final class Running implements Runnable, ProtocolTask {
     private final long id;
     private final Callable<CompletableFuture<Boolean>> steps;
     private final Consumer<StreamFailedException> failed;
@@ -151,16 +151,16 @@ final class ProtocolOutput implements Output {
       if (e == null) {
         return StreamResult.SUCCESS;
       }
-      if (Async.cause(e) instanceof StreamFailedException failure) {
+      if (Async.unwrap(e) instanceof StreamFailedException failure) {
         failed.accept(failure);
         return failure.result();
       }
-      unexpected(Async.cause(e));
+      unexpected(Async.unwrap(e));
       return StreamResult.FAILURE;
     }
 
     private boolean report() {
-      runner.tell(this);
+      runner.submit(this);
       return false;
     }
 
@@ -171,14 +171,14 @@ final class ProtocolOutput implements Output {
   }
 
   private void unexpected(Throwable e) {
-    if (!runtime.closed()) {
+    if (!runtime.isClosed()) {
       logs.pushPull().log(Level.ERROR, "Push/pull failed: " + e);
     }
   }
 
   @Override
   public void ackMissed() {
-    runtime.checkAddress();
+    runtime.scheduleAddressCheck();
   }
 
   @Override
@@ -188,9 +188,9 @@ final class ProtocolOutput implements Output {
 
   @Override
   public void event(MemberEvent event) {
-    runner.afterwards(
+    runner.afterPublish(
         (protocol, now) -> {
-          runtime.told(event);
+          runtime.onEvent(event);
           localNode.callbacks.add(event);
         });
   }
@@ -212,7 +212,7 @@ final class ProtocolOutput implements Output {
 
   @Override
   public boolean observed() {
-    return measurements.observed();
+    return measurements.hasObserver();
   }
 
   @Override
@@ -223,6 +223,6 @@ final class ProtocolOutput implements Output {
   @Override
   public void log(LogEvent event) {
     logs.write(event);
-    runtime.checkSoon(); // which also logs the summary of lines that were held back
+    runtime.scheduleSelfCheck(); // which also logs the summary of lines that were held back
   }
 }

@@ -3,8 +3,8 @@ package io.memberlist.internal.node;
 import io.memberlist.internal.core.Protocol;
 import io.memberlist.internal.core.Protocol.RumourProgress;
 import io.memberlist.internal.guard.Guard;
-import io.memberlist.internal.node.NodeRuntime.Input;
-import io.memberlist.internal.node.NodeRuntime.Urgency;
+import io.memberlist.internal.node.NodeRuntime.ProtocolTask;
+import io.memberlist.internal.node.NodeRuntime.TaskPriority;
 import io.memberlist.internal.table.MembershipView;
 import io.memberlist.metrics.Metric;
 import java.util.ArrayList;
@@ -23,9 +23,9 @@ public final class ProtocolRunner {
 
   /** A question to the core. */
   @FunctionalInterface
-  public interface Question<T> {
+  public interface Call<T> {
     /** Called where the core runs. */
-    T ask(Protocol protocol, long now);
+    T apply(Protocol protocol, long now);
   }
 
   /** A command that is finished later, by calling {@code done}. */
@@ -40,27 +40,27 @@ public final class ProtocolRunner {
   private final boolean published;
   private final Set<CompletableFuture<?>> pending = ConcurrentHashMap.newKeySet();
   private @Nullable Protocol protocol;
-  private List<Input> afterwards = new ArrayList<>();
-  private List<Input> running = new ArrayList<>();
+  private List<ProtocolTask> afterPublish = new ArrayList<>();
+  private List<ProtocolTask> running = new ArrayList<>();
   private boolean waiting;
   private long version = -1;
   private volatile MembershipView view = MembershipView.empty();
-  private volatile boolean left;
+  private volatile boolean hasLeft;
   private volatile int queuedBroadcasts;
-  private volatile RumourProgress rumours = RumourProgress.NONE;
+  private volatile RumourProgress rumourProgress = RumourProgress.NONE;
 
   ProtocolRunner(NodeRuntime runtime, Measurements measurements) {
     this.runtime = runtime;
     this.measurements = measurements;
-    this.published = runtime.threaded();
+    this.published = runtime.isMultiThreaded();
   }
 
-  void use(Protocol made) {
+  void setProtocol(Protocol made) {
     protocol = made;
   }
 
   /** Only for the core's own thread, or for a single-threaded simulation. */
-  public Protocol core() {
+  public Protocol protocol() {
     return Objects.requireNonNull(protocol);
   }
 
@@ -73,7 +73,7 @@ public final class ProtocolRunner {
   }
 
   private void look() {
-    var current = core();
+    var current = protocol();
     if (current.version() != version) {
       version = current.version();
       view = current.view();
@@ -81,40 +81,40 @@ public final class ProtocolRunner {
   }
 
   /** Whether the own node has left. */
-  public boolean left() {
-    return published ? left : core().hasLeft();
+  public boolean hasLeft() {
+    return published ? hasLeft : protocol().hasLeft();
   }
 
   /** Number of rumours waiting. */
   public int queuedBroadcasts() {
-    return published ? queuedBroadcasts : core().queuedBroadcasts();
+    return published ? queuedBroadcasts : protocol().queuedBroadcasts();
   }
 
   /** How often the queued rumours have been transmitted. */
-  public RumourProgress rumours() {
-    return published ? rumours : core().rumourProgress();
+  public RumourProgress rumourProgress() {
+    return published ? rumourProgress : protocol().rumourProgress();
   }
 
   /** Asks the core; the answer comes after the view that belongs to it. */
-  public <T> CompletableFuture<T> ask(Question<T> question) {
-    return command((asked, done, now) -> finish(done, question.ask(asked, now)));
+  public <T> CompletableFuture<T> call(Call<T> call) {
+    return startCommand((asked, done, now) -> completeAfterPublish(done, call.apply(asked, now)));
   }
 
   /** Tells the core something, if the node still runs. Waits for room. */
-  public void tell(Input input) {
-    runtime.enter(input, Urgency.BLOCKING, 0);
+  public void submit(ProtocolTask task) {
+    runtime.submit(task, TaskPriority.BLOCKING, 0);
   }
 
   /**
    * Gives the core a command. The future fails with {@code IllegalStateException} if the node is
    * shut down meanwhile.
    */
-  public <T> CompletableFuture<T> command(Command<T> command) {
+  public <T> CompletableFuture<T> startCommand(Command<T> command) {
     var done = new CompletableFuture<T>();
     pending.add(done);
     done.whenComplete((answer, failure) -> pending.remove(done));
-    tell(
-        new Input() {
+    submit(
+        new ProtocolTask() {
           @Override
           public void run(Protocol commanded, long now) {
             try {
@@ -125,34 +125,34 @@ public final class ProtocolRunner {
           }
 
           @Override
-          public void discarded() {
-            done.completeExceptionally(stopped());
+          public void onDiscard() {
+            done.completeExceptionally(shutdownException());
           }
         });
     return done;
   }
 
   /** Where the core runs: finishes a command once the view is published. */
-  public <T> void finish(CompletableFuture<T> done, T answer) {
-    afterwards((asked, now) -> done.complete(answer));
+  public <T> void completeAfterPublish(CompletableFuture<T> done, T answer) {
+    afterPublish((asked, now) -> done.complete(answer));
   }
 
   /** Where the core runs: something that has to wait until its turn is over. */
-  void afterwards(Input action) {
+  void afterPublish(ProtocolTask action) {
     waiting = true;
-    afterwards.add(action);
+    afterPublish.add(action);
   }
 
-  static IllegalStateException stopped() {
+  static IllegalStateException shutdownException() {
     return new IllegalStateException("the node was shut down");
   }
 
   /** Lets the core take an input. */
-  public void take(Input input) {
+  public void runTask(ProtocolTask task) {
     try {
-      input.run(core(), runtime.nanos());
+      task.run(protocol(), runtime.nanoTime());
     } catch (Throwable e) {
-      runtime.protocolFailed(e);
+      runtime.onProtocolError(e);
     }
   }
 
@@ -165,27 +165,27 @@ public final class ProtocolRunner {
     do {
       if (published) {
         look();
-        left = core().hasLeft();
-        int queued = core().queuedBroadcasts();
-        rumours = queued == 0 ? RumourProgress.NONE : core().rumourProgress();
+        hasLeft = protocol().hasLeft();
+        int queued = protocol().queuedBroadcasts();
+        rumourProgress = queued == 0 ? RumourProgress.NONE : protocol().rumourProgress();
         queuedBroadcasts = queued;
         measurements.gauge(Metric.QUEUE_BROADCASTS, queued);
       }
       running.clear();
-      var actions = afterwards;
-      afterwards = running;
+      var actions = afterPublish;
+      afterPublish = running;
       running = actions;
       for (int i = 0; i < actions.size(); i++) { // without memory there is no iterator either
-        take(actions.get(i));
+        runTask(actions.get(i));
       }
-    } while (!afterwards.isEmpty());
+    } while (!afterPublish.isEmpty());
   }
 
   /** Stops the core; whoever still waits for an answer is told. */
   public void stop() {
-    core().stop();
+    protocol().stop();
     publish();
-    failPending(stopped());
+    failPending(shutdownException());
   }
 
   /** Fails all commands that have not completed. */

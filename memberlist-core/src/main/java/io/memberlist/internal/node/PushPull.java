@@ -59,7 +59,7 @@ final class PushPull {
                   .thenApply(namesake -> namesake.isPresent() || takeUserState(remote, true))
               : runtime
                   .resumeOnWorker(
-                      runner.ask((protocol, now) -> merged(protocol, remote, now)), MERGING)
+                      runner.call((protocol, now) -> merged(protocol, remote, now)), MERGING)
                   .thenApply(done -> takeUserState(remote, false));
         });
   }
@@ -90,10 +90,13 @@ final class PushPull {
   /** Who else has the own name, if anybody. */
   private CompletableFuture<Optional<NodeAddress>> join(RemoteState remote, boolean own) {
     CompletableFuture<Optional<NodeAddress>> decided =
-        runner.command(
+        runner.startCommand(
             (protocol, done, now) ->
                 protocol.join(
-                    remote, own, taken -> runner.finish(done, Optional.ofNullable(taken)), now));
+                    remote,
+                    own,
+                    taken -> runner.completeAfterPublish(done, Optional.ofNullable(taken)),
+                    now));
     return runtime.resumeOnWorker(decided, MERGING);
   }
 
@@ -112,7 +115,8 @@ final class PushPull {
     }
     if (join && mergeDelegate != null) {
       try {
-        mergeDelegate.notifyMerge(PushPullChecks.toNodes(remote, runtime.instant(runtime.nanos())));
+        mergeDelegate.notifyMerge(
+            PushPullChecks.toNodes(remote, runtime.instant(runtime.nanoTime())));
       } catch (Throwable e) {
         throw StreamFailedException.vetoed(e);
       } finally {

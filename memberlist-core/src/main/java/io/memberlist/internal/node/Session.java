@@ -34,13 +34,13 @@ public interface Session {
   void start();
 
   /** The node is to be shut down, perhaps while {@link #start()} waits for the application. */
-  void abandonStart(RuntimeException why);
+  void abortStart(RuntimeException why);
 
   /** Ends everything, within a few seconds whatever the application does. */
   void shutdown();
 
   /** Whether {@link #shutdown()} has begun. */
-  boolean closing();
+  boolean isClosing();
 
   /** Whether the caller is one of those that {@link #shutdown()} waits for. */
   boolean ownsCurrentThread();
@@ -49,7 +49,7 @@ public interface Session {
   List<Problem> problems();
 
   /** Whether the node has ended without {@link #shutdown()}. */
-  boolean over();
+  boolean hasFailed();
 
   /** Why the node has ended by itself; null unless it has. */
   @Nullable Failure failure();
@@ -59,5 +59,5 @@ public interface Session {
    *
    * @param since when
    */
-  record Failure(Throwable why, Instant since) {}
+  record Failure(Throwable cause, Instant since) {}
 }

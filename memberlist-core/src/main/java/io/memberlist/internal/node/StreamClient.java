@@ -3,7 +3,7 @@ package io.memberlist.internal.node;
 import io.memberlist.TrafficObserver.Kind;
 import io.memberlist.internal.codec.InboundFrame;
 import io.memberlist.internal.codec.StreamCodec;
-import io.memberlist.internal.node.NodeRuntime.Conversation;
+import io.memberlist.internal.node.NodeRuntime.StreamExchange;
 import io.memberlist.internal.table.PushPullChecks.StateComparison;
 import io.memberlist.internal.wire.MessageType;
 import io.memberlist.internal.wire.Ping;
@@ -49,25 +49,25 @@ final class StreamClient {
 
   private <T> CompletableFuture<T> pushPull(
       Address to, boolean join, Function<RemoteState, CompletableFuture<T>> merging) {
-    long start = runtime.nanos();
+    long start = runtime.nanoTime();
     var asking =
         new Request<RemoteState>(to, Kind.EXCHANGE, Metric.MESSAGES_SENT_EXCHANGE) {
           @Override
           byte[] message() {
             measurements.count(Metric.TCP_CONNECT);
-            runtime.introduce(to, true);
+            runtime.prepareToAdvertise(to, true);
             return pushPull.encodeLocal(join);
           }
 
           @Override
-          public RemoteState answer(InputStream in) throws IOException {
+          public RemoteState readResponse(InputStream in) throws IOException {
             return read(in, MessageType.PUSH_PULL).readPushPull();
           }
         };
     var merged =
         Async.call(
                 () -> {
-                  runtime.introduce(to, false);
+                  runtime.prepareToAdvertise(to, false);
                   return asking.hold(start + timeout.toNanos()).thenCompose(merging);
                 })
             .whenComplete(
@@ -76,12 +76,12 @@ final class StreamClient {
                         failure == null
                             ? Metric.PUSH_PULL_NODE_SUCCESS
                             : Metric.PUSH_PULL_NODE_FAILURE,
-                        runtime.nanos() - start));
+                        runtime.nanoTime() - start));
     return Async.mapFailure(merged, e -> StreamFailedException.of(to, e, true, timeout));
   }
 
   /** A user message; ends when it was handed to the operating system. */
-  CompletableFuture<Boolean> user(Address to, byte[] payload) {
+  CompletableFuture<Boolean> sendUserMessage(Address to, byte[] payload) {
     var bytes = codec.encodeUser(payload);
     return new Request<Boolean>(to, Kind.APPLICATION, Metric.MESSAGES_SENT_APPLICATION) {
       @Override
@@ -90,15 +90,15 @@ final class StreamClient {
       }
 
       @Override
-      public boolean expectsAnswer() {
+      public boolean expectsResponse() {
         return false;
       }
 
       @Override
-      public Boolean answer(InputStream in) {
+      public Boolean readResponse(InputStream in) {
         return true;
       }
-    }.hold(runtime.nanos() + timeout.toNanos());
+    }.hold(runtime.nanoTime() + timeout.toNanos());
   }
 
   /**
@@ -119,7 +119,7 @@ final class StreamClient {
       }
 
       @Override
-      public Boolean answer(InputStream in) throws IOException {
+      public Boolean readResponse(InputStream in) throws IOException {
         int number = read(in, MessageType.ACK).readAck().seqNo();
         if (number != ping.seqNo()) {
           var what =
@@ -149,7 +149,7 @@ final class StreamClient {
   }
 
   /** What all conversations have in common. */
-  private abstract class Request<T> implements Conversation<T> {
+  private abstract class Request<T> implements StreamExchange<T> {
     private final Address to;
     private final Kind kind;
     private final Metric counted;
@@ -178,11 +178,11 @@ final class StreamClient {
 
     @Override
     public long deadline() {
-      return runtime.nanos() + timeout.toNanos();
+      return runtime.nanoTime() + timeout.toNanos();
     }
 
     @Override
-    public boolean expectsAnswer() {
+    public boolean expectsResponse() {
       return true;
     }
 

@@ -68,7 +68,7 @@ final class StreamServer {
     return Async.call(() -> answer(stream, input, frame))
         .exceptionally(
             e -> {
-              failed(stream, Async.cause(e));
+              failed(stream, Async.unwrap(e));
               return true;
             });
   }
@@ -77,7 +77,8 @@ final class StreamServer {
   private static void log(
       RateLimitedLog log, Level level, String before, IncomingStream peer, String after) {
     var address = peer.remoteAddress();
-    log.about(LogText.host(address) + before + after, level, before + LogText.of(address) + after);
+    log.logWithKey(
+        LogText.host(address) + before + after, level, before + LogText.of(address) + after);
   }
 
   /** The request cannot be read; a peer that may understand it is told so. */
@@ -90,7 +91,7 @@ final class StreamServer {
       return;
     }
     refused(stream, e);
-    if (StreamCodec.isAnswered(e) && stream.leftNanos() > 0) {
+    if (StreamCodec.isAnswered(e) && stream.remainingNanos() > 0) {
       try {
         send(stream, codec.encodeError(String.valueOf(e.getMessage())));
         stream.discardInput();
@@ -105,7 +106,7 @@ final class StreamServer {
   private boolean isForeign(IncomingStream stream, InputStream input) {
     var protocol = ForeignProtocol.of(input);
     if (protocol != null) {
-      logs.stranger(LogText.host(stream.remoteAddress()), "stream", protocol);
+      logs.foreignTraffic(LogText.host(stream.remoteAddress()), "stream", protocol);
     }
     return protocol != null;
   }
@@ -129,12 +130,12 @@ final class StreamServer {
 
   /** Logs and counts a failure that cannot be reported to the peer. */
   private void failed(IncomingStream stream, Throwable e) {
-    if (runtime.closed()) {
+    if (runtime.isClosed()) {
       return;
     }
     if (e instanceof MalformedMessageException malformed) {
       refused(stream, malformed);
-    } else if (e instanceof IOException io && stream.timedOut(io)) {
+    } else if (e instanceof IOException io && stream.isTimeout(io)) {
       measurements.count(Metric.STREAMS_REFUSED_TIMEOUT);
       var after = " timed out after " + LogText.of(timeout);
       log(logs.transport(), Level.ERROR, "Stream from ", stream, after);
@@ -182,8 +183,8 @@ final class StreamServer {
       throws IOException {
     var remote = frame.readPushPull();
     observe(Kind.EXCHANGE, null, stream, frame);
-    runtime.introduce(new Address(stream.remoteAddress(), null), true);
-    stream.deadline(runtime.nanos() + timeout.toNanos());
+    runtime.prepareToAdvertise(new Address(stream.remoteAddress(), null), true);
+    stream.setDeadline(runtime.nanoTime() + timeout.toNanos());
     measurements.count(Metric.MESSAGES_SENT_EXCHANGE);
     var sent = send(stream, localNode.pushPull.encodeLocal(remote.join()));
     return localNode
@@ -201,7 +202,7 @@ final class StreamServer {
       return;
     }
     try {
-      if (!messages.offer(payload, stream.leftNanos())) {
+      if (!messages.offer(payload, stream.remainingNanos())) {
         measurements.count(Metric.STREAMS_REFUSED_BUSY);
         var before = "Queue of user messages full, dropped one from ";
         log(logs.transport(), Level.WARN, before, stream, "");
@@ -218,7 +219,7 @@ final class StreamServer {
       measurements.count(Metric.MESSAGES_SENT_PROBE);
       send(stream, codec.encodeAck(new Ack(ping.seqNo(), null)));
       if (ping.seqNo() == Ping.KEEP_OPEN_SEQ_NO && localNode.config().detection().crashEvidence()) {
-        stream.stay();
+        stream.keepOpen();
       }
     } else {
       var after = " is for another node: " + ping.node();
@@ -234,6 +235,6 @@ final class StreamServer {
   private CompletableFuture<@Nullable Void> send(IncomingStream stream, byte[] bytes)
       throws IOException {
     measurements.count(Metric.TCP_SENT, bytes.length);
-    return stream.answer(bytes);
+    return stream.respond(bytes);
   }
 }

@@ -67,7 +67,7 @@ public final class Watchdog {
   public void lookAtSocket() {
     long dropped = droppedPackets.getAsLong();
     synchronized (this) {
-      loss.update(dropped, runtime.nanos());
+      loss.update(dropped, runtime.nanoTime());
     }
   }
 
@@ -77,7 +77,7 @@ public final class Watchdog {
   }
 
   private synchronized List<Problem> news() {
-    var found = problems(runtime.nanos());
+    var found = problems(runtime.nanoTime());
     var news = found.stream().filter(problem -> !logged.contains(problem.code())).toList();
     logged.clear();
     found.forEach(problem -> logged.add(problem.code()));
@@ -98,8 +98,8 @@ public final class Watchdog {
         && (messages == null || isIdle(messages));
   }
 
-  private static boolean isIdle(DeliveryQueue lane) {
-    return lane.size() == 0 && !lane.activity().goesOn();
+  private static boolean isIdle(DeliveryQueue queue) {
+    return queue.size() == 0 && !queue.activity().goesOn();
   }
 
   /** Everything that is wrong at that moment. */

@@ -55,7 +55,7 @@ class TransitionLogTest {
     node.learns(MembershipFixture.alive("b", 2, MembershipFixture.address("10.0.0.98", 2), null));
 
     assertThat(node.output.logs)
-        .extracting(LogEvent::level, LogEvent::subject)
+        .extracting(LogEvent::level, LogEvent::key)
         .containsExactly(tuple(Level.WARN, "conflict b"), tuple(Level.WARN, "conflict b"));
     assertThat(node.output.logs.get(0).text()).isNotEqualTo(node.output.logs.get(1).text());
   }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.memberlist.internal.core.Protocol;
-import io.memberlist.internal.node.NodeRuntime.Input;
-import io.memberlist.internal.node.NodeRuntime.Urgency;
+import io.memberlist.internal.node.NodeRuntime.ProtocolTask;
+import io.memberlist.internal.node.NodeRuntime.TaskPriority;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -21,12 +21,12 @@ class InboxTest {
   void whoMustNotWaitGetsInAlsoWhenTheLaneIsFull() {
     var inbox = new Inbox(10, MANY_BYTES);
     for (int i = 0; i < 1024; i++) {
-      inbox.enter(task("ping"), Urgency.BLOCKING, 0);
+      inbox.enter(task("ping"), TaskPriority.BLOCKING, 0);
     }
 
-    inbox.enter(task("wake"), Urgency.UNBOUNDED, 0);
+    inbox.enter(task("wake"), TaskPriority.UNBOUNDED, 0);
 
-    var drained = new ArrayList<Input>();
+    var drained = new ArrayList<ProtocolTask>();
     inbox.drainUrgent(drained, 2000);
     assertThat(drained).hasSize(1025);
   }
@@ -34,10 +34,10 @@ class InboxTest {
   @Test
   void bulkTakesTheHighLaneFirstAndEachInOrder() {
     var inbox = new Inbox(10, MANY_BYTES);
-    inbox.enter(task("suspect 1"), Urgency.LOW, 1);
-    inbox.enter(task("alive 1"), Urgency.HIGH, 1);
-    inbox.enter(task("suspect 2"), Urgency.LOW, 1);
-    inbox.enter(task("alive 2"), Urgency.HIGH, 1);
+    inbox.enter(task("suspect 1"), TaskPriority.LOW, 1);
+    inbox.enter(task("alive 1"), TaskPriority.HIGH, 1);
+    inbox.enter(task("suspect 2"), TaskPriority.LOW, 1);
+    inbox.enter(task("alive 2"), TaskPriority.HIGH, 1);
 
     run(inbox);
     run(inbox);
@@ -49,9 +49,9 @@ class InboxTest {
   void aFloodOfSuspectsDoesNotDelayAnAlive() {
     var inbox = new Inbox(5000, MANY_BYTES);
     for (int i = 0; i < 5000; i++) {
-      inbox.enter(task("suspect"), Urgency.LOW, 1);
+      inbox.enter(task("suspect"), TaskPriority.LOW, 1);
     }
-    inbox.enter(task("alive"), Urgency.HIGH, 1);
+    inbox.enter(task("alive"), TaskPriority.HIGH, 1);
 
     run(inbox);
 
@@ -83,11 +83,11 @@ class InboxTest {
   void whoMeetsAFullUrgentLaneWaitsForRoom() {
     var inbox = new Inbox(1, 1);
     for (int i = 0; i < 1024; i++) {
-      inbox.enter(task("ping"), Urgency.BLOCKING, 0);
+      inbox.enter(task("ping"), TaskPriority.BLOCKING, 0);
     }
 
-    var waiting = Nodes.inBackground(() -> inbox.enter(task("ack"), Urgency.BLOCKING, 0));
-    var batch = new ArrayList<Input>();
+    var waiting = Nodes.inBackground(() -> inbox.enter(task("ack"), TaskPriority.BLOCKING, 0));
+    var batch = new ArrayList<ProtocolTask>();
     inbox.drainUrgent(batch, 1);
 
     await().until(waiting::isDone);
@@ -100,16 +100,17 @@ class InboxTest {
     var inbox = new Inbox(1, 1);
     var discarded = Collections.synchronizedList(new ArrayList<String>());
     for (int i = 0; i < 1024; i++) {
-      inbox.enter(discardable("ping", discarded), Urgency.BLOCKING, 0);
+      inbox.enter(discardable("ping", discarded), TaskPriority.BLOCKING, 0);
     }
     var waiting =
-        Nodes.inBackground(() -> inbox.enter(discardable("ack", discarded), Urgency.BLOCKING, 0));
+        Nodes.inBackground(
+            () -> inbox.enter(discardable("ack", discarded), TaskPriority.BLOCKING, 0));
 
     inbox.close();
 
     await().until(waiting::isDone);
     assertThat(discarded).hasSize(1025).contains("ack");
-    assertThat(inbox.enter(task("alive"), Urgency.HIGH, 1)).as("swallowed").isTrue();
+    assertThat(inbox.enter(task("alive"), TaskPriority.HIGH, 1)).as("swallowed").isTrue();
     run(inbox);
     assertThat(ran).isEmpty();
   }
@@ -119,7 +120,7 @@ class InboxTest {
     var inbox = new Inbox(1, 1);
     var waiting = Nodes.inBackground(() -> inbox.await(Long.MAX_VALUE));
 
-    inbox.enter(task("dead"), Urgency.LOW, 1);
+    inbox.enter(task("dead"), TaskPriority.LOW, 1);
 
     await().until(waiting::isDone);
   }
@@ -132,33 +133,33 @@ class InboxTest {
   }
 
   private boolean offer(Inbox inbox, int bytes) {
-    return inbox.enter(task("alive"), Urgency.HIGH, bytes);
+    return inbox.enter(task("alive"), TaskPriority.HIGH, bytes);
   }
 
   private void run(Inbox inbox) {
-    var batch = new ArrayList<Input>();
+    var batch = new ArrayList<ProtocolTask>();
     inbox.drainBulk(batch, 16);
     batch.forEach(InboxTest::run);
   }
 
   @SuppressWarnings("NullAway") // the tasks of this test do not look at the core
-  private static void run(Input task) {
+  private static void run(ProtocolTask task) {
     task.run(null, 0);
   }
 
-  private Input task(String name) {
+  private ProtocolTask task(String name) {
     return (protocol, now) -> ran.add(name);
   }
 
-  private static Input discardable(String name, List<String> discarded) {
-    return new Input() {
+  private static ProtocolTask discardable(String name, List<String> discarded) {
+    return new ProtocolTask() {
       @Override
       public void run(Protocol protocol, long now) {
         throw new AssertionError("must not run");
       }
 
       @Override
-      public void discarded() {
+      public void onDiscard() {
         discarded.add(name);
       }
     };

@@ -104,7 +104,7 @@ final class Nodes implements AfterEachCallback {
   }
 
   private static void startThread(Runnable body) {
-    Guard.daemon("test", "background", body).start();
+    Guard.newDaemonThread("test", "background", body).start();
   }
 
   static void eventually(Callable<Boolean> condition) {

@@ -48,8 +48,8 @@ final class RawMember implements Closeable {
 
   RawMember(String name) throws IOException {
     this.name = name;
-    Guard.daemon(name, "packets", this::takePackets).start();
-    Guard.daemon(name, "streams", this::takeStreams).start();
+    Guard.newDaemonThread(name, "packets", this::takePackets).start();
+    Guard.newDaemonThread(name, "streams", this::takeStreams).start();
   }
 
   NodeAddress address() {

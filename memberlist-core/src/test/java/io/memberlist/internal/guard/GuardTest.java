@@ -63,13 +63,13 @@ class GuardTest {
   void theEndOfAThreadIsToldUnlessItIsOver() {
     var error = new Error("stopped from outside");
 
-    Guard.vital(
+    Guard.runEssential(
         () -> {
           throw error;
         },
         () -> false,
         reported::add);
-    Guard.vital(() -> {}, () -> true, reported::add);
+    Guard.runEssential(() -> {}, () -> true, reported::add);
 
     assertThat(reported).containsExactly(error);
   }
@@ -103,7 +103,7 @@ class GuardTest {
     var asked = new AtomicInteger();
 
     boolean happened =
-        Guard.await(
+        Guard.awaitUninterruptibly(
             Duration.ofSeconds(60),
             left -> {
               if (asked.incrementAndGet() == 1) {
@@ -122,7 +122,7 @@ class GuardTest {
     var failures = new ArrayList<Throwable>();
     var failure = new Error("of the application");
 
-    Guard.call(
+    Guard.callDelegate(
         () -> {
           Thread.currentThread().interrupt();
           throw failure;

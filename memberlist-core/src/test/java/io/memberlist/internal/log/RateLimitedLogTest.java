@@ -59,7 +59,7 @@ class RateLimitedLogTest {
   @Test
   void whatIsNotLimitedIsAlwaysWritten() {
     for (int i = 0; i < 100; i++) {
-      log.unlimited(LogEvent.Level.INFO, "own\ndecision", Map.of("node", "a"));
+      log.logUnlimited(LogEvent.Level.INFO, "own\ndecision", Map.of("node", "a"));
     }
 
     assertThat(texts()).hasSize(100).containsOnly("own\\u000adecision");
@@ -75,9 +75,9 @@ class RateLimitedLogTest {
 
   @Test
   void linesOfOneSubjectAreRepeats() {
-    log.about("peer", LogEvent.Level.WARN, "from port 1");
-    log.about("peer", LogEvent.Level.WARN, "from port 2");
-    log.about("other", LogEvent.Level.WARN, "from port 3");
+    log.logWithKey("peer", LogEvent.Level.WARN, "from port 1");
+    log.logWithKey("peer", LogEvent.Level.WARN, "from port 2");
+    log.logWithKey("other", LogEvent.Level.WARN, "from port 3");
 
     assertThat(texts()).containsExactly("from port 1", "from port 3 (1 lines suppressed)");
   }

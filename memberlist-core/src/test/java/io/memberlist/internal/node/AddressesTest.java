@@ -31,7 +31,7 @@ class AddressesTest {
     var config = Config.lan().name("a").bindAddr(bindAddr).bindPort(7946).build();
 
     assertThat(
-            Addresses.isOwn(
+            Addresses.isLocal(
                 new Address(new InetSocketAddress(host, port), null), ADVERTISED, config))
         .isEqualTo(expected);
   }
@@ -42,6 +42,6 @@ class AddressesTest {
     var config = Config.lan().name("a").bindAddr(bindAddr).bindPort(7946).build();
     var unresolved = InetSocketAddress.createUnresolved("localhost", 7946);
 
-    assertThat(Addresses.isOwn(new Address(unresolved, null), ADVERTISED, config)).isFalse();
+    assertThat(Addresses.isLocal(new Address(unresolved, null), ADVERTISED, config)).isFalse();
   }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class KnownSeedsTest {
 
   private static KnownSeeds seeds(int port) {
-    return new KnownSeeds(new TestRuntime().names(), port);
+    return new KnownSeeds(new TestRuntime().resolver(), port);
   }
 
   @Test

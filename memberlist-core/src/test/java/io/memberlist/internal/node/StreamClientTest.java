@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.memberlist.Config;
 import io.memberlist.internal.codec.StreamCodec;
 import io.memberlist.internal.core.Output.StreamResult;
-import io.memberlist.internal.node.NodeRuntime.Conversation;
+import io.memberlist.internal.node.NodeRuntime.StreamExchange;
 import io.memberlist.internal.wire.Ack;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.internal.wire.Ping;
@@ -82,14 +82,14 @@ class StreamClientTest {
         new TestRuntime() {
           @Override
           public <T> CompletableFuture<T> dial(
-              Address to, long deadline, Conversation<T> conversation) {
+              Address to, long deadline, StreamExchange<T> exchange) {
             return CompletableFuture.failedFuture(new ConnectException());
           }
         };
 
     var end = client(refusing).ping(MONGO, PING, 1);
 
-    assertThat(end.handle((done, e) -> ((StreamFailedException) Async.cause(e)).result()))
+    assertThat(end.handle((done, e) -> ((StreamFailedException) Async.unwrap(e)).result()))
         .isCompletedWithValue(StreamResult.REFUSED);
   }
 }

@@ -3,9 +3,9 @@ package io.memberlist.internal.node;
 import io.memberlist.internal.codec.NonceSource;
 import io.memberlist.internal.log.Logs;
 import io.memberlist.internal.net.Resolver;
-import io.memberlist.internal.node.NodeRuntime.Conversation;
-import io.memberlist.internal.node.NodeRuntime.Input;
-import io.memberlist.internal.node.NodeRuntime.Urgency;
+import io.memberlist.internal.node.NodeRuntime.ProtocolTask;
+import io.memberlist.internal.node.NodeRuntime.StreamExchange;
+import io.memberlist.internal.node.NodeRuntime.TaskPriority;
 import io.memberlist.transport.Address;
 import io.memberlist.transport.AdvertisedAddress;
 import java.io.ByteArrayInputStream;
@@ -34,7 +34,7 @@ class TestRuntime implements NodeRuntime {
   Peer peer = request -> new byte[0];
 
   @Override
-  public long nanos() {
+  public long nanoTime() {
     return now.get();
   }
 
@@ -44,12 +44,12 @@ class TestRuntime implements NodeRuntime {
   }
 
   @Override
-  public boolean enter(Input input, Urgency urgency, int bytes) {
+  public boolean submit(ProtocolTask task, TaskPriority priority, int bytes) {
     throw new UnsupportedOperationException();
   }
 
   @Override
-  public int waiting() {
+  public int queuedTasks() {
     return 0;
   }
 
@@ -59,12 +59,12 @@ class TestRuntime implements NodeRuntime {
   }
 
   @Override
-  public boolean threaded() {
+  public boolean isMultiThreaded() {
     return true;
   }
 
   @Override
-  public void protocolFailed(Throwable why) {
+  public void onProtocolError(Throwable why) {
     throw new AssertionError(why);
   }
 
@@ -74,7 +74,7 @@ class TestRuntime implements NodeRuntime {
   }
 
   @Override
-  public @Nullable Future<?> later(long nanos, Runnable action) {
+  public @Nullable Future<?> scheduleAt(long nanos, Runnable action) {
     return null;
   }
 
@@ -89,28 +89,28 @@ class TestRuntime implements NodeRuntime {
   }
 
   @Override
-  public void deliver(DeliveryQueue lane) {}
+  public void onDeliveryQueued(DeliveryQueue queue) {}
 
   @Override
   public void send(byte[] packet, int length, Address to) {}
 
   @Override
-  public <T> CompletableFuture<T> dial(Address to, long deadline, Conversation<T> conversation) {
+  public <T> CompletableFuture<T> dial(Address to, long deadline, StreamExchange<T> exchange) {
     return Async.call(
         () -> {
-          var answer = peer.answer(conversation.request());
+          var answer = peer.answer(exchange.request());
           return CompletableFuture.completedFuture(
-              conversation.answer(new ByteArrayInputStream(answer)));
+              exchange.readResponse(new ByteArrayInputStream(answer)));
         });
   }
 
   @Override
-  public AdvertisedAddress advertised() {
+  public AdvertisedAddress advertisedAddress() {
     return new AdvertisedAddress(new byte[] {127, 0, 0, 1}, 7946, "for a test");
   }
 
   @Override
-  public boolean closed() {
+  public boolean isClosed() {
     return false;
   }
 
@@ -125,7 +125,7 @@ class TestRuntime implements NodeRuntime {
   }
 
   @Override
-  public Resolver names() {
+  public Resolver resolver() {
     return new Resolver() {
       @Override
       public List<InetAddress> addresses(String host) throws UnknownHostException {
@@ -146,6 +146,6 @@ class TestRuntime implements NodeRuntime {
 
   @Override
   public Logs logs() {
-    return new Logs(this::nanos);
+    return new Logs(this::nanoTime);
   }
 }

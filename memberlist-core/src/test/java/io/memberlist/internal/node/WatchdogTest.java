@@ -27,7 +27,7 @@ class WatchdogTest {
   private final TestRuntime clock =
       new TestRuntime() {
         @Override
-        public long nanos() {
+        public long nanoTime() {
           return System.nanoTime(); // as for activities
         }
       };
@@ -75,7 +75,7 @@ class WatchdogTest {
   }
 
   private List<Problem> after(int seconds) {
-    return watch.problems(clock.nanos() + Duration.ofSeconds(seconds).toNanos());
+    return watch.problems(clock.nanoTime() + Duration.ofSeconds(seconds).toNanos());
   }
 
   @Test
@@ -98,7 +98,7 @@ class WatchdogTest {
               assertThat(problem.code()).isEqualTo(Code.CALLBACK_BLOCKED);
               assertThat(problem.text()).startsWith("An event delegate has not returned for 60 s");
               assertThat(problem.text()).endsWith("; waiting behind it: 1");
-              assertThat(problem.since()).isBefore(clock.instant(clock.nanos()));
+              assertThat(problem.since()).isBefore(clock.instant(clock.nanoTime()));
             });
   }
 

@@ -1,6 +1,6 @@
 package io.memberlist.simulator.node;
 
-import io.memberlist.internal.node.NodeRuntime.Conversation;
+import io.memberlist.internal.node.NodeRuntime.StreamExchange;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.simulator.network.SimStream;
 import io.memberlist.simulator.network.StreamCaller;
@@ -32,8 +32,8 @@ final class Outbound {
   }
 
   /** Opens a virtual stream, and completes with the result of the conversation on it. */
-  <T> CompletableFuture<T> dial(NodeAddress to, long deadline, Conversation<T> conversation) {
-    var call = new Call<>(conversation);
+  <T> CompletableFuture<T> dial(NodeAddress to, long deadline, StreamExchange<T> exchange) {
+    var call = new Call<>(exchange);
     Runnable dial = () -> world.network().dial(node, to, runtime.global(deadline), call);
     if (open >= LIMIT) {
       waiting.add(dial);
@@ -54,11 +54,11 @@ final class Outbound {
   }
 
   private final class Call<T> implements StreamCaller {
-    private final Conversation<T> conversation;
+    private final StreamExchange<T> exchange;
     private final CompletableFuture<T> end = new CompletableFuture<>();
 
-    private Call(Conversation<T> conversation) {
-      this.conversation = conversation;
+    private Call(StreamExchange<T> exchange) {
+      this.exchange = exchange;
     }
 
     @Override
@@ -69,15 +69,15 @@ final class Outbound {
     private void ask(SimStream stream) {
       byte[] request;
       try {
-        request = conversation.request();
+        request = exchange.request();
       } catch (Throwable e) { // of a delegate, or a state too large to be sent
         stream.finish();
         fail(e);
         return;
       }
-      stream.deadline(runtime.global(conversation.deadline()));
+      stream.deadline(runtime.global(exchange.deadline()));
       stream.write(request);
-      if (!conversation.expectsAnswer()) {
+      if (!exchange.expectsResponse()) {
         stream.finish();
         read(new byte[0]);
       }
@@ -89,7 +89,7 @@ final class Outbound {
     }
 
     private void read(byte[] bytes) {
-      Callable<T> answer = () -> conversation.answer(new ByteArrayInputStream(bytes));
+      Callable<T> answer = () -> exchange.readResponse(new ByteArrayInputStream(bytes));
       T value;
       try {
         value = answer.call();

@@ -42,23 +42,23 @@ final class Served implements IncomingStream {
   }
 
   @Override
-  public void deadline(long nanos) {
+  public void setDeadline(long nanos) {
     // the peer has one
   }
 
   /** There is some, but no thread that could wait for it. */
   @Override
-  public long leftNanos() {
+  public long remainingNanos() {
     return 1;
   }
 
   @Override
-  public boolean timedOut(IOException e) {
+  public boolean isTimeout(IOException e) {
     return false;
   }
 
   @Override
-  public CompletableFuture<@Nullable Void> answer(byte[] bytes) {
+  public CompletableFuture<@Nullable Void> respond(byte[] bytes) {
     answered = true;
     var sent = new CompletableFuture<@Nullable Void>();
     long at = world.clock().now() + takes;
@@ -73,7 +73,7 @@ final class Served implements IncomingStream {
   }
 
   @Override
-  public void stay() {
+  public void keepOpen() {
     stream.stay();
   }
 

@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 record SimLog(SimNode node, World world, String area) implements RateLimitedLog.Sink {
 
   @Override
-  public boolean takes(Level level) {
+  public boolean isEnabled(Level level) {
     return true;
   }
 
   @Override
-  public boolean limited() {
+  public boolean isRateLimited() {
     return false;
   }
 

@@ -12,7 +12,7 @@ import io.memberlist.internal.net.IpAddress;
 import io.memberlist.internal.node.Addresses;
 import io.memberlist.internal.node.DefaultMemberlist;
 import io.memberlist.internal.node.Measurements;
-import io.memberlist.internal.node.NodeRuntime.Input;
+import io.memberlist.internal.node.NodeRuntime.ProtocolTask;
 import io.memberlist.internal.node.Operations;
 import io.memberlist.internal.table.MembershipView;
 import io.memberlist.internal.table.NodeInfo;
@@ -210,7 +210,7 @@ public final class SimNode implements NetworkEndpoint {
     reach = afterwards;
     stoppage.clear();
     if (ended != null) {
-      memory = otherMembers(ended.member().runner().view());
+      memory = otherMembers(ended.localNode().runner().view());
       ended.stop();
       if (afterwards == Reach.REFUSING) {
         world.network().ended(this);
@@ -306,7 +306,7 @@ public final class SimNode implements NetworkEndpoint {
     var joining = requireLife();
     var join = new SimJoin();
     world.action(this, "join " + seeds);
-    var steps = joining.member().operations().join(seeds, limit);
+    var steps = joining.localNode().operations().join(seeds, limit);
     join.interruptedBy(() -> steps.cancel(new OperationInterruptedException("interrupted")));
     steps
         .result()
@@ -332,11 +332,11 @@ public final class SimNode implements NetworkEndpoint {
   }
 
   private Operations operations() {
-    return requireLife().member().operations();
+    return requireLife().localNode().operations();
   }
 
-  private void tell(Input input) {
-    requireLife().member().runner().tell(input);
+  private void tell(ProtocolTask task) {
+    requireLife().localNode().runner().submit(task);
   }
 
   /**
@@ -437,12 +437,12 @@ public final class SimNode implements NetworkEndpoint {
 
   /** Changes whenever {@link #view()} would; starts anew with every life. */
   public long version() {
-    return requireLife().member().runner().core().version();
+    return requireLife().localNode().runner().protocol().version();
   }
 
   /** The member table as an application sees it. Only while it runs. */
   public MembershipView view() {
-    return requireLife().member().runner().view();
+    return requireLife().localNode().runner().view();
   }
 
   /** State of a node as seen from here; null if it is unknown. */

@@ -14,10 +14,10 @@ import io.memberlist.internal.node.DeliveryQueue;
 import io.memberlist.internal.node.LocalNode;
 import io.memberlist.internal.node.Measurements;
 import io.memberlist.internal.node.NodeRuntime;
-import io.memberlist.internal.node.NodeRuntime.Conversation;
-import io.memberlist.internal.node.NodeRuntime.Input;
-import io.memberlist.internal.node.NodeRuntime.TooLongException;
-import io.memberlist.internal.node.NodeRuntime.Urgency;
+import io.memberlist.internal.node.NodeRuntime.PacketTooLargeException;
+import io.memberlist.internal.node.NodeRuntime.ProtocolTask;
+import io.memberlist.internal.node.NodeRuntime.StreamExchange;
+import io.memberlist.internal.node.NodeRuntime.TaskPriority;
 import io.memberlist.internal.node.Operations;
 import io.memberlist.internal.table.NodeInfo;
 import io.memberlist.internal.wire.MessageReader;
@@ -56,7 +56,7 @@ final class SimRuntime implements NodeRuntime {
   private final int port;
   private final Logs logs;
   private final Outbound outbound;
-  private final ArrayDeque<Input> inputs = new ArrayDeque<>();
+  private final ArrayDeque<ProtocolTask> inputs = new ArrayDeque<>();
   private final LocalNode localNode;
   private final Delivery callbacks;
   private final @Nullable Delivery messages;
@@ -85,10 +85,10 @@ final class SimRuntime implements NodeRuntime {
     advertised =
         new AdvertisedAddress(address.ip(), address.port(), "address in the virtual network");
     port = config.bindPort();
-    logs = new Logs(this::nanos, area -> new SimLog(node, world, area));
+    logs = new Logs(this::nanoTime, area -> new SimLog(node, world, area));
     outbound = new Outbound(this, node, world);
-    localNode = new LocalNode(this, config, Operations.meta(config), measurements);
-    state = localNode.runner().core().state();
+    localNode = new LocalNode(this, config, Operations.nodeMeta(config), measurements);
+    state = localNode.runner().protocol().state();
     callbacks = new Delivery(localNode.callbacks(), 0);
     messages =
         localNode.messages() == null
@@ -104,7 +104,7 @@ final class SimRuntime implements NodeRuntime {
     };
   }
 
-  LocalNode member() {
+  LocalNode localNode() {
     return localNode;
   }
 
@@ -151,7 +151,7 @@ final class SimRuntime implements NodeRuntime {
   }
 
   @Override
-  public long nanos() {
+  public long nanoTime() {
     return clock.local(world.clock().now());
   }
 
@@ -166,16 +166,16 @@ final class SimRuntime implements NodeRuntime {
   }
 
   @Override
-  public boolean enter(Input input, Urgency urgency, int bytes) {
+  public boolean submit(ProtocolTask task, TaskPriority priority, int bytes) {
     world.lock();
     try {
       if (!running) {
-        input.discarded();
+        task.onDiscard();
       } else if (inCore) {
         more++;
-        inputs.add(input); // of somebody whom the core has called
+        inputs.add(task); // of somebody whom the core has called
       } else {
-        turn(input);
+        turn(task);
       }
       return true;
     } finally {
@@ -183,15 +183,15 @@ final class SimRuntime implements NodeRuntime {
     }
   }
 
-  private void turn(Input first) {
+  private void turn(ProtocolTask first) {
     var runner = localNode.runner();
     inCore = true;
     world.coreBegins();
     try {
-      runner.take(first);
+      runner.runTask(first);
       runner.publish();
       for (; more > 0; more--) {
-        runner.take(inputs.remove());
+        runner.runTask(inputs.remove());
         runner.publish();
       }
     } finally {
@@ -203,7 +203,7 @@ final class SimRuntime implements NodeRuntime {
   }
 
   @Override
-  public int waiting() {
+  public int queuedTasks() {
     return more;
   }
 
@@ -213,13 +213,13 @@ final class SimRuntime implements NodeRuntime {
   }
 
   @Override
-  public boolean threaded() {
+  public boolean isMultiThreaded() {
     return world.threaded();
   }
 
   /** Fails the run, also if somebody in between catches everything. */
   @Override
-  public void protocolFailed(Throwable why) {
+  public void onProtocolError(Throwable why) {
     world.clock().fail(why);
   }
 
@@ -234,7 +234,7 @@ final class SimRuntime implements NodeRuntime {
   }
 
   @Override
-  public Future<?> later(long nanos, Runnable action) {
+  public Future<?> scheduleAt(long nanos, Runnable action) {
     var token = new CompletableFuture<Boolean>();
     Runnable unlessCancelled =
         () -> {
@@ -287,8 +287,8 @@ final class SimRuntime implements NodeRuntime {
   }
 
   @Override
-  public void deliver(DeliveryQueue lane) {
-    var delivery = lane == localNode.callbacks() ? callbacks : messages;
+  public void onDeliveryQueued(DeliveryQueue queue) {
+    var delivery = queue == localNode.callbacks() ? callbacks : messages;
     if (delivery != null) {
       delivery.arrived();
     }
@@ -296,13 +296,13 @@ final class SimRuntime implements NodeRuntime {
 
   /** Calls of the application in a lane, each of which takes its time. */
   private final class Delivery {
-    private final DeliveryQueue lane;
+    private final DeliveryQueue queue;
     private final long each;
     private boolean due;
     private boolean busy;
 
-    private Delivery(DeliveryQueue lane, long each) {
-      this.lane = lane;
+    private Delivery(DeliveryQueue queue, long each) {
+      this.queue = queue;
       this.each = each;
     }
 
@@ -331,7 +331,7 @@ final class SimRuntime implements NodeRuntime {
     }
 
     private void next() {
-      if (lane.size() > 0) {
+      if (queue.size() > 0) {
         arrived();
       }
     }
@@ -343,7 +343,7 @@ final class SimRuntime implements NodeRuntime {
       }
       busy = true;
       try {
-        return lane.deliverNext();
+        return queue.deliverNext();
       } finally {
         busy = false;
       }
@@ -358,7 +358,7 @@ final class SimRuntime implements NodeRuntime {
   @Override
   public void send(byte[] packet, int length, NodeAddress to, String name) throws IOException {
     if (length > LONGEST_PACKET) {
-      throw new TooLongException(length, new IOException("Message too long"));
+      throw new PacketTooLargeException(length, new IOException("Message too long"));
     }
     world.lock();
     try {
@@ -369,13 +369,13 @@ final class SimRuntime implements NodeRuntime {
   }
 
   @Override
-  public <T> CompletableFuture<T> dial(Address to, long deadline, Conversation<T> conversation) {
-    return outbound.dial(Addresses.of(to.socketAddress()), deadline, conversation);
+  public <T> CompletableFuture<T> dial(Address to, long deadline, StreamExchange<T> exchange) {
+    return outbound.dial(Addresses.of(to.socketAddress()), deadline, exchange);
   }
 
   /** A packet has come. */
   void packet(byte[] packet, NodeAddress source) {
-    localNode.receive(packet, 0, packet.length, source, nanos());
+    localNode.receive(packet, 0, packet.length, source, nanoTime());
   }
 
   /** A peer has dialled and written. */
@@ -386,18 +386,18 @@ final class SimRuntime implements NodeRuntime {
   }
 
   @Override
-  public AdvertisedAddress advertised() {
+  public AdvertisedAddress advertisedAddress() {
     return advertised;
   }
 
   @Override
-  public boolean closed() {
+  public boolean isClosed() {
     return !running;
   }
 
   /** Sets the alarm for the core's next deadline; one that is set too early does no harm. */
   private void wakeLater() {
-    long deadline = localNode.runner().core().nextDeadline();
+    long deadline = localNode.runner().protocol().nextDeadline();
     if (!running || deadline == Long.MAX_VALUE) {
       return;
     }
@@ -423,9 +423,9 @@ final class SimRuntime implements NodeRuntime {
     if (!running) {
       return;
     }
-    long deadline = localNode.runner().core().nextDeadline();
-    if (deadline != Long.MAX_VALUE && nanos() - deadline >= 0) {
-      localNode.runner().tell(Protocol::onTime);
+    long deadline = localNode.runner().protocol().nextDeadline();
+    if (deadline != Long.MAX_VALUE && nanoTime() - deadline >= 0) {
+      localNode.runner().submit(Protocol::onTime);
     } else {
       wakeLater();
     }
@@ -442,7 +442,7 @@ final class SimRuntime implements NodeRuntime {
   }
 
   @Override
-  public Resolver names() {
+  public Resolver resolver() {
     return world.names();
   }
 
@@ -457,32 +457,32 @@ final class SimRuntime implements NodeRuntime {
   }
 
   @Override
-  public Protocol.Options options() {
+  public Protocol.Options protocolOptions() {
     return world.options();
   }
 
   @Override
-  public MessageReader reader() {
+  public MessageReader messageReader() {
     return world.reader();
   }
 
   @Override
-  public NodeInfo shared(NodeInfo announced) {
+  public NodeInfo intern(NodeInfo announced) {
     return world.announcements().shared(announced);
   }
 
   @Override
-  public NamedBroadcast shared(NamedBroadcast rumour) {
+  public NamedBroadcast intern(NamedBroadcast rumour) {
     return world.announcements().shared(rumour);
   }
 
   @Override
-  public void told(MemberEvent event) {
+  public void onEvent(MemberEvent event) {
     world.event(node, event);
   }
 
   @Override
-  public void rejoined(JoinResult result) {
+  public void onRejoin(JoinResult result) {
     world.action(node, "rejoined " + result.reached());
   }
 }

@@ -23,7 +23,7 @@ final class SimSession implements Session {
 
   @Override
   public LocalNode localNode() {
-    return runtime.member();
+    return runtime.localNode();
   }
 
   @Override
@@ -43,7 +43,7 @@ final class SimSession implements Session {
 
   /** Ending the process ends its start as well. */
   @Override
-  public void abandonStart(RuntimeException why) {}
+  public void abortStart(RuntimeException why) {}
 
   @Override
   public void shutdown() {
@@ -59,7 +59,7 @@ final class SimSession implements Session {
   }
 
   @Override
-  public boolean closing() {
+  public boolean isClosing() {
     return !runtime.running();
   }
 
@@ -76,7 +76,7 @@ final class SimSession implements Session {
   }
 
   @Override
-  public boolean over() {
+  public boolean hasFailed() {
     return !runtime.running();
   }
 

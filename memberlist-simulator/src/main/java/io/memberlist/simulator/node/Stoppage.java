@@ -77,7 +77,7 @@ final class Stoppage {
   void block(SimRuntime current, Duration time) {
     blocked = true;
     inputs.stop();
-    current.member().runner().tell((protocol, now) -> protocol.holdSends());
+    current.localNode().runner().submit((protocol, now) -> protocol.holdSends());
     world.clock().after(time, () -> unblock(current));
   }
 
@@ -91,7 +91,7 @@ final class Stoppage {
     for (var packet = held.poll(); packet != null; packet = held.poll()) {
       world.network().send(node, packet.to, packet.bytes, packet.bytes.length);
     }
-    current.member().runner().tell(Protocol::releaseSends);
+    current.localNode().runner().submit(Protocol::releaseSends);
     inputs.resume();
   }
 
