@@ -4,6 +4,8 @@ import io.memberlist.Config;
 import io.memberlist.ConfigException;
 import io.memberlist.ConfigException.Violation;
 import io.memberlist.Keyring;
+import io.memberlist.spring.internal.config.NodeNames;
+import io.memberlist.spring.internal.config.PropertyNames;
 import java.util.LinkedHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

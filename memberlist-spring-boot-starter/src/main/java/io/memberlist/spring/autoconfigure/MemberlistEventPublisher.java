@@ -20,6 +20,7 @@ import io.memberlist.spring.event.NodeReapedEvent;
 import io.memberlist.spring.event.NodeRecoveredEvent;
 import io.memberlist.spring.event.NodeSuspectedEvent;
 import io.memberlist.spring.event.NodeUpdatedEvent;
+import io.memberlist.spring.internal.lifecycle.Phases;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Duration;
 import java.time.Instant;

@@ -5,6 +5,10 @@ import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.OperationTimeoutException;
 import io.memberlist.spring.event.MemberlistStartedEvent;
+import io.memberlist.spring.internal.config.Durations;
+import io.memberlist.spring.internal.lifecycle.Phases;
+import io.memberlist.spring.internal.lifecycle.StartLine;
+import io.memberlist.spring.internal.lifecycle.WorkThreads;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -121,7 +125,8 @@ public class MemberlistLifecycle implements SmartLifecycle {
       memberlist.start();
     }
     running = true;
-    StartLine.log(memberlist, properties.getPreset(), seeds.configured());
+    boolean autoConfigured = memberlist.config().delegate() instanceof NodeDelegate;
+    StartLine.log(memberlist, autoConfigured ? properties.getPreset() : null, seeds.configured());
     InetSocketAddress address = memberlist.localNode().address();
     events.add(origin -> new MemberlistStartedEvent(origin, address));
     board.update(status -> JoinStatus.initial(seeds.configured()));

@@ -2,6 +2,7 @@ package io.memberlist.spring.autoconfigure;
 
 import io.memberlist.Memberlist;
 import io.memberlist.spring.event.MemberlistStoppedEvent;
+import io.memberlist.spring.internal.lifecycle.Phases;
 import org.springframework.context.SmartLifecycle;
 
 /**

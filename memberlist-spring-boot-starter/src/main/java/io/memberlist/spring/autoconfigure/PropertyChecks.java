@@ -3,6 +3,7 @@ package io.memberlist.spring.autoconfigure;
 import io.memberlist.Config;
 import io.memberlist.ConfigException.Violation;
 import io.memberlist.SettingText;
+import io.memberlist.spring.internal.config.Durations;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.memberlist.spring.autoconfigure;
 
 import io.memberlist.ConfigException.Violation;
+import io.memberlist.spring.internal.config.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

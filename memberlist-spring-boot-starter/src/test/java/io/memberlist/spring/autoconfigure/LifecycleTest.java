@@ -12,6 +12,7 @@ import io.memberlist.NodeState;
 import io.memberlist.spring.event.JoinAbandonedEvent;
 import io.memberlist.spring.event.JoinFailedEvent;
 import io.memberlist.spring.event.MemberlistEvent;
+import io.memberlist.spring.internal.config.NodeNames;
 import io.memberlist.spring.test.Ports;
 import java.util.ArrayList;
 import java.util.List;

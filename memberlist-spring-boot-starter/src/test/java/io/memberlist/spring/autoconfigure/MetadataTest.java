@@ -3,6 +3,7 @@ package io.memberlist.spring.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Config;
+import io.memberlist.spring.internal.config.PropertyNames;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -3,6 +3,7 @@ package io.memberlist.spring.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Config;
+import io.memberlist.spring.internal.config.NodeNames;
 import org.junit.jupiter.api.Test;
 
 class NodeNamesTest {

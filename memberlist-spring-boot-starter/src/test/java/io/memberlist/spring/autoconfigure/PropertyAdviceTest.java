@@ -3,6 +3,7 @@ package io.memberlist.spring.autoconfigure;
 import static io.memberlist.spring.autoconfigure.Nodes.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.memberlist.spring.internal.config.PropertyAdvice;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

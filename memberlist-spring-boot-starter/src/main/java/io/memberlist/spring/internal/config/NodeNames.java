@@ -1,4 +1,4 @@
-package io.memberlist.spring.autoconfigure;
+package io.memberlist.spring.internal.config;
 
 import io.memberlist.Config;
 import io.memberlist.ConfigException;
@@ -9,18 +9,18 @@ import java.util.concurrent.ThreadLocalRandom;
  * The default node name, such that several instances on one machine never collide: the host name,
  * with the port appended unless that is the usual one. So a pod is called like its host.
  */
-final class NodeNames {
+public final class NodeNames {
 
   private static final int DEFAULT_PORT = 7946;
 
   private NodeNames() {}
 
   /** Host name, with the port or something random if the port is not the usual one. */
-  static String defaultName(int bindPort) {
+  public static String defaultName(int bindPort) {
     return defaultName(hostName(), bindPort);
   }
 
-  static String defaultName(String host, int bindPort) {
+  public static String defaultName(String host, int bindPort) {
     if (host.isEmpty()) {
       return "node-" + random();
     }

@@ -1,5 +1,6 @@
-package io.memberlist.spring.autoconfigure;
+package io.memberlist.spring.internal.config;
 
+import io.memberlist.spring.autoconfigure.MemberlistConnectionDetails;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -9,11 +10,11 @@ import org.springframework.beans.factory.ObjectProvider;
  * Several connection details as one: Docker Compose and Testcontainers make some for each
  * container.
  */
-record JoinedConnectionDetails(List<MemberlistConnectionDetails> all)
+public record JoinedConnectionDetails(List<MemberlistConnectionDetails> all)
     implements MemberlistConnectionDetails {
 
   /** The only or primary bean, else all of them together. */
-  static MemberlistConnectionDetails of(ObjectProvider<MemberlistConnectionDetails> beans) {
+  public static MemberlistConnectionDetails of(ObjectProvider<MemberlistConnectionDetails> beans) {
     var only = beans.getIfUnique();
     return only != null ? only : new JoinedConnectionDetails(beans.orderedStream().toList());
   }

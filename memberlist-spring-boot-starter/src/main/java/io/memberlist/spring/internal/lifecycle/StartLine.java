@@ -1,9 +1,11 @@
-package io.memberlist.spring.autoconfigure;
+package io.memberlist.spring.internal.lifecycle;
 
 import io.memberlist.Config;
 import io.memberlist.Memberlist;
+import io.memberlist.spring.autoconfigure.MemberlistConfigProperties.Preset;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -11,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * The one line about a start: who this node is, whom it joins, what keeps strangers out. The core
  * warns if nothing does.
  */
-final class StartLine {
+public final class StartLine {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.lifecycle");
 
@@ -21,11 +23,10 @@ final class StartLine {
    * Logs it.
    *
    * @param memberlist a node that runs
-   * @param preset the base of its configuration, if that is the starter's
+   * @param preset the preset in use, or null if the application configured the node itself
    * @param seeds whom it is going to join, as configured
    */
-  static void log(
-      Memberlist memberlist, MemberlistConfigProperties.Preset preset, List<String> seeds) {
+  public static void log(Memberlist memberlist, @Nullable Preset preset, List<String> seeds) {
     var config = memberlist.config();
     var address = memberlist.localNode().addressText();
     int keys = memberlist.keyring().map(ring -> ring.size()).orElse(0);
@@ -38,9 +39,7 @@ final class StartLine {
             config.name(),
             address,
             memberlist.advertisedAddress().reason(),
-            config.delegate() instanceof NodeDelegate
-                ? preset.name().toLowerCase(Locale.ROOT)
-                : "own",
+            preset != null ? preset.name().toLowerCase(Locale.ROOT) : "own",
             seeds.isEmpty() ? "none" : seeds,
             config.label().isEmpty() ? "none" : config.label(),
             encryption(config, keys));

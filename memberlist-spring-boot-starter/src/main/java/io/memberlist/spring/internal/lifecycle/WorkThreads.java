@@ -1,4 +1,4 @@
-package io.memberlist.spring.autoconfigure;
+package io.memberlist.spring.internal.lifecycle;
 
 import java.util.concurrent.ThreadFactory;
 import org.springframework.boot.thread.Threading;
@@ -6,12 +6,12 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
 
 /** Threads for work that blocks: virtual ones if the application wants them. */
-final class WorkThreads {
+public final class WorkThreads {
 
   private WorkThreads() {}
 
   /** Daemon threads named {@code memberlist-<node>-<role>}. */
-  static ThreadFactory of(Environment environment, String node, String role) {
+  public static ThreadFactory of(Environment environment, String node, String role) {
     var name = "memberlist-" + node + "-" + role;
     var factory = factory(environment, name);
     return task -> {

@@ -1,4 +1,4 @@
-package io.memberlist.spring.autoconfigure;
+package io.memberlist.spring.internal;
 
 import java.util.List;
 import java.util.Map;

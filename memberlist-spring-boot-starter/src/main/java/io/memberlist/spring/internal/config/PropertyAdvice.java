@@ -1,4 +1,4 @@
-package io.memberlist.spring.autoconfigure;
+package io.memberlist.spring.internal.config;
 
 import io.memberlist.SettingText;
 import java.io.IOException;
@@ -20,7 +20,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
  * Warns at startup about settings that Boot accepts but that are probably mistakes: unknown {@code
  * memberlist} properties, durations without a unit, and unresolved placeholders.
  */
-final class PropertyAdvice {
+public final class PropertyAdvice {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.lifecycle");
 
@@ -59,7 +59,7 @@ final class PropertyAdvice {
   }
 
   /** Logs one line per finding. */
-  static void log(Environment environment) {
+  public static void log(Environment environment) {
     try {
       var known = KnownProperties.ofStarter();
       if (environment instanceof ConfigurableEnvironment all && !known.isEmpty()) {
