@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Config;
 import io.memberlist.Memberlist;
+import io.memberlist.Tags;
 import io.memberlist.spring.autoconfigure.CheckedProperties;
 import io.memberlist.spring.autoconfigure.EventQueue;
 import io.memberlist.spring.autoconfigure.JoinBoard;
@@ -15,6 +16,7 @@ import io.memberlist.spring.autoconfigure.MemberlistEventPublisher;
 import io.memberlist.spring.autoconfigure.MemberlistLifecycle;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
 import io.memberlist.spring.autoconfigure.MemberlistShutdownLifecycle;
+import io.memberlist.spring.autoconfigure.MemberlistWebServerPorts;
 import io.memberlist.spring.autoconfigure.NodeDecorator;
 import io.memberlist.spring.autoconfigure.NodeMessages;
 import io.memberlist.spring.autoconfigure.NodeTags;
@@ -42,6 +44,7 @@ import io.memberlist.spring.discovery.MemberlistDiscoveryClient;
 import io.memberlist.spring.discovery.MemberlistReactiveDiscoveryClient;
 import io.memberlist.spring.discovery.MemberlistRegistration;
 import io.memberlist.spring.discovery.MemberlistServiceRegistry;
+import io.memberlist.spring.discovery.ServiceTags;
 import io.memberlist.spring.test.TestApplication;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,6 +96,7 @@ class CompatibilityTest {
           NodeDecorator.class,
           NodeMessages.class,
           ServiceAnnouncement.class,
+          MemberlistWebServerPorts.class,
           MemberlistEndpoint.class,
           MemberlistEndpointWebExtension.class,
           CacheEvictions.class,
@@ -142,6 +146,23 @@ class CompatibilityTest {
           .allSatisfy((name, type) -> assertThat(context.getBean(name)).isInstanceOf(type));
       assertThat(context.getBeansOfType(CheckedProperties.class)).hasSizeGreaterThan(3);
     }
+  }
+
+  @Test
+  void portsThatAnApplicationReportsAreAnnounced() {
+    new ApplicationContextRunner()
+        .withConfiguration(AutoConfigurations.of(MemberlistAutoConfiguration.class))
+        .withPropertyValues("memberlist.standalone=true")
+        .run(
+            context -> {
+              var announcement = context.getBean(ServiceAnnouncement.class);
+              announcement.webServerListens(8081);
+              announcement.managementServerListens(9091);
+
+              assertThat(Tags.decode(context.getBean(Memberlist.class).localNode().meta()))
+                  .containsEntry(ServiceTags.PORT, "8081")
+                  .containsEntry(ServiceTags.MANAGEMENT_PORT, "9091");
+            });
   }
 
   @Configuration(proxyBeanMethods = false)
@@ -230,7 +251,7 @@ class CompatibilityTest {
   /** What each auto-configuration of old made, so what is missing without it. */
   private static final Map<String, Class<?>> AUTO_CONFIGURATIONS =
       Map.ofEntries(
-          Map.entry("MemberlistWebServerAutoConfiguration", Void.class),
+          Map.entry("MemberlistWebServerAutoConfiguration", MemberlistWebServerPorts.class),
           Map.entry("actuate.MemberlistEndpointAutoConfiguration", MemberlistEndpoint.class),
           Map.entry("actuate.MemberlistInfoContributorAutoConfiguration", InfoContributor.class),
           Map.entry("actuate.MemberlistSanitizingAutoConfiguration", SanitizingFunction.class),

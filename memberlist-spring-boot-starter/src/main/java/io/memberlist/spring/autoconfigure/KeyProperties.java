@@ -10,18 +10,19 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 
 /**
- * Keys of the properties, or of other connection details, as a keyring. Keys stay texts until here,
- * so that no failed binding prints one.
+ * Builds a keyring from the properties or from other connection details. Keys are bound as strings
+ * and decoded here, so that a binding failure never prints one.
  *
- * @param primary null if the first of the others is primary
- * @param set the property that should have a key, null if there is none
+ * @param primary the primary key, or null if the first of the others is primary
+ * @param declaredProperty the key property that is present, even if empty, or null if none is
  */
-record KeyProperties(@Nullable Named primary, List<Named> others, @Nullable String set) {
+record KeyProperties(
+    @Nullable Named primary, List<Named> others, @Nullable String declaredProperty) {
 
   private static final String SECRET_KEY = "memberlist.secret-key";
   private static final String KEYS = "memberlist.encryption.keys";
 
-  /** A key as text and where it comes from; {@code toString} shows no key. */
+  /** An encoded key and the property it comes from. {@code toString} omits the key. */
   record Named(String property, String key) {
     @Override
     public String toString() {
@@ -53,25 +54,25 @@ record KeyProperties(@Nullable Named primary, List<Named> others, @Nullable Stri
   private static List<Named> named(String property, List<String> keys) {
     var named = new ArrayList<Named>();
     for (int i = 0; i < keys.size(); i++) {
-      var place = property + "[" + i + "]";
+      var indexed = property + "[" + i + "]";
       var lines = SettingText.list(List.of(keys.get(i)));
-      (lines.isEmpty() ? List.of("") : lines).forEach(key -> named.add(new Named(place, key)));
+      (lines.isEmpty() ? List.of("") : lines).forEach(key -> named.add(new Named(indexed, key)));
     }
     return named;
   }
 
   /**
-   * The ring, {@code bean} if there is one, null without keys. The primary key may be repeated
-   * among the others: that is how one of several is chosen.
+   * Returns the keyring, which is {@code bean} if there is one, or null without keys. The primary
+   * key may be repeated among the others, to select one of several.
    *
-   * @throws InvalidMemberlistKeyException also if a property is there, but has no key: whoever
-   *     forgot to set a variable does not want to go without encryption
+   * @throws InvalidMemberlistKeyException if a key is invalid, or if a key property is empty: an
+   *     unset variable must not silently disable encryption
    */
   @Nullable Keyring ring(@Nullable Keyring bean) {
     var first = primary != null ? primary : others.isEmpty() ? null : others.get(0);
-    if (first == null && bean == null && set != null) {
+    if (first == null && bean == null && declaredProperty != null) {
       throw new InvalidMemberlistKeyException(
-          set, "it is set but empty. Remove it to disable encryption.");
+          declaredProperty, "it is set but empty. Remove it to disable encryption.");
     }
     if (first == null) {
       return bean;

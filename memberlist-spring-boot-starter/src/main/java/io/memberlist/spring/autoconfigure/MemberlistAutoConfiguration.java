@@ -193,8 +193,8 @@ public final class MemberlistAutoConfiguration {
 
     @Bean
     @ConditionalOnNotWebApplication
-    KeepAlive memberlistKeepAlive() {
-      return new KeepAlive();
+    KeepAlive memberlistKeepAlive(ApplicationContext context, MemberlistProperties properties) {
+      return new KeepAlive(context, properties.keepAliveRequested());
     }
 
     @Bean

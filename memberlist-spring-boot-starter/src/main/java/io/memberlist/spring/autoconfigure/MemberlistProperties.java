@@ -23,9 +23,12 @@ public class MemberlistProperties extends MemberlistConfigProperties {
 
   /**
    * Whether the node keeps an application without a web server running until it is stopped. Disable
-   * it for an application that should exit when its work is done.
+   * it for an application that should exit when its work is done. A Spring Batch job or Spring
+   * Cloud Task exits unless this is set explicitly.
    */
   private boolean keepAlive = true;
+
+  private boolean keepAliveRequested;
 
   /**
    * Whether to restart a node that stopped after a fatal error. Restarts use the same back-off as
@@ -84,6 +87,12 @@ public class MemberlistProperties extends MemberlistConfigProperties {
 
   public void setKeepAlive(boolean keepAlive) {
     this.keepAlive = keepAlive;
+    this.keepAliveRequested = keepAlive;
+  }
+
+  /** Returns whether keep-alive was set to true, as opposed to being true by default. */
+  boolean keepAliveRequested() {
+    return keepAliveRequested;
   }
 
   public boolean isRestart() {

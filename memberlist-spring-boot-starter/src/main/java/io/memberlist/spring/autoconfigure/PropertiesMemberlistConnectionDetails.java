@@ -1,22 +1,46 @@
 package io.memberlist.spring.autoconfigure;
 
+import io.memberlist.ConfigException.Violation;
 import io.memberlist.SettingText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** The details as the properties say. */
+/** Connection details that are read from the properties. */
 final class PropertiesMemberlistConnectionDetails implements MemberlistConnectionDetails {
 
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.join");
+
   private final MemberlistProperties properties;
+  private final Set<Violation> loggedOnce = ConcurrentHashMap.newKeySet();
 
   PropertiesMemberlistConnectionDetails(MemberlistProperties properties) {
     this.properties = properties;
   }
 
+  /** Skips malformed seeds with a warning, provided that a usable one remains. */
   @Override
   public List<String> getSeeds() {
-    return SettingText.seeds(properties.getJoin().getSeeds());
+    var join = properties.getJoin();
+    var seeds = SettingText.seeds(join.getSeeds());
+    var usable = seeds.stream().filter(PropertyChecks::isUsableSeed).toList();
+    if (usable.isEmpty() || usable.size() == seeds.size()) {
+      return seeds;
+    }
+    for (var violation : PropertyChecks.malformedSeeds(join.typedSeeds())) {
+      if (loggedOnce.add(violation)) {
+        log.warn(
+            "Ignoring the seed {} = {}, which {}. Correct or remove it",
+            violation.field(),
+            violation.value(),
+            violation.reason());
+      }
+    }
+    return usable;
   }
 
   @Override
@@ -24,7 +48,7 @@ final class PropertiesMemberlistConnectionDetails implements MemberlistConnectio
     return properties.getLabel();
   }
 
-  /** {@code secret-key} first, for it becomes primary. */
+  /** Lists {@code secret-key} first, because the first key becomes the primary. */
   @Override
   public List<String> getKeys() {
     var keys = new ArrayList<String>();

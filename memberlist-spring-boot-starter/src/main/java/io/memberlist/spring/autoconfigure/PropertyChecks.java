@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the starter demands of its properties beyond what the core checks. */
+/** Validates the properties beyond what the core checks. */
 final class PropertyChecks {
 
   private static final int LONGEST_NAME = 128;
@@ -17,9 +17,9 @@ final class PropertyChecks {
   private PropertyChecks() {}
 
   /**
-   * All that is wrong.
+   * Returns every violation.
    *
-   * @param config what the properties make, null if the core has refused it
+   * @param config the configuration built from the properties, or null if the core rejected it
    */
   static List<Violation> check(MemberlistProperties properties, @Nullable Config config) {
     var wrong = new PropertyViolations("memberlist.");
@@ -96,8 +96,19 @@ final class PropertyChecks {
     return text.codePoints().anyMatch(Character::isISOControl);
   }
 
-  /** Seeds that can never work, each under its place in the list. */
+  /** Returns the malformed seeds if no usable one remains, since the node could then never join. */
   static List<Violation> seeds(List<String> texts) {
+    return SettingText.seeds(texts).stream().anyMatch(PropertyChecks::isUsableSeed)
+        ? List.of()
+        : malformedSeeds(texts);
+  }
+
+  static boolean isUsableSeed(String seed) {
+    return malformedSeeds(List.of(seed)).isEmpty();
+  }
+
+  /** Returns the seeds that can never work, each under its index in the list. */
+  static List<Violation> malformedSeeds(List<String> texts) {
     var wrong = new PropertyViolations("memberlist.join.");
     for (int i = 0; i < texts.size(); i++) {
       for (var seed : SettingText.seeds(List.of(texts.get(i)))) {

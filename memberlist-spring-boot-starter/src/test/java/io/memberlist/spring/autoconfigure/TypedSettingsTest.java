@@ -9,10 +9,13 @@ import io.memberlist.Keyring;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** Settings as people type them, and as files and variables hand them on. */
 class TypedSettingsTest {
@@ -57,16 +60,31 @@ class TypedSettingsTest {
   }
 
   @Test
-  void seedsThatCanNeverWorkFailTheStartEachWithItsPlace() {
+  @ExtendWith(OutputCaptureExtension.class)
+  void aMalformedSeedAmongGoodOnesIsSkippedWithOneWarning(CapturedOutput output) {
+    runner
+        .withPropertyValues("memberlist.join.seeds=a:7946,127.0.0.1:79460,b:7946")
+        .run(
+            context -> {
+              assertThat(context.getBean(Seeds.class).get()).containsExactly("a:7946", "b:7946");
+              assertThat(context.getBean(Seeds.class).configured())
+                  .containsExactly("a:7946", "b:7946");
+              assertThat(output.getAll())
+                  .containsOnlyOnce(
+                      "Ignoring the seed memberlist.join.seeds[1] = 127.0.0.1:79460, which has no port within 0..65535");
+            });
+  }
+
+  @Test
+  void theStartFailsIfEverySeedIsMalformed() {
     assertThat(
             violations(
-                runner.withPropertyValues(
-                    "memberlist.join.seeds=10.0.0.7,127.0.0.1:79460,host:x ::1:7946")))
+                runner.withPropertyValues("memberlist.join.seeds=127.0.0.1:79460,host:x ::1:7946")))
         .extracting(Violation::field, Violation::value)
         .containsExactly(
-            tuple("memberlist.join.seeds[1]", "127.0.0.1:79460"),
-            tuple("memberlist.join.seeds[2]", "host:x"),
-            tuple("memberlist.join.seeds[2]", "::1:7946"));
+            tuple("memberlist.join.seeds[0]", "127.0.0.1:79460"),
+            tuple("memberlist.join.seeds[1]", "host:x"),
+            tuple("memberlist.join.seeds[1]", "::1:7946"));
   }
 
   @Test

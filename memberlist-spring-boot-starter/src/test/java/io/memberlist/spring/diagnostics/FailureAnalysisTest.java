@@ -189,7 +189,7 @@ class FailureAnalysisTest extends StartFailures {
         """
         memberlist:
           join:
-            seeds: 127.0.0.1, 127.0.0.1:79460
+            seeds: 127.0.0.1:79460
         """);
 
     var printed = start(output, "spring.config.location=file:" + file);
@@ -198,7 +198,7 @@ class FailureAnalysisTest extends StartFailures {
         .isEqualTo(
             """
             The memberlist configuration is not valid:
-                - memberlist.join.seeds[1] = 127.0.0.1:79460: has no port within 0..65535 after the colon (URL [file:%s] - 3:12)\
+                - memberlist.join.seeds[0] = 127.0.0.1:79460: has no port within 0..65535 after the colon (URL [file:%s] - 3:12)\
             """
                 .formatted(file));
   }

@@ -38,7 +38,13 @@ import org.springframework.core.env.Environment;
 @ConditionalOnSingleCandidate(Memberlist.class)
 public final class MemberlistEndpointAutoConfiguration {
 
-  MemberlistEndpointAutoConfiguration() {}
+  /**
+   * Creates the auto-configuration.
+   *
+   * @deprecated only Spring needs to call this constructor; import the class instead
+   */
+  @Deprecated(since = "1.0")
+  public MemberlistEndpointAutoConfiguration() {}
 
   /** With {@code management.info.memberlist.enabled=true}. */
   @Configuration(proxyBeanMethods = false)
@@ -81,6 +87,7 @@ public final class MemberlistEndpointAutoConfiguration {
     }
 
     @Bean
+    @ConditionalOnMissingBean
     MemberlistEndpoint memberlistEndpoint(
         Memberlist memberlist,
         MemberlistProperties properties,
@@ -110,6 +117,7 @@ public final class MemberlistEndpointAutoConfiguration {
     }
 
     @Bean
+    @ConditionalOnMissingBean
     MemberlistEndpointWebExtension memberlistEndpointWebExtension(
         MemberlistEndpoint endpoint, Memberlist memberlist) {
       return new MemberlistEndpointWebExtension(endpoint, memberlist);

@@ -14,5 +14,11 @@ import org.springframework.context.annotation.Import;
 @Import(MemberlistEndpointAutoConfiguration.class)
 public final class MemberlistInfoContributorAutoConfiguration {
 
-  MemberlistInfoContributorAutoConfiguration() {}
+  /**
+   * Creates the auto-configuration.
+   *
+   * @deprecated only Spring needs to call this constructor; import the class instead
+   */
+  @Deprecated(since = "1.0")
+  public MemberlistInfoContributorAutoConfiguration() {}
 }

@@ -29,7 +29,7 @@ public final class ServiceAnnouncement
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.discovery");
 
-  /** Announcing takes no longer than this; spreading goes on by itself. */
+  /** An update does not wait for its broadcast, which gossip spreads in the background. */
   private static final Duration NO_WAIT = Duration.ofMillis(1);
 
   private final MemberlistDiscoveryProperties properties;
@@ -39,6 +39,8 @@ public final class ServiceAnnouncement
   private final ApplicationContext context;
   private volatile boolean accepting;
   private volatile boolean outOfService;
+  private volatile @Nullable Integer reportedWebPort;
+  private volatile @Nullable Integer reportedManagementPort;
 
   /** Creates an announcement that publishes the given properties in the node's tags. */
   public ServiceAnnouncement(
@@ -52,6 +54,30 @@ public final class ServiceAnnouncement
     this.environment = context.getEnvironment();
     this.context = context;
     tags.beforeAnnouncing(this::describe);
+  }
+
+  /**
+   * Announces the given port as that of the application's web server.
+   *
+   * @deprecated the port is found without this call; set {@code memberlist.discovery.port} to
+   *     announce another
+   */
+  @Deprecated(since = "1.0")
+  public void webServerListens(int port) {
+    reportedWebPort = port;
+    update();
+  }
+
+  /**
+   * Announces the given port as that of the actuator's web server.
+   *
+   * @deprecated the port is found without this call; set {@code
+   *     memberlist.discovery.management-port} to announce another
+   */
+  @Deprecated(since = "1.0")
+  public void managementServerListens(int port) {
+    reportedManagementPort = port;
+    update();
   }
 
   /** Tracks the readiness of this context, ignoring events propagated from child contexts. */
@@ -82,24 +108,24 @@ public final class ServiceAnnouncement
     }
   }
 
-  /** Whether the metadata are asked for by a node that does not run yet. */
+  /** Returns whether the node that asks for its metadata is still starting. */
   private boolean isStarting() {
     try {
       var node = memberlist.getIfUnique();
       return node == null || node.status() == Memberlist.Status.STOPPED;
     } catch (BeansException e) {
-      return true; // it starts while its bean is made
+      return true; // the node is starting while its bean is being created
     }
   }
 
-  /** True if one of them changed. */
+  /** Writes the service tags and returns whether any of them changed. */
   private boolean setTags() {
-    int webPort = listening("server");
+    int webPort = listeningPort("server", reportedWebPort);
     int port = properties.getPort() != null ? properties.getPort() : webPort;
     int management =
         properties.getManagementPort() != null
             ? properties.getManagementPort()
-            : listening("management");
+            : listeningPort("management", reportedManagementPort);
     boolean ownPort = management > 0 && management != port;
     boolean changed = tags.announce(ServiceTags.APP, serviceId());
     changed |= tags.announce(ServiceTags.PORT, port > 0 ? String.valueOf(port) : null);
@@ -115,9 +141,11 @@ public final class ServiceAnnouncement
     return changed;
   }
 
-  /** The port of a web server, which Boot tells as a property once it listens; 0 without one. */
-  private int listening(String server) {
-    return environment.getProperty("local." + server + ".port", Integer.class, 0);
+  /** Returns the reported port, else the one that Boot publishes once a server listens, else 0. */
+  private int listeningPort(String server, @Nullable Integer reported) {
+    return reported != null
+        ? reported
+        : environment.getProperty("local." + server + ".port", Integer.class, 0);
   }
 
   private String serviceId() {

@@ -32,4 +32,11 @@ public final class MemberlistMetricsAutoConfiguration {
         properties.getMetrics().getNames() == MemberlistProperties.Metrics.Names.REFERENCE,
         () -> publisher.stream().mapToInt(MemberlistEventPublisher::pending).sum());
   }
+
+  @Bean
+  @ConditionalOnMissingBean(name = "memberlistClusterMetrics")
+  ClusterMeters memberlistClusterMetrics(
+      ListableBeanFactory beans, MemberlistProperties properties) {
+    return new ClusterMeters(beans, properties.getMetricLabels());
+  }
 }

@@ -4,14 +4,7 @@ import io.memberlist.Memberlist;
 import io.memberlist.metrics.Metric;
 import io.memberlist.metrics.MetricsListener;
 import io.memberlist.metrics.micrometer.MemberlistMetrics;
-import io.memberlist.spring.cluster.ClusterEventCounts;
-import io.memberlist.spring.cluster.ClusterEvents;
-import io.memberlist.spring.cluster.MemberlistCoordinator;
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,9 +13,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 
 /**
- * Registers the meters of every {@link Memberlist} bean, tagged with the bean's name, and those of
- * cluster events and the coordinator. Timers are recorded only for the auto-configured node. The
- * meters are removed when the context closes.
+ * Registers the meters of every {@link Memberlist} bean, tagged with the bean's name. Timers are
+ * recorded only for the auto-configured node. The meters are removed when the context closes.
  */
 final class NodeMeters implements MeterBinder, MetricsListener, AutoCloseable {
 
@@ -33,7 +25,6 @@ final class NodeMeters implements MeterBinder, MetricsListener, AutoCloseable {
   private final boolean referenceNames;
   private final LongSupplier pendingEvents;
   private final Map<String, MemberlistMetrics> meters = new ConcurrentHashMap<>();
-  private final Map<Meter, MeterRegistry> clusterMeters = new ConcurrentHashMap<>();
   private volatile @Nullable MemberlistMetrics own;
 
   NodeMeters(
@@ -60,39 +51,6 @@ final class NodeMeters implements MeterBinder, MetricsListener, AutoCloseable {
             own = bound;
           }
         });
-    bindCluster(registry);
-  }
-
-  private void bindCluster(MeterRegistry registry) {
-    var tags = Tags.of("name", OWN);
-    for (var label : labels.entrySet()) {
-      tags = tags.and(label.getKey(), label.getValue());
-    }
-    var events = beans.getBeanProvider(ClusterEvents.class).getIfUnique();
-    if (events != null) {
-      for (var outcome : ClusterEventCounts.Outcome.values()) {
-        var counter =
-            FunctionCounter.builder(
-                    "memberlist.cluster.events", events.counts(), counts -> counts.get(outcome))
-                .description("Cluster events, by outcome");
-        clusterMeters.put(
-            counter.tags(tags.and("outcome", outcome.text())).register(registry), registry);
-      }
-    }
-    var coordinator = beans.getBeanProvider(MemberlistCoordinator.class).getIfUnique();
-    var node = beans.getBeanProvider(Memberlist.class).getIfUnique();
-    if (coordinator != null && node != null) {
-      var gauge =
-          Gauge.builder(
-                  "memberlist.coordinator",
-                  coordinator,
-                  bean ->
-                      bean.peek().filter(name -> name.equals(node.config().name())).isPresent()
-                          ? 1
-                          : 0)
-              .description("1 if this node is the coordinator, otherwise 0");
-      clusterMeters.put(gauge.tags(tags).register(registry), registry);
-    }
   }
 
   private MemberlistMetrics meters(String name, Memberlist node, boolean isOwn) {
@@ -126,8 +84,6 @@ final class NodeMeters implements MeterBinder, MetricsListener, AutoCloseable {
   public synchronized void close() {
     meters.values().forEach(MemberlistMetrics::close);
     meters.clear();
-    clusterMeters.forEach((meter, registry) -> registry.remove(meter));
-    clusterMeters.clear();
     own = null;
   }
 }

@@ -1,0 +1,70 @@
+package io.memberlist.spring.autoconfigure.metrics;
+
+import io.memberlist.Memberlist;
+import io.memberlist.spring.cluster.ClusterEventCounts;
+import io.memberlist.spring.cluster.ClusterEvents;
+import io.memberlist.spring.cluster.MemberlistCoordinator;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.springframework.beans.factory.ListableBeanFactory;
+
+/**
+ * Registers the meters of cluster events and of the coordinator, and removes them when the context
+ * closes.
+ */
+final class ClusterMeters implements MeterBinder, AutoCloseable {
+
+  private final ListableBeanFactory beans;
+  private final Map<String, String> labels;
+  private final Map<Meter, MeterRegistry> clusterMeters = new ConcurrentHashMap<>();
+
+  ClusterMeters(ListableBeanFactory beans, Map<String, String> labels) {
+    this.beans = beans;
+    this.labels = labels;
+  }
+
+  @Override
+  public void bindTo(MeterRegistry registry) {
+    var tags = Tags.of("name", "memberlist");
+    for (var label : labels.entrySet()) {
+      tags = tags.and(label.getKey(), label.getValue());
+    }
+    var events = beans.getBeanProvider(ClusterEvents.class).getIfUnique();
+    if (events != null) {
+      for (var outcome : ClusterEventCounts.Outcome.values()) {
+        var counter =
+            FunctionCounter.builder(
+                    "memberlist.cluster.events", events.counts(), counts -> counts.get(outcome))
+                .description("Cluster events, by outcome");
+        clusterMeters.put(
+            counter.tags(tags.and("outcome", outcome.text())).register(registry), registry);
+      }
+    }
+    var coordinator = beans.getBeanProvider(MemberlistCoordinator.class).getIfUnique();
+    var node = beans.getBeanProvider(Memberlist.class).getIfUnique();
+    if (coordinator != null && node != null) {
+      var gauge =
+          Gauge.builder(
+                  "memberlist.coordinator",
+                  coordinator,
+                  bean ->
+                      bean.peek().filter(name -> name.equals(node.config().name())).isPresent()
+                          ? 1
+                          : 0)
+              .description("1 if this node is the coordinator, otherwise 0");
+      clusterMeters.put(gauge.tags(tags).register(registry), registry);
+    }
+  }
+
+  @Override
+  public void close() {
+    clusterMeters.forEach((meter, registry) -> registry.remove(meter));
+    clusterMeters.clear();
+  }
+}
