@@ -11,6 +11,12 @@ import org.jspecify.annotations.Nullable;
 public interface Delegate {
 
   /**
+   * Called by the thread that starts the node, before any other callback, on every start. Use it
+   * for setup that may block or needs the node object. An exception fails the start.
+   */
+  default void beforeStart() {}
+
+  /**
    * Returns the metadata to announce. Called by the thread that starts or updates the node.
    *
    * @param limit the maximum size in bytes, 512

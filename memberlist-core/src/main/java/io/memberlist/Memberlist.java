@@ -116,6 +116,18 @@ public interface Memberlist extends AutoCloseable {
    */
   List<Node> members();
 
+  /**
+   * Returns a number that grows with every change of {@link #members()}, also across restarts, so
+   * that a caller can tell in constant time whether something it derived from them is still
+   * current. A new round-trip time is not a change. The number may grow without a visible change.
+   * Read it before the members.
+   *
+   * @return 0 if there is no version: the node is stopped, or the implementation keeps none
+   */
+  default long membershipVersion() {
+    return 0;
+  }
+
   /** Returns all known nodes, including those that failed or left and are not yet pruned. */
   List<Node> allNodes();
 

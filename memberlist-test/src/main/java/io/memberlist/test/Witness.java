@@ -127,6 +127,13 @@ final class Witness implements EventDelegate {
     private final TransmitLimitedQueue nothing = new TransmitLimitedQueue(1, () -> 1);
 
     @Override
+    public void beforeStart() {
+      if (delegate != null) {
+        delegate.beforeStart();
+      }
+    }
+
+    @Override
     public byte[] nodeMeta(int limit) {
       var meta = delegate == null ? new byte[0] : delegate.nodeMeta(limit);
       if (meta != null && meta.length > limit) {

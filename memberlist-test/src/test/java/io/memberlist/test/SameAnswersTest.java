@@ -115,6 +115,7 @@ class SameAnswersTest {
     answers.put(
         "send to nobody",
         answer(cluster, told(() -> one.sendReliable(peer, new byte[1]))).replace(seed, "<node-2>"));
+    answers.put("version when stopped", text(two.membershipVersion()));
     answers.put("not running", answer(cluster, told(two::sync)));
     answers.put("status", text(two.status()) + two.members() + two.failure() + two.problems());
     return answers;

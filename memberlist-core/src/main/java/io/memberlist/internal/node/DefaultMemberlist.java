@@ -249,6 +249,11 @@ public final class DefaultMemberlist implements Memberlist {
   }
 
   @Override
+  public long membershipVersion() {
+    return lifecycle.membershipVersion();
+  }
+
+  @Override
   public List<Node> allNodes() {
     return view().allNodes();
   }

@@ -10,6 +10,7 @@ import io.memberlist.internal.node.Session.Failure;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,6 +27,7 @@ final class NodeLifecycle {
   private final Session.Factory sessions;
   private final Measurements measurements;
   private final ReentrantLock lock = new ReentrantLock();
+  private final AtomicLong starts = new AtomicLong();
   private volatile Config config;
   private volatile @Nullable Session current;
   private volatile boolean stopWanted;
@@ -46,6 +48,11 @@ final class NodeLifecycle {
       release(current);
       failure = null;
       stopWanted = false;
+      starts.incrementAndGet();
+      var delegate = config.delegate();
+      if (delegate != null) {
+        delegate.beforeStart();
+      }
       var fresh = sessions.open(config, measurements, this::ended);
       current = fresh;
       startOrForget(fresh);
@@ -176,6 +183,16 @@ final class NodeLifecycle {
 
   IllegalStateException notRunning() {
     return new IllegalStateException("node \"" + config.name() + "\" is not running");
+  }
+
+  /** Each session counts its changes from 0, so the upper bits hold the number of the session. */
+  long membershipVersion() {
+    long start = starts.get();
+    var session = present();
+    if (session == null || start != starts.get()) {
+      return 0;
+    }
+    return (start << 36) + session.localNode().runner.view().membershipVersion();
   }
 
   Status status() {

@@ -4,8 +4,6 @@ import io.memberlist.Node;
 import java.util.AbstractList;
 import java.util.List;
 import java.util.RandomAccess;
-import java.util.Spliterator;
-import java.util.Spliterators;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -43,12 +41,6 @@ final class MemberSnapshot extends AbstractList<Node> implements RandomAccess {
   @Override
   public int size() {
     return nodes().size();
-  }
-
-  /** Reports immutability, so that a caller knows it may keep the list without a copy. */
-  @Override
-  public Spliterator<Node> spliterator() {
-    return Spliterators.spliterator(this, Spliterator.ORDERED | Spliterator.IMMUTABLE);
   }
 
   @Override

@@ -29,6 +29,7 @@ public final class MemberTable {
   private int nextToProbe;
   private int numStreamOnly;
   private long version;
+  private long membershipVersion;
   private @Nullable Object membershipToken;
 
   public MemberTable(RandomGenerator random) {
@@ -245,7 +246,13 @@ public final class MemberTable {
   /** A view would show something else from now on. */
   public void markChanged() {
     version++;
+    membershipVersion++;
     membershipToken = null;
+  }
+
+  /** Returns the number of changes, not counting the results of probes. */
+  long membershipVersion() {
+    return membershipVersion;
   }
 
   /** The same object for as long as only the results of probes change. */

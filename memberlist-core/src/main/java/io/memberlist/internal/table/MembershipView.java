@@ -41,6 +41,7 @@ public final class MembershipView {
   private final int othersAlive;
   private final LongFunction<Instant> clock;
   private final List<Node> members;
+  private final long membershipVersion;
   private volatile @Nullable List<Node> allNodes;
 
   /**
@@ -66,6 +67,7 @@ public final class MembershipView {
     this.clock = clock;
     var local = table.find(localName);
     numMembers = table.numMembers();
+    membershipVersion = table.membershipVersion();
     othersAlive = local != null && local.isMember() ? numMembers - 1 : numMembers;
     this.members = new MemberSnapshot(table.membershipToken(), () -> nodes(MemberRecord::isMember));
   }
@@ -79,6 +81,11 @@ public final class MembershipView {
   /** Alive and suspect nodes, the own one included, in table order. */
   public List<Node> members() {
     return members;
+  }
+
+  /** Returns the number of changes that the table had seen, not counting the results of probes. */
+  public long membershipVersion() {
+    return membershipVersion;
   }
 
   /** All records, in table order. */

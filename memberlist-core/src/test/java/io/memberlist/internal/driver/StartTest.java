@@ -37,6 +37,43 @@ class StartTest {
 
   @RegisterExtension final Nodes nodes = new Nodes();
 
+  @Test
+  void theDelegateIsPreparedOnTheStartingThreadBeforeEachStart() {
+    var calls = new ArrayList<Object>();
+    var delegate =
+        new Delegate() {
+          @Override
+          public void beforeStart() {
+            calls.add(Thread.currentThread());
+          }
+
+          @Override
+          public byte[] nodeMeta(int limit) {
+            calls.add("nodeMeta");
+            return new byte[0];
+          }
+        };
+    var node = nodes.start("a", c -> c.delegate(delegate));
+
+    node.shutdown();
+    node.start();
+
+    var caller = Thread.currentThread();
+    assertThat(calls).containsExactly(caller, "nodeMeta", caller, "nodeMeta");
+  }
+
+  @Test
+  void theMembershipVersionKeepsGrowingAcrossARestart() {
+    var node = nodes.start("a", c -> c.label("a"));
+    long version = node.membershipVersion();
+
+    node.shutdown();
+    assertThat(node.membershipVersion()).isZero();
+    node.start();
+
+    assertThat(node.membershipVersion()).isGreaterThan(version);
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {1, 4, 5})
   void everyProtocolVersionFromOneToFiveStarts(int version) {

@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Spliterator;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +27,7 @@ public final class Instances {
 
   private final Memberlist memberlist;
   private final Suspects suspects;
-  private volatile Index index = new Index(List.of(), Map.of(), Map.of());
+  private volatile Index index = new Index(0, List.of(), Map.of(), Map.of());
 
   /**
    * Reads the node's members.
@@ -62,27 +61,30 @@ public final class Instances {
   }
 
   /**
-   * The load balancer asks on every request, so the index is never stale. The node's lists compare
-   * in constant time unless more than a round-trip time has changed.
+   * Returns the index of the current members. The load balancer calls this for every request, so it
+   * takes constant time while the membership version stays the same.
    */
   private Index index() {
+    long version = memberlist.membershipVersion();
     var members = memberlist.members();
     var last = index;
-    if (last.members == members) {
+    if (last.members == members && last.version == version) {
       return last;
     }
-    if (!members.spliterator().hasCharacteristics(Spliterator.IMMUTABLE)) {
-      members = List.copyOf(members); // a test double may change its list
+    if (version == 0) {
+      members = List.copyOf(members); // a mock has no version, and may modify its list later
     }
+    // A spy may stub the members but not the version. The node's own lists compare instantly.
+    boolean unchanged = version == last.version && members.equals(last.members);
     var next =
-        members.equals(last.members)
-            ? new Index(members, last.byNode, last.byService)
-            : index(members, last);
+        unchanged
+            ? new Index(version, members, last.byNode, last.byService)
+            : index(version, members, last);
     index = next;
     return next;
   }
 
-  private Index index(List<Node> members, Index last) {
+  private Index index(long version, List<Node> members, Index last) {
     var byNode = new HashMap<Node, Entry>();
     var byService = new HashMap<String, List<MemberlistServiceInstance>>();
     for (int position = 0; position < members.size(); position++) {
@@ -97,10 +99,11 @@ public final class Instances {
     }
     var byName = Comparator.comparing(MemberlistServiceInstance::getInstanceId);
     byService.replaceAll((service, all) -> chosen(all).stream().sorted(byName).toList());
-    return new Index(members, byNode, byService);
+    return new Index(version, members, byNode, byService);
   }
 
   private record Index(
+      long version,
       List<Node> members,
       Map<Node, Entry> byNode,
       Map<String, List<MemberlistServiceInstance>> byService) {}

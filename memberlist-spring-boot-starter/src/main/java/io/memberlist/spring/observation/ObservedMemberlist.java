@@ -133,6 +133,11 @@ public final class ObservedMemberlist implements Memberlist {
   }
 
   @Override
+  public long membershipVersion() {
+    return target.membershipVersion();
+  }
+
+  @Override
   public List<Node> allNodes() {
     return target.allNodes();
   }

@@ -61,6 +61,17 @@ class InstancesTest {
   }
 
   @Test
+  void aSpyMayStubTheMembersButNotTheVersion() {
+    var instances = Offers.instances(() -> members, () -> 7);
+    members = Offers.nodes(2);
+    assertThat(instances.of("stock")).hasSize(2);
+
+    members = Offers.nodes(3);
+
+    assertThat(instances.of("stock")).hasSize(3);
+  }
+
+  @Test
   void aRequestAllocatesNoMoreAmongAThousandMembersThanAmongThree() {
     long few = allocatedByARequest(3);
 
@@ -103,7 +114,7 @@ class InstancesTest {
           table.add(new NodeInfo(node.name(), address, node.meta(), new byte[0]), 0), ALIVE, 0);
     }
     var view = new AtomicReference<MembershipView>();
-    var instances = Offers.instances(() -> view.get().members());
+    var instances = Offers.instances(() -> view.get().members(), () -> 1);
     var inZone = new MemberlistServiceInstanceListSupplier("stock", instances, "a", null, null);
     long least = Long.MAX_VALUE;
     for (int rtt = 1; rtt <= 10; rtt++) {

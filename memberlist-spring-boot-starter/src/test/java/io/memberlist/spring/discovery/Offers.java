@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
@@ -44,14 +45,21 @@ final class Offers {
         "stock", instances(members), "a", "local", null);
   }
 
-  /** A mock would cost more than the calls that are measured. */
   static Instances instances(Supplier<List<Node>> members) {
+    return instances(members, () -> 0);
+  }
+
+  /** A mock would cost more than the calls that are measured. */
+  static Instances instances(Supplier<List<Node>> members, LongSupplier version) {
     var memberlist =
         (Memberlist)
             Proxy.newProxyInstance(
                 Memberlist.class.getClassLoader(),
                 new Class<?>[] {Memberlist.class},
-                (proxy, method, arguments) -> members.get());
+                (proxy, method, arguments) ->
+                    method.getName().equals("members")
+                        ? members.get()
+                        : (Object) version.getAsLong());
     return new Instances(memberlist, Instances.Suspects.FALLBACK);
   }
 }
