@@ -44,6 +44,7 @@
     <module>verification/research</module>
     <module>memberlist-cli</module>
     <module>verification/compatibility</module>
+    <module>verification/manual</module>
   </modules>
 
   <properties>

@@ -1,6 +1,5 @@
 package io.memberlist.spring.autoconfigure;
 
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.AddressNotAllowedException;
@@ -11,13 +10,10 @@ import io.memberlist.NoSeedReachableException;
 import io.memberlist.NodeMetadataException;
 import io.memberlist.ProtocolMismatchException;
 import io.memberlist.TransportBindException;
-import io.memberlist.spring.Pages;
 import java.net.BindException;
 import java.net.InetSocketAddress;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,29 +99,5 @@ class FailureDepthTest {
   void failuresOfOthersAreLeftToOthers() {
     assertThat(analyses(new BeanCreationException("x", "y", new BindException("in use"))))
         .isEmpty();
-  }
-
-  /** First lines as the page for troubleshooting has them; an ellipsis stands for values. */
-  private static List<Pattern> documented() {
-    var page = Pages.read("troubleshooting.md");
-    return page.substring(page.indexOf("## The application does not start"))
-        .lines()
-        .filter(line -> line.startsWith("| `"))
-        .map(line -> line.substring(3, line.indexOf('`', 3)))
-        .map(FailureDepthTest::pattern)
-        .toList();
-  }
-
-  private static Pattern pattern(String text) {
-    var parts = text.split("…", -1);
-    return Pattern.compile(Arrays.stream(parts).map(Pattern::quote).collect(joining(".*")));
-  }
-
-  @ParameterizedTest
-  @MethodSource("failures")
-  void whoeverSearchesForTheMessageFindsIt(RuntimeException failure) {
-    var description = analyses(failure).get(0).getDescription().lines().findFirst().orElseThrow();
-
-    assertThat(documented()).anyMatch(text -> text.matcher(description).matches());
   }
 }

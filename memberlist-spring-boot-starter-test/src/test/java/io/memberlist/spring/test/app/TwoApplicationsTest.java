@@ -1,11 +1,8 @@
 package io.memberlist.spring.test.app;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.memberlist.Memberlist;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
@@ -44,20 +41,4 @@ class TwoApplicationsTest {
   }
 
   // end::example[]
-
-  @Test
-  void theManualShowsIt() throws Exception {
-    var source =
-        Files.readString(
-            Path.of("src/test/java/io/memberlist/spring/test/app/TwoApplicationsTest.java"));
-    var example =
-        source
-            .substring(
-                source.indexOf("  // tag::example[]\n") + "  // tag::example[]\n".length(),
-                source.indexOf("\n  // end::example[]"))
-            .replaceAll("(?m)^  ", "");
-
-    assertThat(Path.of("../docs/testing.md")).content().contains("```java\n" + example + "```\n");
-    assertThat(example).contains("twoApplicationsFormACluster").doesNotContain("tag::");
-  }
 }

@@ -3,10 +3,16 @@ package io.memberlist.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.memberlist.manual.Pages;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -17,13 +23,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code docs/cli.md} shows what {@code --help} prints, and all pages call commands that exist. To
- * write the page anew: {@code ./mvnw -Dquick -pl memberlist-cli -am test -Dtest=DocumentationTest
- * -Dsurefire.failIfNoSpecifiedTests=false -Ddocs=write}.
+ * {@code docs/cli.md} shows what {@code --help} prints, and all pages call commands that exist.
+ * {@code -Ddocs=write} writes the page anew.
  */
-class DocumentationTest {
+class CommandsPageTest {
 
-  private static final Path ROOT = Path.of("..");
+  private static final Path ROOT = Pages.ROOT;
   private static final Path PAGE = ROOT.resolve("docs/cli.md");
   private static final String BEGIN = "<!-- help: begin -->\n";
   private static final String END = "<!-- help: end -->";
@@ -54,7 +59,7 @@ class DocumentationTest {
     var text = new StringBuilder();
     var described = new HashMap<String, String>();
     for (var name : Commands.NAMES) {
-      var help = Cli.run(name, "--help").out().replaceAll(" *\\R", "\n");
+      var help = helpOf(name).replaceAll(" *\\R", "\n");
       var shared = new TreeMap<String, List<String>>();
       for (var option : OPTION.matcher(help).results().toList()) {
         // Where the lines wrap depends on the command.
@@ -74,6 +79,16 @@ class DocumentationTest {
                   "\nIt shares " + String.join(", ", options) + " with `" + first + "`.\n"));
     }
     return text.append('\n').toString();
+  }
+
+  private static String helpOf(String command) {
+    var bytes = new ByteArrayOutputStream();
+    var out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
+    var stdio =
+        new Stdio(
+            InputStream.nullInputStream(), out, System.err, Clock.systemUTC(), () -> false, false);
+    Main.run(stdio, command, "--help");
+    return bytes.toString(StandardCharsets.UTF_8);
   }
 
   /** Only parsed: what they do needs a cluster, a capture or hours. Not those with placeholders. */
@@ -97,7 +112,7 @@ class DocumentationTest {
           Stream.concat(
               Stream.of(ROOT.resolve("README.md")),
               files.filter(file -> file.toString().endsWith(".md")));
-      return pages.flatMap(DocumentationTest::calls).distinct().toList();
+      return pages.flatMap(CommandsPageTest::calls).distinct().toList();
     }
   }
 

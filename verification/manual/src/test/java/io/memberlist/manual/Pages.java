@@ -1,4 +1,4 @@
-package io.memberlist.spring;
+package io.memberlist.manual;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,7 +11,10 @@ import java.util.stream.Stream;
 /** The pages for users, and the blocks of code in them. */
 public final class Pages {
 
-  private static final Path FOLDER = Path.of("..", "docs");
+  /** The top folder of the repository. */
+  public static final Path ROOT = Path.of("..", "..");
+
+  private static final Path FOLDER = ROOT.resolve("docs");
 
   /** Their names, in the order of the README. */
   static final List<String> ALL =
@@ -54,11 +57,6 @@ public final class Pages {
   /** Where a page is. */
   public static Path path(String name) {
     return FOLDER.resolve(name);
-  }
-
-  /** A page without its blocks of code. */
-  static String prose(String name) {
-    return BLOCK.matcher(read(name)).replaceAll("");
   }
 
   /** All blocks of all pages. */

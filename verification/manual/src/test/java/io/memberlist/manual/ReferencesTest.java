@@ -1,4 +1,4 @@
-package io.memberlist.spring;
+package io.memberlist.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,9 +25,9 @@ import org.springframework.boot.json.JsonParserFactory;
 import org.springframework.core.io.UrlResource;
 
 /** What the pages name exists: files, sections, properties, meters. */
-class DocumentationLinksTest {
+class ReferencesTest {
 
-  private static final Path ROOT = Path.of("..");
+  private static final Path ROOT = Pages.ROOT;
   private static final Pattern CODE = Pattern.compile("(?ms)^```.*?^```$|`[^`\\n]*`");
   private static final Pattern LINK =
       Pattern.compile("]\\(([^)\\s]+)\\)|(?:src|srcset|href)=\"([^\"]+)\"");
@@ -59,7 +59,7 @@ class DocumentationLinksTest {
   void everyLinkLeadsToAFileAndASection(Path page) throws IOException {
     var text = CODE.matcher(Files.readString(page)).replaceAll("");
     var broken = new ArrayList<String>();
-    for (var link : LINK.matcher(text).results().map(DocumentationLinksTest::target).toList()) {
+    for (var link : LINK.matcher(text).results().map(ReferencesTest::target).toList()) {
       if (!link.matches("(https?|mailto):.*") && !leadsSomewhere(page, link)) {
         broken.add(link);
       }
@@ -77,7 +77,8 @@ class DocumentationLinksTest {
     var known = numbers(PROTOCOL, NUMBERED);
 
     assertThat(known).contains("9.3", "D12", "Q1");
-    try (var modules = Files.list(ROOT).filter(each -> Files.exists(each.resolve("pom.xml")))) {
+    try (var modules =
+        Files.find(ROOT, 2, (each, attributes) -> Files.exists(each.resolve("pom.xml")))) {
       for (var module : modules.toList()) {
         for (var file : sources(module)) {
           assertThat(numbers(file, REFERENCE)).as(file.toString()).isSubsetOf(known);
@@ -86,7 +87,10 @@ class DocumentationLinksTest {
     }
   }
 
-  /** An ellipsis stands for values. FailureDepthTest provokes the messages of a failed start. */
+  /**
+   * An ellipsis stands for values. {@link StartFailuresTest} provokes the messages of a failed
+   * start.
+   */
   @Test
   void everyLogLineThatTroubleshootingQuotesIsInTheCode() throws IOException {
     var code = new StringBuilder();
@@ -123,7 +127,7 @@ class DocumentationLinksTest {
     return pattern
         .matcher(Files.readString(file))
         .results()
-        .map(DocumentationLinksTest::target)
+        .map(ReferencesTest::target)
         .collect(Collectors.toSet());
   }
 
@@ -196,7 +200,7 @@ class DocumentationLinksTest {
   private static Set<String> properties() throws IOException {
     var names = new HashSet<String>();
     var files =
-        DocumentationLinksTest.class
+        ReferencesTest.class
             .getClassLoader()
             .getResources("META-INF/spring-configuration-metadata.json");
     for (var file : Collections.list(files)) {

@@ -1,13 +1,12 @@
-package io.memberlist.spring;
+package io.memberlist.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.memberlist.spring.Pages.Block;
+import io.memberlist.manual.Pages.Block;
 import io.memberlist.spring.autoconfigure.actuate.MemberlistDescriptor;
 import io.memberlist.spring.autoconfigure.actuate.OperationDescriptors;
-import io.memberlist.spring.test.TestApplication;
 import java.io.IOException;
-import java.net.URI;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,10 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.tools.DiagnosticCollector;
-import javax.tools.JavaFileObject;
-import javax.tools.SimpleJavaFileObject;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +27,7 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Every snippet of the pages for users is compiled, bound, read or run. */
-class DocumentationTest {
+class SnippetsTest {
 
   private static final JsonMapper JSON =
       JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
@@ -65,8 +60,8 @@ class DocumentationTest {
           .reduce("", String::concat);
 
   /**
-   * Those of testing.md need libraries for tests, and are compiled beside these; what needs Spring
-   * Security is compiled in verification/interop.
+   * {@link TestingPageTest} compiles the snippets of this page that have no imports. The snippet
+   * that needs Spring Security is compiled in verification/interop.
    */
   private static final String ELSEWHERE = "testing.md";
 
@@ -84,26 +79,17 @@ class DocumentationTest {
   /** Each is the inside of a class, with imports of its own in front. */
   @Test
   void everyJavaSnippetCompiles() {
-    var sources = new ArrayList<JavaFileObject>();
+    var sources = new ArrayList<String>();
     for (var block : Pages.blocks("java")) {
       boolean elsewhere = block.page().equals(ELSEWHERE) && !block.text().startsWith("import ");
       if (!elsewhere && !block.text().contains("HttpSecurity")) {
-        var name = "Snippet" + sources.size();
-        sources.add(new Source(name, source(name, block.text())));
+        sources.add(source("Snippet" + sources.size(), block.text()));
       }
     }
     assertThat(sources).hasSizeGreaterThan(8);
-    sources.add(new Source("Readme", source("Readme", "{" + statementsOfTheReadme() + "}")));
+    sources.add(source("Readme", "{" + statementsOfTheReadme() + "}"));
 
-    var problems = new DiagnosticCollector<JavaFileObject>();
-    var options = List.of("-d", folder.toString(), "-parameters", "-proc:none", "-Xlint:-options");
-    ToolProvider.getSystemJavaCompiler()
-        .getTask(null, null, problems, options, null, sources)
-        .call();
-
-    assertThat(problems.getDiagnostics())
-        .filteredOn(problem -> problem.getKind() == javax.tools.Diagnostic.Kind.ERROR)
-        .isEmpty();
+    assertThat(Javac.errors(sources, folder)).isEmpty();
   }
 
   private static String statementsOfTheReadme() {
@@ -122,20 +108,6 @@ class DocumentationTest {
         + "\n}\n";
   }
 
-  private static final class Source extends SimpleJavaFileObject {
-    private final String text;
-
-    Source(String name, String text) {
-      super(URI.create("string:///" + name + ".java"), Kind.SOURCE);
-      this.text = text;
-    }
-
-    @Override
-    public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-      return text;
-    }
-  }
-
   static Stream<Block> configurations() {
     return Pages.blocks("yaml").stream()
         .filter(block -> !block.text().contains("apiVersion:"))
@@ -150,10 +122,7 @@ class DocumentationTest {
     var file = Files.writeString(folder.resolve("application.yml"), block.text());
     var properties =
         new ArrayList<>(
-            List.of(
-                "spring.config.location=file:" + file,
-                "spring.main.web-application-type=none",
-                "GOSSIP_KEY=MDEyMzQ1Njc4OWFiY2RlZg=="));
+            List.of("spring.config.location=file:" + file, "GOSSIP_KEY=MDEyMzQ1Njc4OWFiY2RlZg=="));
     if (block.text().contains("peers-file:")) {
       properties.add("memberlist.rejoin.peers-file=" + folder.resolve("peers"));
     }
@@ -162,7 +131,7 @@ class DocumentationTest {
     }
 
     if (block.text().contains("fail-fast:")) {
-      try (var seed = TestApplication.start("memberlist.name=seed")) {
+      try (var seed = Application.start("memberlist.name=seed")) {
         properties.add("memberlist.join.seeds=" + seed.seed());
         assertStarts(properties);
       }
@@ -173,7 +142,7 @@ class DocumentationTest {
   }
 
   private static void assertStarts(List<String> properties) {
-    try (var application = TestApplication.start(properties.toArray(String[]::new))) {
+    try (var application = Application.start(properties.toArray(String[]::new))) {
       assertThat(application.memberlist()).isNotNull();
     }
   }
@@ -258,26 +227,24 @@ class DocumentationTest {
     assertThat(calls).hasSizeGreaterThan(9);
 
     try (var application =
-        TestApplication.start(
+        Application.startWithWeb(
             "memberlist.encryption.keys=MDEyMzQ1Njc4OWFiY2RlZg==,ZmVkY2JhOTg3NjU0MzIxMA==",
             "management.endpoint.memberlist.access=unrestricted")) {
       for (var call : calls) {
-        assertThat(answer(application, call).status()).as(call).isBetween(200, 299);
+        assertThat(answer(application, call).statusCode()).as(call).isBetween(200, 299);
       }
     }
   }
 
-  private static TestApplication.Response answer(TestApplication application, String call) {
+  private static HttpResponse<String> answer(Application application, String call) {
     var words =
         Arrays.asList(
             call.replace("'Content-Type: application/json'", "type").replace("'", "").split(" "));
     var path = words.get(words.size() - 1).substring("localhost:8080".length());
     int method = words.indexOf("-X");
-    return switch (method < 0 ? "GET" : words.get(method + 1)) {
-      case "POST" -> application.post(path, words.get(words.indexOf("-d") + 1));
-      case "DELETE" -> application.delete(path);
-      default -> application.get(path);
-    };
+    int body = words.indexOf("-d");
+    return application.send(
+        method < 0 ? "GET" : words.get(method + 1), path, body < 0 ? "" : words.get(body + 1));
   }
 
   /** What the endpoint would write, in the same order. */

@@ -1,4 +1,4 @@
-package io.memberlist.spring;
+package io.memberlist.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,9 +15,8 @@ import org.springframework.boot.json.JsonParserFactory;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 
 /**
- * The table of all properties in {@code docs/configuration.md} is made from what editors show. To
- * write it anew: {@code ./mvnw -Dquick -pl memberlist-spring-boot-starter -am test
- * -Dtest=PropertiesTableTest -Dsurefire.failIfNoSpecifiedTests=false -Ddocs=write}.
+ * The table of all properties in {@code docs/configuration.md} is made from what editors show.
+ * {@code -Ddocs=write} writes it anew.
  */
 class PropertiesTableTest {
 

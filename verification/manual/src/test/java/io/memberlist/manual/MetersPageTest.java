@@ -1,0 +1,76 @@
+package io.memberlist.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.memberlist.spring.Pages;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The monitoring page and the dashboard name the meters as Prometheus sees them. */
+class MetersPageTest {
+
+  private static final Pattern METRIC = Pattern.compile("memberlist_[a-z_]+");
+  private static final Pattern TABLE_ROW =
+      Pattern.compile("\\| `memberlist\\.[a-z.]+` \\| `(memberlist_[a-z_]+)");
+  private static String scraped;
+
+  @BeforeAll
+  static void scrape() {
+    try (var application = Application.startWithWeb()) {
+      scraped = application.send("GET", "/actuator/prometheus", "").body();
+    }
+  }
+
+  private static Set<String> scrapedNames() {
+    return Arrays.stream(scraped.split("\n"))
+        .filter(line -> !line.startsWith("#"))
+        .map(METRIC::matcher)
+        .filter(Matcher::lookingAt)
+        .map(Matcher::group)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** A timer or summary has three names, none of them its own. */
+  private static boolean scraped(String name) {
+    var names = scrapedNames();
+    return names.contains(name) || names.contains(name + "_count");
+  }
+
+  @Test
+  void theTableOfThePageHasAllNamesAndNoOthers() {
+    var documented =
+        Pages.read("monitoring.md")
+            .lines()
+            .map(TABLE_ROW::matcher)
+            .filter(Matcher::find)
+            .map(row -> row.group(1))
+            .collect(Collectors.toSet());
+
+    assertThat(documented).allMatch(MetersPageTest::scraped);
+    assertThat(scrapedNames())
+        .hasSizeGreaterThan(25)
+        .allMatch(name -> documented.contains(name.replaceAll("_(count|sum|max|bucket)$", "")));
+  }
+
+  @Test
+  void theDashboardUsesOnlyMetersThatExist() {
+    var dashboard = new JsonMapper().readTree(Pages.read("grafana-dashboard.json"));
+    List<String> expressions = dashboard.findValuesAsString("expr");
+
+    var used =
+        expressions.stream()
+            .flatMap(expression -> METRIC.matcher(expression).results())
+            .map(result -> result.group())
+            .collect(Collectors.toCollection(TreeSet::new));
+    assertThat(expressions).hasSizeGreaterThan(10);
+    assertThat(scrapedNames()).containsAll(used);
+  }
+}
