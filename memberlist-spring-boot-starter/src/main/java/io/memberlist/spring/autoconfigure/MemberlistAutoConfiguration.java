@@ -6,6 +6,7 @@ import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.announce.ServiceAnnouncement;
 import io.memberlist.spring.internal.config.JoinedConnectionDetails;
 import io.memberlist.spring.internal.config.PropertyAdvice;
+import io.memberlist.spring.internal.delegate.DelegateBeans;
 import io.memberlist.spring.internal.lifecycle.WorkThreads;
 import io.memberlist.transport.TransportFactory;
 import java.util.Objects;
@@ -124,9 +125,10 @@ public final class MemberlistAutoConfiguration {
               if (messages) {
                 publisher.ifAvailable(target -> target.message(payload));
               }
-            },
-            beans.getBeanProvider(NodeMessages.class)));
-    delegates.addTo(builder);
+            }));
+    delegates.applyTo(
+        builder,
+        MemberlistLifecycle.restartOnFailure(beans.getBeanProvider(MemberlistLifecycle.class)));
     transport.ifAvailable(builder::transportFactory);
     builder.rejoinSeeds(seeds);
     if (Threading.VIRTUAL.isActive(environment)) {
@@ -170,7 +172,11 @@ public final class MemberlistAutoConfiguration {
         ObjectProvider<MemberlistLifecycle> lifecycle,
         ObjectProvider<NodeDecorator> decorators) {
       var node =
-          Memberlist.of(DelegateBeans.withOurs(config, publisher.getIfAvailable(), lifecycle));
+          Memberlist.of(
+              DelegateBeans.withStarterDelegates(
+                  config,
+                  publisher.getIfAvailable(),
+                  MemberlistLifecycle.restartOnFailure(lifecycle)));
       for (var decorator : decorators.orderedStream().toList()) {
         node = decorator.apply(node);
       }

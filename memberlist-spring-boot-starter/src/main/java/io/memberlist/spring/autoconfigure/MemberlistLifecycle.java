@@ -142,7 +142,7 @@ public class MemberlistLifecycle implements SmartLifecycle {
    * Returns the delegate that restarts a failed node. It blocks, so it must be called last. It is
    * not a bean, because a Config bean that injects all delegates would then form a cycle.
    */
-  static EventDelegate ofEnds(ObjectProvider<MemberlistLifecycle> lifecycle) {
+  static EventDelegate restartOnFailure(ObjectProvider<MemberlistLifecycle> lifecycle) {
     return new EventDelegate() {
       @Override
       public void notifyLeave(Node node) {

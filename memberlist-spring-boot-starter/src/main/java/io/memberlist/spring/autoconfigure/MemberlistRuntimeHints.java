@@ -18,9 +18,9 @@ import org.springframework.core.type.filter.AssignableTypeFilter;
 import org.springframework.util.ClassUtils;
 
 /**
- * For native images: conditions of listeners such as {@code !#event.local} call methods of events
- * by name, several delegates are joined, and shared caches watched, by a proxy, and what cluster
- * events travel in is a record.
+ * Registers hints for native images. Listener conditions such as {@code !#event.local} call methods
+ * of events by reflection, shared caches are proxies, and the envelope of cluster events is
+ * serialized by reflection.
  */
 final class MemberlistRuntimeHints implements RuntimeHintsRegistrar {
 
@@ -42,7 +42,6 @@ final class MemberlistRuntimeHints implements RuntimeHintsRegistrar {
     }
     OTHER_EVENTS.forEach(
         event -> hints.reflection().registerType(event, MemberCategory.INVOKE_PUBLIC_METHODS));
-    DelegateBeans.TYPES.forEach(type -> hints.proxies().registerJdkProxy(type));
     hints.proxies().registerJdkProxy(Cache.class);
     new BindingReflectionHintsRegistrar()
         .registerReflectionHints(

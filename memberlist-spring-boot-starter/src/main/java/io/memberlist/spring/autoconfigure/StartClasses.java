@@ -37,7 +37,6 @@ final class StartClasses implements BackgroundPreinitializer {
       }
     }
     var unused = Memberlist.of(Config.lan().name("a").build()); // the first one is slowest
-    DelegateBeans.preloadProxies();
   }
 
   /** Asking for the constructors verifies the class without initializing it. */

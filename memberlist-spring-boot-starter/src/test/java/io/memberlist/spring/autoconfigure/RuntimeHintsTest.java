@@ -2,8 +2,6 @@ package io.memberlist.spring.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.memberlist.Delegate;
-import io.memberlist.EventDelegate;
 import io.memberlist.spring.autoconfigure.actuate.EventDescriptor;
 import io.memberlist.spring.autoconfigure.actuate.MemberDescriptor;
 import io.memberlist.spring.autoconfigure.actuate.MemberlistDescriptor;
@@ -46,15 +44,6 @@ class RuntimeHintsTest {
           .as(type.getName())
           .accepts(hints);
     }
-  }
-
-  @Test
-  void delegatesCanBeJoinedInANativeImage() {
-    var hints = new RuntimeHints();
-    new MemberlistRuntimeHints().registerHints(hints, getClass().getClassLoader());
-
-    assertThat(RuntimeHintsPredicates.proxies().forInterfaces(EventDelegate.class)).accepts(hints);
-    assertThat(RuntimeHintsPredicates.proxies().forInterfaces(Delegate.class)).accepts(hints);
   }
 
   @Test
