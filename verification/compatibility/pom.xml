@@ -11,7 +11,7 @@
 
   <artifactId>memberlist-compatibility</artifactId>
   <name>Memberlist: compatibility</name>
-  <description>Compares everything that users rely on with what the last release had; ships nothing.</description>
+  <description>Compares everything that users rely on with what the released versions had; ships nothing.</description>
 
   <properties>
     <module.name>io.memberlist.compatibility</module.name>
@@ -58,6 +58,16 @@
           <artifactId>spring-boot-starter-logging</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-batch</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-task-core</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>tools.jackson.core</groupId>

@@ -17,10 +17,12 @@ import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaType;
 import com.tngtech.archunit.core.domain.JavaTypeVariable;
 import com.tngtech.archunit.core.domain.properties.HasName;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,6 +33,14 @@ final class PublicTypes {
   private static final String INTERNAL = ".internal.";
   private static final Set<String> OF_EVERY_OBJECT =
       Set.of("String toString()", "boolean equals(Object)", "int hashCode()");
+  private static final Pattern NOT_FOR_PROGRAMS =
+      Pattern.compile(".*/io/memberlist/(cli|compatibility|research|simulator|(.*/)?internal)/.*");
+
+  /** The classes of the modules that applications depend on, except for internal packages. */
+  static final JavaClasses PUBLISHED =
+      new ClassFileImporter()
+          .withImportOption(location -> !location.matches(NOT_FOR_PROGRAMS))
+          .importPackages("io.memberlist");
 
   private PublicTypes() {}
 
@@ -43,7 +53,7 @@ final class PublicTypes {
     return types;
   }
 
-  private static boolean isVisible(JavaClass type) {
+  static boolean isVisible(JavaClass type) {
     return !type.getName().contains(INTERNAL)
         && (type.getModifiers().contains(PUBLIC)
             || type.getModifiers().contains(PROTECTED)

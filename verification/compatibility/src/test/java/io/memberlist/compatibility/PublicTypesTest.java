@@ -2,33 +2,21 @@ package io.memberlist.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** A program that was written, or only compiled, for a released version works with this one. */
 class PublicTypesTest {
 
   private static final String ABSTRACT = "abstract ";
-  private static final Pattern NOT_FOR_PROGRAMS =
-      Pattern.compile(".*/(memberlist-(simulator|cli|research|compatibility)|internal)[-/].*");
-
-  /** Of all modules that applications have. */
-  private static Map<String, Set<String>> today() {
-    return PublicTypes.of(
-        new ClassFileImporter()
-            .withImportOption(location -> !location.matches(NOT_FOR_PROGRAMS))
-            .importPackages("io.memberlist"));
-  }
 
   @Test
   void everythingThatAReleasedVersionHadIsThere() throws IOException {
-    var today = today();
+    var today = PublicTypes.of(PublicTypes.PUBLISHED);
     var released = Released.read("types.txt", today);
 
     assertThat(released.entries()).containsKey("io.memberlist.Memberlist");
