@@ -2,7 +2,6 @@ package io.memberlist.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.memberlist.spring.Pages;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
