@@ -13,9 +13,6 @@ public record PageHead(String application, boolean traffic) {
 
   private static final int VERSION = 1;
 
-  /** Must match the URL in the root POM; {@code FirstScreenTest} checks that. */
-  private static final String ABOUT = "https://memberlist.io";
-
   private static final int PATCHES_PER_SECOND = 4;
 
   String json(String instance, long now, ClusterViews views) {
@@ -30,7 +27,6 @@ public record PageHead(String application, boolean traffic) {
             .field("now", now)
             .field("mode", views.all() ? "all-views" : "one-view")
             .field("application", application)
-            .field("about", ABOUT)
             .field("self", own.name())
             .field("views", all.stream().map(ClusterViews.View::name).toList());
     json.name("limits")

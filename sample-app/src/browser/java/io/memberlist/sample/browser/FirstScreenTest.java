@@ -3,11 +3,8 @@ package io.memberlist.sample.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.sample.Sample;
-import java.io.File;
 import java.util.List;
 import java.util.Map;
-import javax.xml.parsers.DocumentBuilderFactory;
-import javax.xml.xpath.XPathFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -101,19 +98,16 @@ class FirstScreenTest {
   }
 
   @Test
-  void theProductNameLinksToTheHomePageInThePom(Browser browser) throws Exception {
-    var pom =
-        DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(new File("../pom.xml"));
-    var home = XPathFactory.newInstance().newXPath().evaluate("/project/url", pom);
+  void theProductIsNamedInPlainText(Browser browser) {
+    browser.screen(1366, 768, Browser.STILL);
     browser.go(sample.url());
     browser.awaitVerdict("5 members, all healthy");
 
     browser.click("[aria-label^=Help]");
 
-    assertThat(browser.all("header a, #help a"))
-        .hasSize(2)
-        .extracting(link -> link.getText() + " " + link.getDomAttribute("href"))
-        .containsOnly("Memberlist for Java " + home);
+    assertThat(browser.text("header")).contains("Memberlist for Java");
+    assertThat(browser.text("#help")).contains("Memberlist for Java");
+    assertThat(browser.all("header a, #help a")).isEmpty();
   }
 
   @Test

@@ -57,14 +57,14 @@ const ui = {
     return ui.said.words || words(null);
   },
   openHelp() {
-    render(help(ui, state.hello?.about), place('help'));
+    render(help(ui), place('help'));
     if (!place('help').open) place('help').showModal();
   },
   closeHelp() { place('help').close(); },
   setSingleKeys(on) {
     ui.singleKeys = on;
     localStorage.setItem('memberlist.keys', on ? 'on' : 'off');
-    render(help(ui, state.hello?.about), place('help'));
+    render(help(ui), place('help'));
   },
   toggleTheme() {
     ui.theme = THEMES[(THEMES.indexOf(ui.theme) + 1) % THEMES.length];

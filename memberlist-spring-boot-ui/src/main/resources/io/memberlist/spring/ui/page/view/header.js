@@ -29,7 +29,7 @@ export function header(state, ui) {
     <span class="chip ${tone}">${state.connection === 'live' ? '●' : '○'} ${WORDS[state.connection]}</span>
     ${hello?.limits.trafficPerSecond === 0 ? nothing : html`<button type="button" id="motion" class="minor" @click=${ui.toggleMotion}>Animation: ${ui.motion ? 'on' : 'off'}</button>`}
     <button type="button" class="minor" @click=${ui.toggleTheme}>Theme: ${ui.theme}</button>
-    ${hello?.about ? html`<a class="product minor" href=${hello.about} rel="noreferrer">Memberlist for Java</a>` : nothing}
+    <span class="product minor">Memberlist for Java</span>
     <button type="button" aria-label="Help and keyboard shortcuts" @click=${ui.openHelp}>?</button>`;
 }
 

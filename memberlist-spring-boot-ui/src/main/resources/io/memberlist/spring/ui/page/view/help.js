@@ -9,7 +9,7 @@ const KEYS = [
 ];
 
 /** What the keys do, and a switch for those that are single characters (WCAG 2.1.4). */
-export function help(ui, about = '') {
+export function help(ui) {
   return html`<div class="head"><h2 id="help-head">Keyboard shortcuts</h2><span class="soft"></span>
       <button type="button" @click=${ui.closeHelp}>Close</button></div>
     <dl>${KEYS.map(([key, words, single]) => html`<dt class=${single && !ui.singleKeys ? 'off' : ''}><kbd>${key}</kbd></dt><dd>${words}</dd>`)}</dl>
@@ -20,5 +20,5 @@ export function help(ui, about = '') {
       others try as well. If it does not answer them either, it is suspected, and some seconds later it counts as missing.</p>
     <p class="soft">You see what one member knows. A message takes less than a millisecond; in the picture it takes nearly a
       second, so that you can see it. In a busy cluster, only a sample is shown.</p>
-    <p class="soft"><a href=${about} rel="noreferrer">Memberlist for Java</a> is an independent implementation of HashiCorp’s memberlist protocol.</p>`;
+    <p class="soft">Memberlist for Java is an independent implementation of HashiCorp’s memberlist protocol.</p>`;
 }
