@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The same measurements of this library and of HashiCorp's, interleaved on one machine: docs/figures.md has the medians.
+# The same measurements of this library and of HashiCorp's, interleaved on one machine.
 #
 #   verification/interop/src/bench/compare-with-go.sh [NODES…]      default: 2, 8 and 32 nodes
 #

@@ -88,8 +88,14 @@ class SnippetsTest {
     }
     assertThat(sources).hasSizeGreaterThan(8);
     sources.add(source("Readme", "{" + statementsOfTheReadme() + "}"));
+    sources.add(source("FirstScreen", firstSnippetOfTheReadme()));
 
     assertThat(Javac.errors(sources, folder)).isEmpty();
+  }
+
+  private static String firstSnippetOfTheReadme() {
+    var rest = Pages.read("../README.md").split("```java", 2)[1];
+    return rest.substring(0, rest.indexOf("```"));
   }
 
   private static String statementsOfTheReadme() {
