@@ -27,6 +27,8 @@ public final class SimNetwork {
   private final List<NetworkEndpoint> endpoints = new ArrayList<>();
   private final Map<NodeAddress, NetworkEndpoint> byAddress = new HashMap<>();
   private final Map<Long, LinkConditions> links = new HashMap<>();
+  private final Map<Long, Firewall> firewalls = new HashMap<>();
+  private final Map<Integer, Proxy> proxies = new HashMap<>();
   private final Set<SimStream> standing = new LinkedHashSet<>();
   private final CutLinks cuts = new CutLinks();
   private final Fanout observers = new Fanout();
@@ -120,6 +122,27 @@ public final class SimNetwork {
     return cuts.has(from, to);
   }
 
+  /** Puts a firewall between one endpoint and another, one way. */
+  public void firewall(int from, int to, Firewall rule) {
+    firewalls.put(key(from, to), rule);
+    if (rule == Firewall.RESET) {
+      List.copyOf(standing).forEach(stream -> stream.resetIfDialled(from, to));
+    }
+  }
+
+  /** Removes all firewalls. */
+  public void removeFirewalls() {
+    firewalls.clear();
+  }
+
+  /** Puts a proxy in front of an endpoint, stops it or removes it. */
+  public void proxy(int endpoint, Proxy state) {
+    proxies.put(endpoint, state);
+    if (state == Proxy.DOWN) {
+      ended(endpoints.get(endpoint));
+    }
+  }
+
   /** Number of packets that came to an endpoint so far. */
   public long delivered() {
     return delivered;
@@ -135,7 +158,10 @@ public final class SimNetwork {
       return;
     }
     var link = between(from.number(), receiver.number());
-    if (cuts.has(from.number(), receiver.number()) || random.chance(link.loss())) {
+    var rule = firewall(from.number(), receiver.number());
+    if (cuts.has(from.number(), receiver.number())
+        || (rule != null && rule.dropsPackets())
+        || random.chance(link.loss())) {
       observers.packetLost(clock.now(), from.number(), to, length);
       return;
     }
@@ -251,6 +277,15 @@ public final class SimNetwork {
     }
     var own = links.get(key(from, to));
     return own == null ? conditions : own;
+  }
+
+  @Nullable Firewall firewall(int from, int to) {
+    return firewalls.isEmpty() ? null : firewalls.get(key(from, to));
+  }
+
+  /** The state of the proxy in front of an endpoint. */
+  public Proxy proxy(int endpoint) {
+    return proxies.getOrDefault(endpoint, Proxy.NONE);
   }
 
   /** Whether a stream between them would stand. */

@@ -43,11 +43,28 @@ public final class SimStream {
     long refusal = ways(target, 2);
     long arrival = refusal + network.delay(from.number(), target.number());
     var link = network.between(from.number(), target.number());
-    if (target.reach() == Reach.REFUSING || network.random().chance(link.streamRefusal())) {
+    var reach = reach(target);
+    if (reach == Reach.REFUSING || network.random().chance(link.streamRefusal())) {
       network.clock().at(refusal, () -> fail(StreamFailure.REFUSED));
-    } else if (target.reach() == Reach.LISTENING) {
+    } else if (reach == Reach.LISTENING) {
       network.clock().at(arrival, this::connect);
     }
+  }
+
+  /** What the caller meets first: a firewall, a proxy, or the target itself. */
+  private Reach reach(NetworkEndpoint target) {
+    var rule = network.firewall(from.number(), target.number());
+    if (rule != null && rule.refusesConnections()) {
+      return Reach.REFUSING;
+    }
+    if (rule == Firewall.DROP || target.reach() == Reach.SILENT) {
+      return Reach.SILENT;
+    }
+    return switch (network.proxy(target.number())) {
+      case NONE -> target.reach();
+      case UP -> Reach.LISTENING;
+      case DOWN -> Reach.REFUSING;
+    };
   }
 
   /** Whether the connection attempt is lost, all its retries included. */
@@ -91,9 +108,23 @@ public final class SimStream {
       if (last == null) {
         fail(StreamFailure.TIMED_OUT);
       } else {
-        network.standing().remove(this);
-        hear(last);
+        breakOff(last, StreamFailure.TIMED_OUT);
       }
+    }
+  }
+
+  /** A firewall resets this standing stream if the first endpoint has dialled the second. */
+  void resetIfDialled(int dialler, int target) {
+    if (from.number() == dialler && peer != null && peer.number() == target && last != null) {
+      breakOff(last, StreamFailure.RESET);
+    }
+  }
+
+  private void breakOff(byte[] answer, StreamFailure why) {
+    network.standing().remove(this);
+    if (!over) {
+      over = true;
+      caller.brokenOff(answer, why);
     }
   }
 
@@ -124,6 +155,10 @@ public final class SimStream {
   }
 
   private void request(NetworkEndpoint target, byte[] request) {
+    var rule = network.firewall(from.number(), target.number());
+    if (rule != null && rule.dropsStreamData()) {
+      return;
+    }
     if (!target.address().equals(to) || target.reach() != Reach.LISTENING) {
       reset(target);
       return;
@@ -158,6 +193,7 @@ public final class SimStream {
 
   /** Caller: has what it wanted; hears no more. */
   public void finish() {
+    network.standing().remove(this);
     over = true;
   }
 
@@ -191,6 +227,7 @@ public final class SimStream {
   }
 
   private void hear(byte[] answer) {
+    network.standing().remove(this);
     if (!over) {
       over = true;
       caller.answered(answer);

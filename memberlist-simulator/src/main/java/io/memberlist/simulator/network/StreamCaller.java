@@ -1,6 +1,6 @@
 package io.memberlist.simulator.network;
 
-/** The dialling side of a stream; each stream ends with exactly one of the last two calls. */
+/** The dialling side of a stream; each stream ends with exactly one of the last three calls. */
 public interface StreamCaller {
 
   /** The connection is there: time to {@link SimStream#write}. */
@@ -8,6 +8,11 @@ public interface StreamCaller {
 
   /** Everything the peer wrote until it closed; may be nothing, or broken off. */
   void answered(byte[] bytes);
+
+  /** The peer wrote these bytes and left the stream open, which then timed out or was reset. */
+  default void brokenOff(byte[] bytes, StreamFailure why) {
+    answered(bytes);
+  }
 
   /** Nothing came of it. */
   void failed(StreamFailure why);
