@@ -362,6 +362,16 @@ public final class Config {
         get(Setting.CRASH_EVIDENCE), get(Setting.LIVING_ACCUSERS), get(Setting.PROMPT_REFUTATION));
   }
 
+  /**
+   * The pause that a member survives before it is declared dead early, or zero for no such limit,
+   * which is the default. A suspect that stays silent for longer, and that two helpers cannot reach
+   * either, is dead without waiting for its suspicion to time out. The limit never extends a
+   * suspicion: {@link #suspicionMult()} does that.
+   */
+  public Duration detectionMaxPause() {
+    return get(Setting.MAX_PAUSE);
+  }
+
   /** Limits on the resources that peers can use. */
   public LimitOptions limits() {
     return new LimitOptions(get(Setting.LIMITS_STREAMS));
@@ -466,13 +476,15 @@ public final class Config {
 
     /**
      * Enables the protocol extensions that HashiCorp's memberlist does not have: {@link
-     * Config#rejoin()}, {@link Config#join()} and all of {@link Config#detection()}. Other members
-     * do not need to support them.
+     * Config#rejoin()}, {@link Config#join()}, crash evidence and prompt refutation of {@link
+     * Config#detection()}. Other members do not need to support them. The options that shorten the
+     * pause that a member survives stay off: {@link DetectionOptions#livingAccusers()} and {@link
+     * Config#detectionMaxPause()}.
      */
     public Builder withImprovements() {
       return rejoin(rejoin -> rejoin.withEnabled(true))
           .join(new JoinOptions(true))
-          .detection(new DetectionOptions(true, true, true));
+          .detection(detection -> detection.withCrashEvidence(true).withPromptRefutation(true));
     }
 
     /**

@@ -327,6 +327,11 @@ abstract class ConfigSettings<B extends ConfigSettings<B>> {
     return detection(change.apply(new Config(values).detection()));
   }
 
+  /** Sets {@link Config#detectionMaxPause()}. */
+  public B detectionMaxPause(Duration maxPause) {
+    return set(Setting.MAX_PAUSE, maxPause);
+  }
+
   /** Sets {@link Config#limits()}. */
   public B limits(LimitOptions limits) {
     return set(Setting.LIMITS_STREAMS, limits.streams());

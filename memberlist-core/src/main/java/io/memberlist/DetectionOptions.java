@@ -3,9 +3,10 @@ package io.memberlist;
 /**
  * Group {@code detection}: additions to failure detection, off in the presets.
  *
- * @param crashEvidence whether a silent node is dead before its suspicion times out: at once if it
- *     refuses a stream connection, and after four seconds if helpers cannot reach it either
- * @param livingAccusers whether a suspicion waits only for confirmations that living nodes can give
+ * @param crashEvidence whether a node is dead at once if it closes its standing connection, refuses
+ *     a new one and answers no direct or indirect ping
+ * @param livingAccusers whether a suspicion waits only for confirmations that living nodes can
+ *     give. In a small cluster, this shortens the pause or outage that a member survives
  * @param promptRefutation whether a node that is suspected or taken for dead is told so as soon as
  *     it sends anything, and a node that repeats a refuted accusation is told the refutation
  */

@@ -101,6 +101,7 @@ final class Setting<T> {
   static final Setting<Boolean> CRASH_EVIDENCE = flag("detection.crashEvidence", false);
   static final Setting<Boolean> LIVING_ACCUSERS = flag("detection.livingAccusers", false);
   static final Setting<Boolean> PROMPT_REFUTATION = flag("detection.promptRefutation", false);
+  static final Setting<Duration> MAX_PAUSE = duration("detection.maxPause", 0);
   static final Setting<Integer> LIMITS_STREAMS = number("limits.streams", atLeast(1), 1024);
   static final Setting<Boolean> MAPPED_ADDRESS = flag("interop.mappedAddress", false);
 

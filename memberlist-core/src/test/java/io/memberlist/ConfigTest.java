@@ -392,13 +392,14 @@ class ConfigTest {
   }
 
   @Test
-  void improvementsSwitchAllGroupsOnAndKeepTheirNumbers() {
+  void improvementsSwitchOnWhatShortensNoPauseAndKeepTheirNumbers() {
     var config = Config.lan().rejoin(r -> r.withInterval(ofSeconds(7))).withImprovements().build();
 
     assertThat(config.rejoin())
         .isEqualTo(new RejoinOptions(true, ofSeconds(7), Duration.ofHours(72)));
     assertThat(config.join().resync()).isTrue();
-    assertThat(config.detection()).isEqualTo(new DetectionOptions(true, true, true));
+    assertThat(config.detection()).isEqualTo(new DetectionOptions(true, false, true));
+    assertThat(config.detectionMaxPause()).isZero();
   }
 
   @Test

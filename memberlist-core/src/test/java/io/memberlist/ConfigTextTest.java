@@ -165,6 +165,7 @@ class ConfigTextTest {
             "rejoin",
             "join",
             "detection",
+            "detectionMaxPause",
             "limits",
             "interop");
     var accessors =
@@ -195,6 +196,7 @@ class ConfigTextTest {
             "detection.crashEvidence",
             "detection.livingAccusers",
             "detection.promptRefutation",
+            "detection.maxPause",
             "limits.streams",
             "interop.mappedAddress");
   }

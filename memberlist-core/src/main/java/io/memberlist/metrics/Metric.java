@@ -77,7 +77,10 @@ public enum Metric {
   BROADCASTS_DROPPED("memberlist.broadcasts.dropped", COUNTER),
   HOOKS_SLOW("memberlist.hooks.slow", COUNTER),
   EVENTS_PENDING("memberlist.events.pending", GAUGE),
-  EVENTS_DROPPED("memberlist.events.dropped", COUNTER);
+  EVENTS_DROPPED("memberlist.events.dropped", COUNTER),
+  MEMBERS_UNWATCHED_UNSUPPORTED("memberlist.members.unwatched", GAUGE, "reason", "unsupported"),
+  MEMBERS_UNWATCHED_UNREACHABLE("memberlist.members.unwatched", GAUGE, "reason", "unreachable"),
+  MEMBERS_UNWATCHED_PROXIED("memberlist.members.unwatched", GAUGE, "reason", "proxied");
 
   /** The type of a metric. */
   public enum Kind {
@@ -188,6 +191,10 @@ public enum Metric {
           STREAMS_REFUSED_BUSY,
           STREAMS_REFUSED_TIMEOUT ->
           "TCP connections refused, by reason";
+      case MEMBERS_UNWATCHED_UNSUPPORTED,
+          MEMBERS_UNWATCHED_UNREACHABLE,
+          MEMBERS_UNWATCHED_PROXIED ->
+          "Neighbours that this node does not watch for a crash at present";
       case MEMBERS_STREAM_ONLY -> "Members that answer over TCP only";
       case BROADCASTS_DROPPED -> "Broadcasts of the application dropped from a full queue";
       case HOOKS_SLOW -> "Delegate calls that blocked the protocol for more than 10 ms";

@@ -7,6 +7,8 @@ import io.memberlist.simulator.check.Coverage;
 import io.memberlist.simulator.check.Coverage.Met;
 import java.io.PrintWriter;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -49,7 +51,7 @@ public final class CampaignCommand implements Callable<Integer> {
   private final Coverage coverage = new Coverage();
   private long packets;
   private long steps;
-  private long falseDeaths;
+  private final Map<String, Long> falseDeaths = new TreeMap<>();
 
   /** Picocli makes it. */
   public CampaignCommand() {}
@@ -76,8 +78,7 @@ public final class CampaignCommand implements Callable<Integer> {
         steps,
         seconds);
     out.println(coverage);
-    out.println(
-        falseDeaths + " of the deaths were declared while both nodes ran and were not cut off");
+    out.println("living members declared dead, by rule: " + falseDeaths);
     return failed > 0 || nothingMet(out) ? 1 : 0;
   }
 
@@ -87,7 +88,7 @@ public final class CampaignCommand implements Callable<Integer> {
       coverage.addAll(result.coverage());
       packets += result.packets();
       steps += result.steps();
-      falseDeaths += result.falseDeaths();
+      result.falseDeaths().forEach((rule, deaths) -> falseDeaths.merge(rule, deaths, Long::sum));
       return true;
     } catch (SimulationFailure e) {
       out.println("seed " + seed + " failed: " + e.getMessage());

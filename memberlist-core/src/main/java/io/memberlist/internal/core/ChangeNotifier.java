@@ -139,6 +139,11 @@ final class ChangeNotifier {
             .with(Map.of("node", record.name(), "address", address, "state", state)));
   }
 
+  /** Logs that this node, by one of its rules, has declared a member dead. */
+  void verdict(String name, String rule, String text) {
+    output.log(new LogEvent(Level.INFO, "state", text).with(Map.of("node", name, "rule", rule)));
+  }
+
   /** A line about something that a peer caused. */
   void log(Level level, String text) {
     output.log(new LogEvent(level, "state", text));

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Gossip {
 
-  /** In larger clusters that start at once, direct announcements would be a storm of packets. */
-  private static final int MOST_ANNOUNCED_TO = 128;
+  /** Beyond so many members, telling each directly would be a storm of packets. */
+  static final int MAX_DIRECT_NOTIFICATIONS = 128;
 
   private final ProtocolContext context;
   private final Broadcasts broadcasts;
@@ -91,7 +91,7 @@ final class Gossip {
   }
 
   private boolean announcesDirectly() {
-    return context.config.join().resync() && context.table.numMembers() <= MOST_ANNOUNCED_TO;
+    return context.config.join().resync() && context.table.numMembers() <= MAX_DIRECT_NOTIFICATIONS;
   }
 
   private void announce(Message message, Predicate<MemberRecord> to) {

@@ -297,8 +297,9 @@ final class Membership {
     if (suspicion.unconfirmed()) {
       context.output.count(Metric.DEGRADED_TIMEOUT, 1);
     }
-    notifier.log(
-        Level.INFO,
+    notifier.verdict(
+        name,
+        "suspicion",
         "Suspicion of " + name + " has expired, confirmations: " + suspicion.confirmations());
     dead(deadMessage(record), now);
   }
@@ -428,17 +429,17 @@ final class Membership {
   }
 
   /**
-   * A member that is accused with that incarnation is gone for certain; false if it is not accused
-   * any more.
+   * Declares a suspect dead by a rule of the additions. Returns false if the member is not
+   * suspected with that incarnation any more.
    */
-  boolean crashed(String name, int incarnation, String evidence, long now) {
+  boolean endSuspicion(String name, int incarnation, String rule, String text, long now) {
     var record = table.find(name);
     if (record == null
         || record.state() != NodeState.SUSPECT
         || record.incarnation() != incarnation) {
       return false;
     }
-    notifier.log(Level.INFO, "Process of " + name + " is gone: " + evidence);
+    notifier.verdict(name, rule, text);
     dead(deadMessage(record), now);
     return true;
   }

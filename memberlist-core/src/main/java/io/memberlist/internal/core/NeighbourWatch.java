@@ -1,121 +1,173 @@
 package io.memberlist.internal.core;
 
+import io.memberlist.internal.core.Output.StreamResult;
+import io.memberlist.internal.core.UnwatchedMembers.Reason;
 import io.memberlist.internal.table.MemberRecord;
-import io.memberlist.internal.table.NodeInfo;
+import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.internal.wire.Ping;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 
 /**
- * Keeps a stream to one other member open ({@code detection.crashEvidence}). The operating system
- * closes it when that process ends, which says so at once and costs no traffic. All members form a
- * ring in which each watches the next, so everybody is watched by somebody.
+ * Keeps standing connections to three other members ({@code detection.crashEvidence}). The
+ * operating system closes such a connection when the member's process ends, which tells this node
+ * at once and costs no traffic. A {@link CrashCheck} then looks for the other signs of a crash.
  *
- * <p>The end of a stream proves nothing: it only makes the node probe that member now.
+ * <p>The members form a ring, ordered by the hashes of their names, in which each watches its
+ * successors. With three of them, a member usually keeps a watcher when many crash together.
  */
 final class NeighbourWatch {
 
-  /** How long a stream stands before it is replaced: the ring may have changed. */
-  private static final long MAX_AGE = Duration.ofMinutes(1).toNanos();
+  private static final int WATCHED = 3;
 
-  /** Members that know nothing of this close the stream as soon as they have answered. */
-  private static final long MIN_AGE = Duration.ofSeconds(1).toNanos();
+  /** Only so many successors are tried, since a whole cluster of Go programs may refuse. */
+  private static final int CANDIDATES = 8;
 
-  /** When such members are asked again. They may have been upgraded, or had no room before. */
-  private static final long ASK_AGAIN = Duration.ofMinutes(10).toNanos();
+  /** A connection is replaced at this age, before a NAT forgets it or the peer gives it up. */
+  private static final long MAX_AGE_NANOS = Duration.ofMinutes(3).toNanos();
 
-  /** While the ring changes, the streams to the former neighbours stay a while. */
-  private static final int MAX_STREAMS = 3;
-
-  /**
-   * After this many members have closed the stream, the rest are assumed not to support it either.
-   */
-  private static final int MAX_UNWILLING = 5;
+  /** A socket rounds its timeout, so the deadline lies a little beyond the age that is checked. */
+  private static final long SLACK_NANOS = Duration.ofSeconds(1).toNanos();
 
   /** Scatters similar names around the ring. It is odd, so that different hashes stay different. */
   private static final int SPREAD = 0x9E3779B9;
 
+  private record Connection(long streamId, NodeAddress address, long openedAt, Runnable close) {}
+
   private final Prober prober;
   private final ProtocolContext context;
   private final boolean enabled;
-  private final Set<String> watched = new HashSet<>();
-  private final Set<String> unwilling = new HashSet<>();
-  private long askAgainAt;
-  private long seen = -1;
+  private final UnwatchedMembers unwatched;
+  private final Map<MemberRecord, Connection> connections = new LinkedHashMap<>();
+  private final Map<MemberRecord, CrashCheck> checks = new LinkedHashMap<>();
+  private final List<MemberRecord> candidates = new ArrayList<>();
+  private final List<MemberRecord> wanted = new ArrayList<>();
+  private long tableVersion = -1;
 
   NeighbourWatch(Prober prober) {
     this.prober = prober;
     context = prober.context;
     enabled = context.config.detection().crashEvidence();
+    unwatched = new UnwatchedMembers(context.output);
   }
 
-  /** Watches the neighbour, unless it is watched already. */
-  void look(long now) {
-    if (!enabled || context.left || watched.size() == MAX_STREAMS) {
+  /** Opens and closes connections so that they lead to the current successors. */
+  void update(long now) {
+    if (!enabled) {
       return;
     }
-    if (!unwilling.isEmpty() && now - askAgainAt > 0) {
-      unwilling.clear();
-      seen = -1;
+    if (tableVersion != context.table.version()) {
+      tableVersion = context.table.version();
+      findCandidates();
+      unwatched.retainAll(candidates);
     }
-    if (seen != context.table.version()) {
-      seen = context.table.version();
-      unwilling.removeIf(this::gone);
-      var next = unwilling.size() < MAX_UNWILLING ? neighbour() : null;
-      if (next != null && !watched.contains(next.name())) {
-        watch(next.info(), now);
+    wanted.clear();
+    for (var member : candidates) {
+      if (wanted.size() < WATCHED && !unwatched.isWaiting(member, now)) {
+        wanted.add(member);
       }
     }
+    connections.entrySet().removeIf(entry -> closeUnlessWanted(entry.getKey(), entry.getValue()));
+    for (var member : wanted) {
+      var connection = connections.get(member);
+      if (connection == null) {
+        connect(member, now);
+      } else if (now - connection.openedAt > context.config.tcpTimeout().toNanos() + SLACK_NANOS) {
+        unwatched.watchedAgain(member); // the dial would have failed by now
+      }
+    }
+    if (wanted.size() == WATCHED && !unwatched.containsAny(wanted)) {
+      // the candidates beyond those that are watched were only tried as substitutes
+      unwatched.retainAll(candidates.subList(0, candidates.indexOf(wanted.get(WATCHED - 1))));
+    }
   }
 
-  private boolean gone(String name) {
-    var member = context.table.find(name);
-    return member == null || !member.isMember();
-  }
-
-  private @Nullable MemberRecord neighbour() {
-    MemberRecord nearest = null;
-    long least = Long.MAX_VALUE;
+  /** Collects the nearest successors, nearest first. */
+  private void findCandidates() {
+    candidates.clear();
+    if (context.left) {
+      return;
+    }
     for (var member : context.table.records()) {
-      long distance =
-          Integer.toUnsignedLong(
-              (member.name().hashCode() - context.localName.hashCode()) * SPREAD);
-      if (distance < least
+      int index = candidates.size();
+      long distance = distance(member);
+      while (index > 0 && distance < distance(candidates.get(index - 1))) {
+        index--;
+      }
+      if (index < CANDIDATES
           && member.isMember()
           && !context.isLocal(member)
-          && !unwilling.contains(member.name())
           && context.mayPingByStream(member.info())) {
-        nearest = member;
-        least = distance;
+        candidates.add(index, member);
+        if (candidates.size() > CANDIDATES) {
+          candidates.remove(CANDIDATES);
+        }
       }
     }
-    return nearest;
   }
 
-  private void watch(NodeInfo member, long now) {
-    long latest = now + MAX_AGE;
-    watched.add(member.name());
-    long id = context.acks.beginStream((result, end) -> ended(member, now, end));
-    var ping = context.ping(Ping.KEEP_OPEN_SEQ_NO, member.name());
-    context.output.startStreamPing(id, member.address(), member.name(), ping, latest);
+  private long distance(MemberRecord member) {
+    int difference = member.name().hashCode() - context.localName.hashCode();
+    return Integer.toUnsignedLong(difference * SPREAD);
   }
 
-  private void ended(NodeInfo member, long began, long now) {
-    watched.remove(member.name());
-    seen = -1;
-    if (now - began >= MAX_AGE) {
-      look(now);
+  private boolean closeUnlessWanted(MemberRecord member, Connection connection) {
+    if (wanted.contains(member) && member.info().address().equals(connection.address)) {
+      return false;
+    }
+    context.acks.abandonStream(connection.streamId);
+    connection.close.run();
+    return true;
+  }
+
+  private void connect(MemberRecord member, long now) {
+    if (checks.containsKey(member)) {
       return;
     }
-    if (now - began < MIN_AGE) {
-      if (unwilling.isEmpty()) {
-        askAgainAt = now + ASK_AGAIN;
-      }
-      unwilling.add(member.name());
-    } else {
-      prober.checkNow(member, now);
+    var address = member.info().address();
+    long id = context.acks.beginStream((result, end) -> onConnectionEnded(member, result, end));
+    var ping = context.ping(Ping.KEEP_OPEN_SEQ_NO, member.name());
+    long deadline = now + MAX_AGE_NANOS + SLACK_NANOS;
+    var close = context.output.openStandingStream(id, address, member.name(), ping, deadline);
+    connections.put(member, new Connection(id, address, now, close));
+  }
+
+  private void onConnectionEnded(MemberRecord member, StreamResult result, long now) {
+    var connection = connections.remove(member);
+    if (connection == null
+        || context.left
+        || !member.isMember()
+        || !member.info().address().equals(connection.address)) {
+      return;
     }
+    if (now - connection.openedAt >= MAX_AGE_NANOS) {
+      update(now);
+    } else if (result == StreamResult.CLOSED) {
+      var check = new CrashCheck(prober, member, (found, end) -> onChecked(member, found, end));
+      checks.put(member, check);
+      check.begin(now);
+    } else {
+      // a reset is no sign of a crash: firewalls send it, and a process that ends closes in order
+      var reason = result == StreamResult.SUCCESS ? Reason.UNSUPPORTED : Reason.UNREACHABLE;
+      unwatched.add(member, reason, now);
+    }
+  }
+
+  private void onChecked(MemberRecord member, CrashCheck.Result result, long now) {
+    checks.remove(member);
+    if (result == CrashCheck.Result.ANSWERED) {
+      unwatched.add(member, Reason.PROXIED, now);
+    } else if (result == CrashCheck.Result.INCONCLUSIVE && member.isMember()) {
+      prober.probeOutOfTurn(member, prober.pauseLimit::afterProbe, now);
+    }
+  }
+
+  /** Ends the crash checks in flight without a verdict. */
+  void cancelChecks() {
+    checks.values().forEach(CrashCheck::cancel);
+    checks.clear();
   }
 }

@@ -25,8 +25,10 @@ public interface Output {
     /** The push/pull completed, or the stream ping was answered. */
     SUCCESS,
     FAILURE,
-    /** Nobody listens there: the connection was refused, not timed out. */
-    REFUSED
+    /** The connection was refused, because nobody listens there or a firewall says so. */
+    REFUSED,
+    /** The peer promised to keep a standing stream open, and then it was closed in order. */
+    CLOSED
   }
 
   /**
@@ -53,6 +55,15 @@ public interface Output {
 
   /** Starts a stream ping; {@link Protocol#onStreamEnded} follows. */
   void startStreamPing(long streamId, NodeAddress peer, String peerName, Ping ping, long deadline);
+
+  /**
+   * Starts a stream ping that asks the peer to keep the stream open; {@link Protocol#onStreamEnded}
+   * follows, with {@code SUCCESS} if the peer answers but does not know that request.
+   *
+   * @return an action that closes the stream before its deadline
+   */
+  Runnable openStandingStream(
+      long streamId, NodeAddress peer, String peerName, Ping ping, long deadline);
 
   /** A probe got no direct ack in time. The cause may be that this node has lost its address. */
   default void ackMissed() {}

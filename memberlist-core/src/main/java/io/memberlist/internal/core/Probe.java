@@ -19,64 +19,66 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One probe, a state machine: ping, then helpers and a stream, then the verdict. Steps are those of
- * the specification.
+ * One probe of one member (§10.7): a direct ping, then indirect pings and a stream ping, and a
+ * suspicion if nothing is answered within the probe interval.
  */
 final class Probe implements AckHandlers.AckHandler {
 
+  /** Receives a probe that has ended. It is not called for one that is cancelled. */
+  @FunctionalInterface
+  interface Listener {
+    void ended(Probe probe, long now);
+  }
+
+  private enum Phase {
+    /** The direct ping awaits its ack. */
+    DIRECT,
+    /** The helpers were asked, and the stream ping was started. */
+    INDIRECT,
+    /** The interval is over, and only the stream ping can still succeed. */
+    EXPIRED,
+    ENDED
+  }
+
+  private enum StreamPing {
+    NOT_STARTED,
+    RUNNING,
+    ANSWERED,
+    FAILED
+  }
+
   private static final int STUCK_FACTOR = 2;
-
-  /**
-   * How many more pings go unanswered before a refused connection counts, since packets may be lost
-   * and firewalls refuse as well.
-   */
-  private static final int PINGS_AFTER_REFUSAL = 6;
-
-  /**
-   * If there is a hint that the process is gone, the wait for an ack is that many times shorter.
-   */
-  private static final int HURRIED_TIMES = 10;
 
   private final Prober prober;
   private final ProtocolContext context;
   private final NodeInfo target;
   final int incarnation;
-  private final boolean alive;
+  private final boolean targetWasAlive;
   final long start;
   private final long deadline;
   private final Ping ping;
-  private final LongConsumer onEnd;
-  private TimerQueue.@Nullable Timer nextStep;
-  private int delta;
-  private boolean direct = true;
-  private boolean expired;
-  private boolean over;
+  private final Listener listener;
   private final List<String> helpers = new ArrayList<>();
-  private long askedAt;
+  private Phase phase = Phase.DIRECT;
+  private StreamPing streamPing = StreamPing.NOT_STARTED;
+  private @Nullable Outcome outcome;
+  private TimerQueue.@Nullable Timer directTimeout;
+  private int healthDelta;
+  private long indirectStart;
   private int expectedNacks;
   private int nacks;
   private long streamId;
-  private boolean streamRunning;
-  private boolean streamAnswered;
-  private int pingsAfterRefusal;
-  private boolean evident;
 
-  /**
-   * A probe that has not begun.
-   *
-   * @param onEnd is told the time at which it ends, unless it is dropped
-   */
-  Probe(Prober prober, MemberRecord record, LongConsumer onEnd, long now) {
+  Probe(Prober prober, MemberRecord record, Listener listener, long now) {
     this.prober = prober;
-    this.onEnd = onEnd;
+    this.listener = listener;
     this.context = prober.context;
     target = record.info();
     incarnation = record.incarnation();
-    alive = record.state() == NodeState.ALIVE;
+    targetWasAlive = record.state() == NodeState.ALIVE;
     start = now;
     long interval = prober.intervalNanos;
     long scaled = context.options.awareness() ? context.health.scale(interval) : interval;
@@ -92,8 +94,8 @@ final class Probe implements AckHandlers.AckHandler {
     context.acks.await(ping.seqNo(), deadline, this);
     var result = sendPing();
     if (result == SendResult.SENT) {
-      delta = -1;
-      nextStep = prober.task.schedule(start + prober.timeoutNanos, this::onDirectTimeout);
+      healthDelta = -1;
+      directTimeout = prober.task.schedule(start + prober.timeoutNanos, this::onDirectTimeout);
       return;
     }
     log(Level.ERROR, "Could not ping " + target.name() + " at " + target.address());
@@ -104,22 +106,10 @@ final class Probe implements AckHandlers.AckHandler {
     }
   }
 
-  boolean isOf(NodeInfo member) {
-    return target.name().equals(member.name());
-  }
-
-  /** Waits for the ack only as long as a living member on a near machine needs. */
-  void hurry(long now) {
-    if (direct && nextStep != null) {
-      cancelNextStep();
-      long wait = prober.timeoutNanos / HURRIED_TIMES;
-      nextStep = prober.task.schedule(now + wait, this::onDirectTimeout);
-    }
-  }
-
+  /** A suspect is told of its suspicion along with the ping, so that it can refute (Lifeguard). */
   private SendResult sendPing() {
     prober.task.onSend();
-    if (alive || !context.options.buddy()) {
+    if (targetWasAlive || !context.options.buddy()) {
       return prober.broadcasts.send(target.address(), target.name(), ping);
     }
     var accusation = new Suspect(incarnation, target.name(), context.localName);
@@ -127,38 +117,38 @@ final class Probe implements AckHandlers.AckHandler {
     return prober.broadcasts.bare(target.address(), target.name(), crc, ping, accusation);
   }
 
-  /** A direct ack, a late one, or a relayed one. */
+  /**
+   * Takes a direct ack, a late one or a relayed one. Only the first kind gives a round-trip time.
+   */
   @Override
   public void acked(byte @Nullable [] payload, long receivedNanos, long now) {
-    var outcome = direct ? Outcome.ANSWERED : Outcome.ANSWERED_LATE;
-    var member = current();
-    if (direct) {
-      long rtt = Math.max(1, receivedNanos - start);
+    var member = member();
+    if (phase != Phase.DIRECT) {
       if (member != null) {
-        observe(member, new ProbeStats(rtt, receivedNanos, 0, false));
-        tell(member, rtt, payload);
+        updateStats(member, member.probeStats().withLateAck());
       }
-      context.output.sample(Metric.PROBE_RTT, rtt);
-    } else if (member != null) {
-      observe(member, member.probeStats().withLateAck());
+      end(Outcome.ANSWERED_LATE, now);
+      return;
     }
-    if (pingsAfterRefusal > 0) {
-      prober.crashes.answersThoughRefused(target.name());
+    long rtt = Math.max(1, receivedNanos - start);
+    if (member != null) {
+      updateStats(member, new ProbeStats(rtt, receivedNanos, 0, false));
+      notifyPingComplete(member, rtt, payload);
     }
-    end(outcome, now);
+    context.output.sample(Metric.PROBE_RTT, rtt);
+    end(Outcome.ANSWERED, now);
   }
 
-  private void tell(MemberRecord member, long rtt, byte @Nullable [] payload) {
+  private void notifyPingComplete(MemberRecord member, long rtt, byte @Nullable [] payload) {
     if (context.output.wantsPings()) {
       var node = member.toNode(context.hooks::instant);
       context.output.event(new MemberEvent.PingComplete(node, Duration.ofNanos(rtt), payload));
     }
   }
 
-  /** Changes what is known of the member, and the gauge with it. */
-  private void observe(MemberRecord member, ProbeStats observed) {
+  private void updateStats(MemberRecord member, ProbeStats stats) {
     int before = context.table.numStreamOnly();
-    context.table.setProbeStats(member, observed);
+    context.table.setProbeStats(member, stats);
     if (context.table.numStreamOnly() != before) {
       context.output.gauge(Metric.MEMBERS_STREAM_ONLY, context.table.numStreamOnly());
     }
@@ -169,47 +159,42 @@ final class Probe implements AckHandlers.AckHandler {
     nacks = Math.min(nacks + 1, context.config.indirectChecks() + 1);
   }
 
-  /** No ack within {@code ProbeTimeout}. */
   private void onDirectTimeout(long now) {
-    if (over || !direct) {
-      return;
+    if (phase == Phase.DIRECT) {
+      log(Level.DEBUG, "No ack from " + target.name() + " within the probe timeout");
+      pingIndirectly(now);
     }
-    log(Level.DEBUG, "No ack from " + target.name() + " within the probe timeout");
-    pingIndirectly(now);
   }
 
-  /** The whole interval is over. */
   @Override
   public void expired(long now) {
-    expired = true;
-    prober.task.runStep(this::conclude, now);
+    prober.task.runStep(this::onIntervalEnded, now);
   }
 
-  private void conclude(long now) {
-    if (direct && !over) {
+  private void onIntervalEnded(long now) {
+    if (phase == Phase.DIRECT) { // the probe timeout is no shorter than the interval
       pingIndirectly(now);
-    } else {
-      judge(now);
+    }
+    if (phase == Phase.INDIRECT) {
+      phase = Phase.EXPIRED;
+      concludeIfDue(now);
     }
   }
 
-  /** Has other members ping it, and pings it over a stream. */
+  /** Asks other members to ping the target, and pings it over a stream. */
   private void pingIndirectly(long now) {
-    direct = false;
-    askedAt = now;
+    phase = Phase.INDIRECT;
+    indirectStart = now;
     context.output.ackMissed();
-    cancelNextStep();
+    cancelDirectTimeout();
     for (var helper : context.table.random(context.config.indirectChecks(), this::canHelp)) {
       sendPingReq(helper.info());
     }
     if (context.mayPingByStream(target)) {
       long latest = Math.max(deadline - now, prober.timeoutNanos) + now;
-      streamRunning = true;
+      streamPing = StreamPing.RUNNING;
       streamId = context.acks.beginStream(this::onStreamEnded);
       context.output.startStreamPing(streamId, target.address(), target.name(), ping, latest);
-    }
-    if (expired) {
-      judge(now);
     }
   }
 
@@ -239,148 +224,100 @@ final class Probe implements AckHandlers.AckHandler {
     }
   }
 
-  /** The stream ping was answered, or was not. */
+  /** A refusal counts as any other failure, because firewalls refuse connections too. */
   private void onStreamEnded(StreamResult result, long now) {
-    streamRunning = false;
-    streamAnswered = result == StreamResult.SUCCESS;
-    if (expired) {
-      judge(now);
-    } else if (result == StreamResult.REFUSED
-        && prober.crashes.provesCrash(target.name())
-        && deadline - now > prober.timeoutNanos / 2) {
-      pingAfterRefusal(now);
-    }
+    streamPing = result == StreamResult.SUCCESS ? StreamPing.ANSWERED : StreamPing.FAILED;
+    concludeIfDue(now);
   }
 
-  /** All of these pings take half a {@code ProbeTimeout}. */
-  private void pingAfterRefusal(long now) {
-    if (over) {
+  private void concludeIfDue(long now) {
+    if (phase != Phase.EXPIRED || streamPing == StreamPing.RUNNING) {
       return;
     }
-    if (pingsAfterRefusal == PINGS_AFTER_REFUSAL) {
-      evident = true;
-      suspect(now);
-      return;
+    var member = member();
+    boolean answered = streamPing == StreamPing.ANSWERED;
+    if (member != null) {
+      updateStats(member, member.probeStats().withoutAck(answered));
     }
-    pingsAfterRefusal++;
-    prober.task.onSend();
-    prober.broadcasts.bare(target.address(), target.name(), false, ping);
-    long pause = prober.timeoutNanos / 2 / PINGS_AFTER_REFUSAL;
-    nextStep = prober.task.schedule(now + pause, this::pingAfterRefusal);
-  }
-
-  /** All time is used up. */
-  private void judge(long now) {
-    if (over || streamRunning) {
-      return;
-    }
-    if (streamAnswered) {
-      var member = current();
-      if (member != null) {
-        observe(member, member.probeStats().withoutAck(true));
-      }
+    if (answered) {
       log(Level.WARN, "Reached " + target.name() + " over TCP but not over UDP; is UDP blocked?");
       end(Outcome.REACHED_BY_STREAM, now);
-    } else {
+      return;
+    }
+    // a missing nack suggests that the fault lies with this node (Lifeguard)
+    healthDelta = expectedNacks > 0 ? Math.max(0, expectedNacks - nacks) : 1;
+    record(Outcome.UNANSWERED, now);
+    if (member != null) {
       suspect(now);
     }
+    finish(now);
   }
 
-  /** Nothing came back: the member is suspected. */
   private void suspect(long now) {
-    delta = healthPenalty();
-    tell(Outcome.UNANSWERED, now);
-    var member = current();
-    if (member != null) {
-      observe(member, member.probeStats().withoutAck(false));
-      context.output.log(
-          new LogEvent(Level.INFO, "probe", "Suspecting " + target.name() + ": no ack")
-              .with(
-                  Map.of(
-                      "node",
-                      target.name(),
-                      "address",
-                      target.address().toString(),
-                      "state",
-                      "suspect",
-                      "reason",
-                      "no ack")));
-      prober.membership.suspect(new Suspect(incarnation, target.name(), context.localName), now);
-      if (evident) {
-        prober.crashes.crashed(target.name(), incarnation, "connection refused, no ack", now);
-      } else {
-        prober.freezes.unanswered(this, member, now);
-      }
-    }
-    end(now);
+    var address = target.address().toString();
+    var facts =
+        Map.of("node", target.name(), "address", address, "state", "suspect", "reason", "no ack");
+    context.output.log(
+        new LogEvent(Level.INFO, "probe", "Suspecting " + target.name() + ": no ack").with(facts));
+    prober.membership.suspect(new Suspect(incarnation, target.name(), context.localName), now);
   }
 
-  private void tell(Outcome outcome, long now) {
+  private void record(Outcome result, long now) {
+    outcome = result;
     if (context.output.observed()) {
       var took = Duration.ofNanos(now - start);
-      var waited = direct ? took : Duration.ofNanos(askedAt - start);
-      boolean stream = streamId != 0;
+      var waited = phase == Phase.DIRECT ? took : Duration.ofNanos(indirectStart - start);
+      boolean stream = streamPing != StreamPing.NOT_STARTED;
       context.output.probed(
-          new ProbeTrace(target.name(), outcome, took, waited, helpers, nacks, stream));
+          new ProbeTrace(target.name(), result, took, waited, helpers, nacks, stream));
     }
   }
 
-  /**
-   * How much of the failure is held against this node. Nothing if the target's machine refused a
-   * connection: that answer came through the network.
-   */
-  private int healthPenalty() {
-    if (evident) {
-      return 0;
-    }
-    return expectedNacks > 0 ? Math.max(0, expectedNacks - nacks) : 1;
+  /** Whether the probe got no answer, and a nack from every one of at least so many helpers. */
+  boolean failedWithNacks(int minHelpers) {
+    return outcome == Outcome.UNANSWERED && expectedNacks >= minHelpers && nacks >= expectedNacks;
   }
 
-  /** Whether at least that many helpers were asked, and all of them sent a nack. */
-  boolean witnessedBy(int witnesses) {
-    return expectedNacks >= witnesses && nacks >= expectedNacks;
-  }
-
-  /** The record probed, unless another node has taken its name. */
-  private @Nullable MemberRecord current() {
+  /** Returns the target's record, or null if another node has taken its name. */
+  @Nullable MemberRecord member() {
     var member = context.table.find(target.name());
     return member != null && member.info().address().equals(target.address()) ? member : null;
   }
 
-  private void end(Outcome outcome, long now) {
-    tell(outcome, now);
-    end(now);
+  private void end(Outcome result, long now) {
+    record(result, now);
+    finish(now);
   }
 
-  private void end(long now) {
-    drop();
+  private void finish(long now) {
+    cancel();
     if (context.options.awareness()) {
-      context.health.apply(delta);
+      context.health.apply(healthDelta);
     }
     context.output.sample(Metric.PROBE_NODE, now - start);
-    onEnd.accept(now);
+    listener.ended(this, now);
   }
 
-  /** Whether it should have ended long ago, and only an error can have kept it from that. */
-  boolean overdue(long now) {
+  /** Whether the probe should have ended long ago, which only an error can have prevented. */
+  boolean isStuck(long now) {
     long latest = deadline + prober.timeoutNanos;
     return now - latest > STUCK_FACTOR * (deadline - start);
   }
 
-  /** Ends without a verdict. */
-  void drop() {
-    over = true;
-    cancelNextStep();
+  /** Ends the probe without a suspicion or a change of the health score. */
+  void cancel() {
+    phase = Phase.ENDED;
+    cancelDirectTimeout();
     context.acks.cancel(ping.seqNo());
-    if (streamRunning) {
+    if (streamPing == StreamPing.RUNNING) {
       context.acks.abandonStream(streamId);
     }
   }
 
-  private void cancelNextStep() {
-    if (nextStep != null) {
-      context.timers.cancel(nextStep);
-      nextStep = null;
+  private void cancelDirectTimeout() {
+    if (directTimeout != null) {
+      context.timers.cancel(directTimeout);
+      directTimeout = null;
     }
   }
 

@@ -1,14 +1,18 @@
 package io.memberlist.internal.core;
 
+import io.memberlist.NodeState;
 import io.memberlist.internal.table.MemberRecord;
-import io.memberlist.internal.table.NodeInfo;
 import io.memberlist.internal.timing.Formulas;
 import io.memberlist.internal.timing.PeriodicTask;
 import io.memberlist.internal.timing.TimerQueue;
+import io.memberlist.internal.wire.Dead;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom to probe, and when. One probe at a time; a tick that comes meanwhile is made up for, once.
+ * Decides whom to probe, and when. The regular probes run one at a time, and a tick that comes
+ * during one is made up for once. The additions to failure detection may start further probes.
  */
 final class Prober {
 
@@ -16,13 +20,12 @@ final class Prober {
   final Membership membership;
   final Broadcasts broadcasts;
   final PeriodicTask task;
-  final CrashEvidence crashes;
-  final FreezeEvidence freezes;
+  final PauseLimit pauseLimit;
   final long intervalNanos;
   final long timeoutNanos;
   private final NeighbourWatch neighbours;
   private @Nullable Probe running;
-  private @Nullable NodeInfo urgent;
+  private final List<Probe> outOfTurn = new ArrayList<>();
   private boolean tickPending;
   private boolean resting;
   private long nextTick;
@@ -33,8 +36,7 @@ final class Prober {
     this.membership = membership;
     this.broadcasts = broadcasts;
     this.task = task;
-    crashes = new CrashEvidence(this);
-    freezes = new FreezeEvidence(this);
+    pauseLimit = new PauseLimit(this);
     neighbours = new NeighbourWatch(this);
     intervalNanos = context.config.probeInterval().toNanos();
     timeoutNanos = context.config.probeTimeout().toNanos();
@@ -55,7 +57,7 @@ final class Prober {
 
   /** Starts over after an error, which may have struck before the next step was scheduled. */
   void restart(long now) {
-    drop();
+    cancelProbes();
     if (ticker != null) {
       context.timers.cancel(ticker);
     }
@@ -83,55 +85,67 @@ final class Prober {
   private void tick(long now) {
     if (!hasWork()) {
       probeNext(now); // finds nobody, but completes the round
+      neighbours.update(now);
       resting = true;
       return;
     }
     long due = nextTick;
     scheduleTickAfter(now);
-    if (running != null && running.overdue(due)) {
-      drop();
+    if (running != null && running.isStuck(due)) {
+      cancelProbes();
     }
     if (running == null) {
       probeNext(now);
     } else {
       tickPending = true;
     }
-    neighbours.look(now);
+    neighbours.update(now);
   }
 
-  /** The member's process may have ended: it is probed at once, or after the probe in flight. */
-  void checkNow(NodeInfo member, long now) {
-    if (running == null) {
-      probeUrgently(member, now);
-    } else if (running.isOf(member)) {
-      running.hurry(now);
-    } else {
-      urgent = member;
-    }
+  /** Probes a member beside the regular probes, so that neither waits for the other. */
+  void probeOutOfTurn(MemberRecord member, Probe.Listener listener, long now) {
+    Probe.Listener untrack =
+        (probe, end) -> {
+          outOfTurn.remove(probe);
+          listener.ended(probe, end);
+        };
+    var probe = new Probe(this, member, untrack, now);
+    outOfTurn.add(probe);
+    probe.begin();
   }
 
-  private void probeUrgently(NodeInfo member, long now) {
-    var record = context.table.find(member.name());
-    if (record != null && probed(record) && record.info().address().equals(member.address())) {
-      var probe = new Probe(this, record, this::ended, now);
-      running = probe;
-      probe.begin();
-      probe.hurry(now);
+  /**
+   * Declares a suspect dead before its suspicion times out, and returns false if it has refuted.
+   * The others are told directly, since one that misses the gossip would have to find out itself.
+   */
+  boolean declareDead(String name, int incarnation, String rule, String text, long now) {
+    if (!membership.endSuspicion(name, incarnation, rule, text, now)) {
+      return false;
     }
+    task.onSend();
+    var verdict = new Dead(incarnation, name, context.localName);
+    for (var member : context.table.random(Gossip.MAX_DIRECT_NOTIFICATIONS, this::isAlivePeer)) {
+      broadcasts.bare(member.info().address(), member.name(), false, verdict);
+    }
+    return true;
+  }
+
+  private boolean isAlivePeer(MemberRecord member) {
+    return member.state() == NodeState.ALIVE && !context.isLocal(member);
   }
 
   private void probeNext(long now) {
     var member = next(now);
     if (member != null) {
-      running = new Probe(this, member, this::ended, now);
+      running = new Probe(this, member, this::onProbeEnded, now);
       running.begin();
     }
   }
 
-  /** The next member; between two rounds, which costs no tick, old records are pruned. */
+  /** Returns the next member. Between two rounds it prunes old records, which costs no tick. */
   private @Nullable MemberRecord next(long now) {
     for (int rounds = 0; rounds < 2; rounds++) {
-      var next = context.table.nextToProbe(this::probed);
+      var next = context.table.nextToProbe(this::isPeer);
       if (next != null) {
         return next;
       }
@@ -141,19 +155,14 @@ final class Prober {
     return null;
   }
 
-  private boolean probed(MemberRecord record) {
+  private boolean isPeer(MemberRecord record) {
     return record.isMember() && !context.isLocal(record);
   }
 
-  /** The probe has come to its end. */
-  private void ended(long now) {
+  private void onProbeEnded(Probe probe, long now) {
     running = null;
-    var next = urgent;
-    urgent = null;
-    if (next != null) {
-      probeUrgently(next, now);
-    }
-    if (running == null && tickPending) {
+    pauseLimit.afterProbe(probe, now);
+    if (tickPending) {
       tickPending = false;
       task.schedule(
           nextTick - intervalNanos,
@@ -165,14 +174,17 @@ final class Prober {
     }
   }
 
-  /** The probes in flight end without verdict or health change. */
-  void drop() {
-    freezes.drop();
+  /** Ends all probes and checks in flight, without a verdict or a change of the health score. */
+  void cancelProbes() {
+    pauseLimit.cancel();
+    neighbours.cancelChecks();
+    outOfTurn.forEach(Probe::cancel);
+    outOfTurn.clear();
     var probe = running;
     if (probe != null) {
       running = null;
       tickPending = false;
-      probe.drop();
+      probe.cancel();
     }
   }
 }

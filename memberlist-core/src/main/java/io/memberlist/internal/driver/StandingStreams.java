@@ -4,22 +4,24 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The streams that peers keep open to notice when this process ends. No thread reads them, so one
- * that its peer has closed is found only when the next arrives, which is usually its replacement.
+ * Holds the streams that peers keep open to notice when this process ends. No thread reads them, so
+ * one that its peer has closed is found only when the next arrives, usually its replacement.
  */
 final class StandingStreams {
 
-  /** One peer watches a node as a rule, and more while many start. */
-  static final int MOST = 32;
+  /** Three peers watch a node as a rule, and more while many start. */
+  static final int CAPACITY = 32;
 
-  /** Peers close them after a minute. What is older belongs to a machine that has vanished. */
-  static final Duration MAX_AGE = Duration.ofMinutes(2);
+  /** Peers close their streams after three minutes, so an older one has lost its peer's machine. */
+  static final Duration MAX_AGE = Duration.ofMinutes(4);
 
   private final Deadlines deadlines;
   private final Duration maxAge;
+  private final Semaphore slots = new Semaphore(CAPACITY);
   private final Map<TimedStream, Future<?>> expiries = new ConcurrentHashMap<>();
   private final ReentrantLock sweep = new ReentrantLock();
 
@@ -28,21 +30,20 @@ final class StandingStreams {
     this.maxAge = maxAge;
   }
 
-  /** Takes over the stream; false if there is no room. */
-  boolean keep(TimedStream stream) {
-    boolean added = add(stream);
+  /** Reserves room for {@link #keep}, before the peer is promised it. False if there is none. */
+  boolean reserve() {
     // a sweep takes a millisecond per open stream, so a rush of peers must not queue up for it
     if (!sweep.hasQueuedThreads()) {
-      releaseEnded(stream);
+      releaseClosedByPeer();
     }
-    return added || add(stream);
+    return slots.tryAcquire();
   }
 
-  private void releaseEnded(TimedStream newest) {
+  private void releaseClosedByPeer() {
     sweep.lock();
     try {
       for (var stream : expiries.keySet()) {
-        if (stream != newest && stream.isClosedByPeer()) {
+        if (stream.isClosedByPeer()) {
           release(stream);
         }
       }
@@ -51,22 +52,21 @@ final class StandingStreams {
     }
   }
 
-  private synchronized boolean add(TimedStream stream) {
-    if (expiries.size() >= MOST) {
-      return false;
-    }
+  /** Takes over a stream for which room was reserved. */
+  synchronized void keep(TimedStream stream) {
     var expiry = deadlines.scheduleAt(System.nanoTime() + maxAge.toNanos(), () -> release(stream));
-    if (expiry == null) {
-      return false; // the node is shut down
+    if (expiry == null) { // the node is shut down
+      stream.close();
+    } else {
+      expiries.put(stream, expiry);
     }
-    expiries.put(stream, expiry);
-    return true;
   }
 
   private synchronized void release(TimedStream stream) {
     var expiry = expiries.remove(stream);
     if (expiry != null) {
       expiry.cancel(false);
+      slots.release();
       stream.close();
     }
   }

@@ -62,6 +62,7 @@ final class StreamAcceptor implements StreamListener {
     try {
       runtime.logs().transport().log(Level.DEBUG, "Stream from " + LogText.of(from));
       stream.setDeadline(deadline);
+      stream.reserveWith(standing::reserve);
       localNode.serve(stream).join();
     } catch (Throwable e) {
       runtime
@@ -72,7 +73,9 @@ final class StreamAcceptor implements StreamListener {
               Level.ERROR,
               "Stream from " + LogText.of(from) + " failed: " + e);
     } finally {
-      if (!stream.staying() || !standing.keep(stream)) {
+      if (stream.isKeptOpen()) {
+        standing.keep(stream);
+      } else {
         stream.close();
       }
       accepted.decrementAndGet();

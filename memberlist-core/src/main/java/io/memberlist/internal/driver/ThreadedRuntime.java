@@ -215,6 +215,7 @@ final class ThreadedRuntime implements NodeRuntime {
 
   private static <T> T converse(TimedStream stream, StreamExchange<T> exchange) throws IOException {
     try {
+      exchange.onConnected(stream::close);
       var request = exchange.request();
       stream.setDeadline(exchange.deadline());
       stream.write(request);

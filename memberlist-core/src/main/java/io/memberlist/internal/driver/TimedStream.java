@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +25,8 @@ final class TimedStream implements IncomingStream, AutoCloseable {
   private final StreamConnection connection;
   private final Deadlines deadlines;
   private long deadline = Long.MAX_VALUE;
-  private boolean staying;
+  private BooleanSupplier reservation = () -> false;
+  private boolean keptOpen;
 
   TimedStream(StreamConnection connection, Deadlines deadlines) {
     this.connection = connection;
@@ -97,13 +99,19 @@ final class TimedStream implements IncomingStream, AutoCloseable {
     }
   }
 
-  @Override
-  public void keepOpen() {
-    staying = true;
+  /** Sets where {@link #keepOpen} reserves room. */
+  void reserveWith(BooleanSupplier reservation) {
+    this.reservation = reservation;
   }
 
-  boolean staying() {
-    return staying;
+  @Override
+  public boolean keepOpen() {
+    keptOpen = reservation.getAsBoolean();
+    return keptOpen;
+  }
+
+  boolean isKeptOpen() {
+    return keptOpen;
   }
 
   /** Whether the peer has closed it; takes a millisecond or two if not. */

@@ -64,6 +64,9 @@ public interface NodeRuntime extends Executor {
    */
   interface StreamExchange<T> {
 
+    /** Receives an action that closes the new connection, and so ends the exchange early. */
+    default void onConnected(Runnable close) {}
+
     /** The connection is there: everything that is to be written. May wait for a delegate. */
     byte[] request();
 
@@ -102,9 +105,10 @@ public interface NodeRuntime extends Executor {
     CompletableFuture<@Nullable Void> respond(byte[] bytes) throws IOException;
 
     /**
-     * The stream may stay open after it was served, so that the peer notices when this one ends.
+     * Keeps the stream open after it was served, so that the peer notices when this process ends.
+     * Returns false if there is no room for that.
      */
-    void keepOpen();
+    boolean keepOpen();
 
     /** Reads what has arrived already, so that the peer gets to read the answer. */
     default void discardInput() {}

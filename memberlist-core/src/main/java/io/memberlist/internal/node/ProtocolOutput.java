@@ -69,7 +69,7 @@ final class ProtocolOutput implements Output {
         streamId,
         () -> {
           localNode.sender.requireName(to);
-          return localNode.client.pushPull(to);
+          return succeeding(localNode.client.pushPull(to));
         },
         e -> {
           if (!runtime.isClosed()) { // otherwise this node has ended it itself
@@ -82,7 +82,7 @@ final class ProtocolOutput implements Output {
   @Override
   public void startRejoin(long streamId, @Nullable NodeAddress lost, String lostName) {
     var address = lost == null ? null : Addresses.target(lost, lostName);
-    start(streamId, () -> localNode.joiner.rejoin(address), e -> {});
+    start(streamId, () -> succeeding(localNode.joiner.rejoin(address)), e -> {});
   }
 
   @Override
@@ -93,7 +93,7 @@ final class ProtocolOutput implements Output {
         streamId,
         () -> {
           localNode.sender.requireName(to);
-          return localNode.client.ping(to, ping, deadline);
+          return succeeding(localNode.client.ping(to, ping, deadline));
         },
         e -> { // that nobody listens is no error; a wrong answer is
           var level = e.connected() ? Level.ERROR : Level.DEBUG;
@@ -102,9 +102,28 @@ final class ProtocolOutput implements Output {
         });
   }
 
+  @Override
+  public Runnable openStandingStream(
+      long streamId, NodeAddress peer, String peerName, Ping ping, long deadline) {
+    var to = Addresses.target(peer, peerName);
+    var stop = new CompletableFuture<@Nullable Void>();
+    start(
+        streamId,
+        () -> {
+          localNode.sender.requireName(to);
+          return localNode.client.standing(to, ping, deadline, stop);
+        },
+        e -> logs.probe().log(Level.DEBUG, "Standing stream to " + to + " ended: " + e.reason()));
+    return () -> stop.complete(null);
+  }
+
+  private static CompletableFuture<StreamResult> succeeding(CompletableFuture<?> stream) {
+    return stream.thenApply(done -> StreamResult.SUCCESS);
+  }
+
   private void start(
       long streamId,
-      Callable<CompletableFuture<Boolean>> steps,
+      Callable<CompletableFuture<StreamResult>> steps,
       Consumer<StreamFailedException> failed) {
     var running = new Running(streamId, steps, failed);
     try {
@@ -120,13 +139,13 @@ final class ProtocolOutput implements Output {
    */
   private final class Running implements Runnable, ProtocolTask {
     private final long id;
-    private final Callable<CompletableFuture<Boolean>> steps;
+    private final Callable<CompletableFuture<StreamResult>> steps;
     private final Consumer<StreamFailedException> failed;
     private volatile StreamResult result = StreamResult.FAILURE;
 
     private Running(
         long id,
-        Callable<CompletableFuture<Boolean>> steps,
+        Callable<CompletableFuture<StreamResult>> steps,
         Consumer<StreamFailedException> failed) {
       this.id = id;
       this.steps = steps;
@@ -136,21 +155,18 @@ final class ProtocolOutput implements Output {
     @Override
     public void run() {
       try {
-        Async.call(steps).whenComplete((done, e) -> ended(e));
+        Async.call(steps).whenComplete(this::ended);
       } catch (Throwable e) {
-        ended(e);
+        ended(StreamResult.FAILURE, e);
       }
     }
 
-    private void ended(@Nullable Throwable e) {
-      Guard.run(() -> result = result(e), ProtocolOutput.this::unexpected);
+    private void ended(StreamResult outcome, @Nullable Throwable e) {
+      Guard.run(() -> result = e == null ? outcome : resultOf(e), ProtocolOutput.this::unexpected);
       Guard.repeat(this::report, ProtocolOutput.this::unexpected);
     }
 
-    private StreamResult result(@Nullable Throwable e) {
-      if (e == null) {
-        return StreamResult.SUCCESS;
-      }
+    private StreamResult resultOf(Throwable e) {
       if (Async.unwrap(e) instanceof StreamFailedException failure) {
         failed.accept(failure);
         return failure.result();

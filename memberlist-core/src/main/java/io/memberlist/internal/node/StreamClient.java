@@ -3,8 +3,10 @@ package io.memberlist.internal.node;
 import io.memberlist.TrafficObserver.Kind;
 import io.memberlist.internal.codec.InboundFrame;
 import io.memberlist.internal.codec.StreamCodec;
+import io.memberlist.internal.core.Output.StreamResult;
 import io.memberlist.internal.node.NodeRuntime.StreamExchange;
 import io.memberlist.internal.table.PushPullChecks.StateComparison;
+import io.memberlist.internal.wire.Ack;
 import io.memberlist.internal.wire.MessageType;
 import io.memberlist.internal.wire.Ping;
 import io.memberlist.internal.wire.RemoteState;
@@ -107,44 +109,73 @@ final class StreamClient {
    * @param deadline of the whole conversation
    */
   CompletableFuture<Boolean> ping(Address to, Ping ping, long deadline) {
-    return new Request<Boolean>(to, Kind.PING, Metric.MESSAGES_SENT_PROBE) {
-      @Override
-      byte[] message() {
-        return codec.encodePing(ping);
-      }
-
-      @Override
-      public long deadline() {
-        return deadline;
-      }
-
+    return new PingRequest<Boolean>(to, ping, deadline) {
       @Override
       public Boolean readResponse(InputStream in) throws IOException {
-        int number = read(in, MessageType.ACK).readAck().seqNo();
-        if (number != ping.seqNo()) {
-          var what =
-              "sequence number "
-                  + Integer.toUnsignedString(number)
-                  + " instead of "
-                  + Integer.toUnsignedString(ping.seqNo());
-          throw StreamFailedException.notMemberlist(to, what, null);
-        }
-        if (number == Ping.KEEP_OPEN_SEQ_NO) {
-          awaitEnd(in);
-        }
+        readAck(in);
         return true;
       }
     }.hold(deadline);
   }
 
-  /** Until the peer closes the stream, or its system does, or the deadline is over. */
-  private static void awaitEnd(InputStream in) {
-    try {
-      while (in.read() >= 0) {
-        // nothing is said any more
+  /**
+   * Sends a stream ping that asks the peer to keep the stream open, and waits for its end.
+   *
+   * @param deadline when this node closes the stream
+   * @param stop closes it earlier when it completes
+   */
+  CompletableFuture<StreamResult> standing(
+      Address to, Ping ping, long deadline, CompletableFuture<?> stop) {
+    return new PingRequest<StreamResult>(to, ping, deadline) {
+      @Override
+      public void onConnected(Runnable close) {
+        stop.thenRunAsync(close, runtime); // closing may block in a custom transport
       }
-    } catch (IOException e) {
-      // that is an end as well
+
+      @Override
+      public StreamResult readResponse(InputStream in) throws IOException {
+        return switch (KeepOpenReply.of(readAck(in))) {
+          case UNSUPPORTED -> StreamResult.SUCCESS;
+          case FULL -> StreamResult.FAILURE;
+          case PROMISED -> in.read() < 0 ? StreamResult.CLOSED : StreamResult.FAILURE;
+        };
+      }
+    }.hold(runtime.nanoTime() + timeout.toNanos());
+  }
+
+  private abstract class PingRequest<T> extends Request<T> {
+    private final Address target;
+    private final Ping ping;
+    private final long deadline;
+
+    private PingRequest(Address to, Ping ping, long deadline) {
+      super(to, Kind.PING, Metric.MESSAGES_SENT_PROBE);
+      target = to;
+      this.ping = ping;
+      this.deadline = deadline;
+    }
+
+    @Override
+    byte[] message() {
+      return codec.encodePing(ping);
+    }
+
+    @Override
+    public long deadline() {
+      return deadline;
+    }
+
+    final Ack readAck(InputStream in) throws IOException {
+      var ack = read(in, MessageType.ACK).readAck();
+      if (ack.seqNo() != ping.seqNo()) {
+        var what =
+            "sequence number "
+                + Integer.toUnsignedString(ack.seqNo())
+                + " instead of "
+                + Integer.toUnsignedString(ping.seqNo());
+        throw StreamFailedException.notMemberlist(target, what, null);
+      }
+      return ack;
     }
   }
 

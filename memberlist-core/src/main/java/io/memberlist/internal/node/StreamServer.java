@@ -217,10 +217,10 @@ final class StreamServer {
     observe(Kind.PING, ping.sourceNode(), stream, frame);
     if (ping.node().isEmpty() || ping.node().equals(localNode.config().name())) {
       measurements.count(Metric.MESSAGES_SENT_PROBE);
-      send(stream, codec.encodeAck(new Ack(ping.seqNo(), null)));
-      if (ping.seqNo() == Ping.KEEP_OPEN_SEQ_NO && localNode.config().detection().crashEvidence()) {
-        stream.keepOpen();
-      }
+      boolean standing =
+          ping.seqNo() == Ping.KEEP_OPEN_SEQ_NO && localNode.config().detection().crashEvidence();
+      var ack = standing ? KeepOpenReply.ack(stream.keepOpen()) : new Ack(ping.seqNo(), null);
+      send(stream, codec.encodeAck(ack));
     } else {
       var after = " is for another node: " + ping.node();
       log(logs.transport(), Level.WARN, "Stream ping from ", stream, after);

@@ -1,135 +1,252 @@
 package io.memberlist.internal.core;
 
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.NodeState;
 import io.memberlist.internal.core.Output.StreamResult;
-import io.memberlist.internal.wire.Alive;
+import io.memberlist.internal.core.RecordingOutput.StreamPing;
+import io.memberlist.internal.log.LogEvent;
 import io.memberlist.internal.wire.Dead;
+import io.memberlist.internal.wire.IndirectPing;
 import io.memberlist.internal.wire.Ping;
+import io.memberlist.metrics.Metric;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
+/** The standing connections and the verdict on a crash, with the timings of the LAN preset. */
 class NeighbourWatchTest {
 
-  private static ProtocolFixture watching(String... names) {
-    var node =
-        ProtocolFixture.probing(c -> c.detection(c.build().detection().withCrashEvidence(true)))
-            .knowing(names);
-    node.passMillis(0);
-    return node;
+  private final ProtocolFixture node =
+      ProtocolFixture.started(
+          c ->
+              c.detection(set -> set.withCrashEvidence(true))
+                  .gossipInterval(Duration.ZERO)
+                  .pushPullInterval(Duration.ZERO));
+  private int handledPackets;
+
+  /** Returns the first standing connection, once the node watches these members. */
+  private StreamPing watching(String... names) {
+    node.knowing(names);
+    pass(Duration.ofMillis(1500), name -> true);
+    return node.output.standingStreams.get(0);
   }
 
-  /** Lets time pass in which everybody answers. */
-  private static void calm(ProtocolFixture node, Duration time) {
+  /** Lets time pass in which the chosen members answer their pings. */
+  private void pass(Duration time, Predicate<String> answers) {
     long end = node.now + time.toNanos();
-    int seen = 0;
     while (node.now < end) {
-      node.passMillis(1);
-      for (; seen < node.output.packets.size(); seen++) {
-        if (ProtocolFixture.first(node.output.packets.get(seen)) instanceof Ping ping) {
-          node.acks(ping);
+      node.passMillis(10);
+      while (handledPackets < node.output.packets.size()) {
+        for (var message : ProtocolFixture.messages(node.output.packets.get(handledPackets++))) {
+          if (message instanceof Ping ping && answers.test(ping.node())) {
+            node.acks(ping);
+          }
         }
       }
     }
   }
 
-  private static List<String> watched(ProtocolFixture node) {
-    return node.output.streamPings.stream()
-        .filter(stream -> stream.ping().seqNo() == Ping.KEEP_OPEN_SEQ_NO)
-        .map(RecordingOutput.StreamPing::peerName)
+  private void end(StreamPing stream, StreamResult result) {
+    node.protocol.onStreamEnded(stream.streamId(), result, node.now);
+  }
+
+  /** Closes the connection, and ends the new one that the node then dials. */
+  private void closeAndThen(StreamPing stream, StreamResult dialled) {
+    end(stream, StreamResult.CLOSED);
+    pass(Duration.ofMillis(50), name -> !name.equals(stream.peerName()));
+    node.streamEnds(dialled);
+  }
+
+  private List<String> watched() {
+    return node.output.standingStreams.stream().map(StreamPing::peerName).toList();
+  }
+
+  private List<String> logAboutWatching() {
+    return node.output.logs.stream()
+        .map(LogEvent::text)
+        .filter(text -> text.contains(" for a crash "))
         .toList();
   }
 
   @Test
-  void oneStreamStandsToOneOtherMember() {
-    var node = watching("m2", "m3", "m4");
+  void threeMembersAreWatched() {
+    watching("m1", "m2", "m3", "m4", "m5");
 
-    calm(node, Duration.ofSeconds(30));
+    pass(ofSeconds(30), name -> true);
 
-    assertThat(watched(node)).hasSize(1);
+    assertThat(watched()).hasSize(3).doesNotHaveDuplicates();
   }
 
   @Test
-  void withoutCrashEvidenceThereIsNone() {
-    var node = ProtocolFixture.probing(c -> c).knowing("m2");
+  void withoutCrashEvidenceNobodyIsWatched() {
+    var plain = ProtocolFixture.probing(c -> c).knowing("m2");
 
-    calm(node, Duration.ofSeconds(2));
+    plain.pass(ofSeconds(2));
 
-    assertThat(watched(node)).isEmpty();
+    assertThat(plain.output.standingStreams).isEmpty();
   }
 
   @Test
-  void theEndOfTheStreamLeadsToAProbeAndNotToAnAccusation() {
-    var node = watching("m2");
-    calm(node, Duration.ofMillis(1250));
-    int before = node.sent(Ping.class).size();
+  void connectionsToFormerNeighboursAreClosed() {
+    for (int i = 1; i <= 40; i++) {
+      watching("m" + i);
+    }
 
-    node.streamEnds(StreamResult.SUCCESS);
-
-    assertThat(node.sent(Ping.class)).hasSize(before + 1);
-    calm(node, Duration.ofSeconds(1));
-    assertThat(node.state("m2")).isEqualTo(NodeState.ALIVE);
-    assertThat(watched(node)).as("watched again").hasSize(2);
+    assertThat(watched()).hasSizeGreaterThan(3);
+    assertThat(node.output.closedStreams).hasSize(watched().size() - 3);
   }
 
   @Test
-  void whoseMachineRefusesAfterThatAndWhoStaysSilentIsDeadAtOnce() {
-    var node = watching("m2");
-    calm(node, Duration.ofMillis(1250));
+  void aConnectionThatReachesItsAgeIsReplacedAndProvesNothing() {
+    var stream = watching("m2");
+    pass(Duration.ofNanos(stream.deadline() - node.now), name -> true);
 
-    node.streamEnds(StreamResult.SUCCESS);
-    node.passMillis(1);
-    node.streamEnds(StreamResult.REFUSED);
-    node.passMillis(5);
+    end(stream, StreamResult.CLOSED);
+    pass(Duration.ofMillis(100), name -> false);
+
+    assertThat(watched()).containsExactly("m2", "m2");
+    assertThat(node.output.streamPings).isEmpty();
+  }
+
+  @Test
+  void closedRefusedAndSilentIsACrashThatEverybodyIsToldOf() {
+    var stream = watching("m2", "m3", "m4");
+    var victim = stream.peerName();
+
+    closeAndThen(stream, StreamResult.REFUSED);
+    pass(Duration.ofMillis(240), name -> !name.equals(victim));
+    assertThat(node.state(victim)).isEqualTo(NodeState.ALIVE);
+    node.passMillis(10);
+
+    assertThat(node.state(victim)).isEqualTo(NodeState.DEAD);
+    assertThat(node.sent(IndirectPing.class)).hasSize(2);
+    assertThat(node.receivers(Dead.class)).hasSize(2).doesNotContain(victim);
+  }
+
+  @Test
+  void theOnlyOtherMemberNeedsNoHelper() {
+    closeAndThen(watching("m2"), StreamResult.REFUSED);
+
+    node.passMillis(250);
 
     assertThat(node.state("m2")).isEqualTo(NodeState.DEAD);
   }
 
   @Test
-  void theProbeWaitsForTheOneInFlight() {
-    var node = watching("m2", "m3");
-    calm(node, Duration.ofMillis(1250));
-    var neighbour = watched(node).get(0);
-    var inFlight = node.nextPing();
-    while (inFlight.node().equals(neighbour)) {
-      node.acks(inFlight);
-      inFlight = node.nextPing();
-    }
-    int before = node.sent(Ping.class).size();
+  void aNodeThatHearsNoHelperGivesNoVerdict() {
+    var stream = watching("m2", "m3", "m4");
 
-    node.streamEnds(StreamResult.SUCCESS);
-    assertThat(node.sent(Ping.class)).hasSize(before);
-    node.acks(inFlight);
+    closeAndThen(stream, StreamResult.REFUSED);
+    node.passMillis(500);
 
-    assertThat(node.sent(Ping.class).get(before).node()).isEqualTo(neighbour);
+    assertThat(node.state(stream.peerName())).isEqualTo(NodeState.ALIVE);
   }
 
   @Test
-  void membersThatCloseTheStreamAfterTheirAnswerAreLeftAlone() {
-    var node = watching("m1", "m2", "m3", "m4", "m5", "m6", "m7", "m8");
+  void withoutARefusalASilentMemberIsOnlySuspected() {
+    closeAndThen(watching("m2"), StreamResult.FAILURE);
 
-    for (int i = 0; i < 20; i++) {
-      node.streamEnds(StreamResult.SUCCESS);
-      calm(node, Duration.ofMillis(250));
-    }
+    node.passMillis(600);
+    node.streamFails();
+    node.passMillis(400);
 
-    assertThat(watched(node)).as("then the cluster is taken for theirs").hasSize(5);
-    assertThat(watched(node)).doesNotHaveDuplicates();
+    assertThat(node.state("m2")).isEqualTo(NodeState.SUSPECT);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"FAILURE", "REFUSED", "SUCCESS"})
+  void aConnectionThatEndsInAnotherWayStartsNoCheck(StreamResult result) {
+    end(watching("m2"), result);
+
+    node.passMillis(400);
+
+    assertThat(node.output.streamPings).isEmpty();
+    assertThat(node.state("m2")).isEqualTo(NodeState.ALIVE);
   }
 
   @Test
-  void whoHasReturnedIsWatchedAgain() {
-    var node = watching("m2");
-    node.streamEnds(StreamResult.REFUSED);
+  void aPauseOfThisNodeEndsTheCheck() {
+    closeAndThen(watching("m2"), StreamResult.REFUSED);
+
+    node.now += ofSeconds(2).toNanos();
+    node.passMillis(400);
+
+    assertThat(node.state("m2")).isEqualTo(NodeState.ALIVE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "SUCCESS, MEMBERS_UNWATCHED_UNSUPPORTED, 600",
+    "REFUSED, MEMBERS_UNWATCHED_UNREACHABLE, 2",
+    "CLOSED, MEMBERS_UNWATCHED_PROXIED, 300"
+  })
+  void anUnwatchedMemberIsLoggedCountedAndWatchedAgain(
+      StreamResult result, Metric gauge, int seconds) {
+    end(watching("m2"), result);
+
+    pass(ofSeconds(seconds - 1), name -> true);
+    assertThat(watched()).hasSize(1);
+    assertThat(node.output.gauge(gauge)).isEqualTo(1);
+    assertThat(logAboutWatching()).singleElement().asString().startsWith("Not watching m2");
+
+    pass(ofSeconds(15), name -> true);
+    assertThat(watched()).hasSize(2);
+    assertThat(node.output.gauge(gauge)).isZero();
+    assertThat(logAboutWatching()).endsWith("Watching m2 for a crash again");
+  }
+
+  @Test
+  void aMemberThatKeepsRefusingIsTriedOnceAMinuteAndLoggedOnce() {
+    watching("m2");
+
+    for (int second = 0; second < 600; second++) {
+      end(node.output.standingStreams.get(watched().size() - 1), StreamResult.REFUSED);
+      pass(ofSeconds(1), name -> true);
+    }
+
+    assertThat(watched()).hasSizeBetween(12, 15);
+    assertThat(logAboutWatching()).hasSize(1);
+  }
+
+  @Test
+  void amongGoProgramsOnlyAFewAreTried() {
+    for (int i = 1; i <= 20; i++) {
+      node.knowing("m" + i);
+    }
+
+    for (int second = 0; second < 20; second++) {
+      pass(ofSeconds(1), name -> true);
+      node.output.standingStreams.forEach(stream -> end(stream, StreamResult.SUCCESS));
+    }
+    pass(ofMinutes(5), name -> true);
+
+    assertThat(watched()).hasSize(8).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void aMemberThatHasRestartedIsWatchedAgainAtOnce() {
+    end(watching("m2"), StreamResult.SUCCESS);
+
+    node.hears(MembershipFixture.alive("m2", 2));
+    pass(ofSeconds(1), name -> true);
+
+    assertThat(watched()).containsExactly("m2", "m2");
+  }
+
+  @Test
+  void aMemberThatIsGoneIsNotCountedAsUnwatched() {
+    end(watching("m2"), StreamResult.REFUSED);
+
     node.hears(new Dead(1, "m2", "x"));
-    calm(node, Duration.ofSeconds(1));
+    pass(ofSeconds(1), name -> true);
 
-    node.hears(
-        new Alive(2, "m2", ProtocolFixture.addressOf("m2"), null, new byte[] {1, 5, 2, 0, 0, 0}));
-    calm(node, Duration.ofSeconds(1));
-
-    assertThat(watched(node)).containsExactly("m2", "m2");
+    assertThat(node.output.gauge(Metric.MEMBERS_UNWATCHED_UNREACHABLE)).isZero();
   }
 }

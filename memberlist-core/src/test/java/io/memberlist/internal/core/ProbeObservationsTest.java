@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.memberlist.NodeState;
 import io.memberlist.internal.core.Output.StreamResult;
-import io.memberlist.internal.wire.IndirectPing;
 import io.memberlist.internal.wire.Ping;
 import io.memberlist.metrics.Metric;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * What probes leave behind besides suspicions. LAN timing: 500 ms for the ack, 1 s for the probe.
@@ -55,48 +56,18 @@ class ProbeObservationsTest {
     assertThat(node.protocol.view().details("b").orElseThrow().lastAck()).isNull();
   }
 
-  @Test
-  void aRefusedStreamIsEvidenceOfACrash() {
-    var node = node(true).knowing("b", "c", "d", "e");
-    var victim = node.nextPing().node();
-    node.pass(Duration.ofMillis(500));
-    assertThat(node.sent(IndirectPing.class)).hasSize(3);
-
-    node.streamEnds(StreamResult.REFUSED);
-    node.pass(Duration.ofMillis(250));
-
-    assertThat(node.state(victim)).isEqualTo(NodeState.DEAD);
-    assertThat(node.protocol.view().healthScore()).isZero();
-  }
-
-  @Test
-  void aRefusedStreamIsNoEvidenceUnlessWished() {
-    var node = node(false).knowing("b", "c", "d", "e");
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRefusedStreamAloneOnlyStartsTheUsualSuspicion(boolean crashEvidence) {
+    var node = node(crashEvidence).knowing("b", "c", "d", "e");
     var victim = node.nextPing().node();
     node.pass(Duration.ofMillis(500));
 
     node.streamEnds(StreamResult.REFUSED);
 
+    node.pass(Duration.ofMillis(499));
     assertThat(node.state(victim)).isEqualTo(NodeState.ALIVE);
-    node.pass(Duration.ofMillis(500));
-    assertThat(node.protocol.view().details(victim).orElseThrow().suspicionDeadline())
-        .isEqualTo(node.hooks.instant(node.now + Duration.ofSeconds(24).toNanos()));
-  }
-
-  @Test
-  void evidenceThatComesTooLateToBeCheckedCountsAsSilence() {
-    var node =
-        ProtocolFixture.random(
-                c ->
-                    c.detection(c.build().detection().withCrashEvidence(true))
-                        .pushPullInterval(Duration.ZERO)
-                        .probeTimeout(Duration.ofSeconds(1)))
-            .knowing("b", "c", "d", "e");
-    var victim = node.nextPing().node();
-    node.pass(Duration.ofSeconds(1));
-
-    node.streamEnds(StreamResult.REFUSED);
-
+    node.pass(Duration.ofMillis(1));
     assertThat(node.protocol.view().details(victim).orElseThrow().suspicionDeadline())
         .isEqualTo(node.hooks.instant(node.now + Duration.ofSeconds(24).toNanos()));
   }

@@ -30,6 +30,8 @@ final class RecordingOutput implements Output {
   final List<StreamPing> streamPings = new ArrayList<>();
   int missedAcks;
   final List<MemberEvent> events = new ArrayList<>();
+  final List<StreamPing> standingStreams = new ArrayList<>();
+  final List<Long> closedStreams = new ArrayList<>();
   final List<LogEvent> logs = new ArrayList<>();
   private final Map<Metric, Long> counters = new EnumMap<>(Metric.class);
   private final Map<Metric, Long> gauges = new EnumMap<>(Metric.class);
@@ -77,6 +79,14 @@ final class RecordingOutput implements Output {
       long streamId, NodeAddress peer, String peerName, Ping ping, long deadline) {
     atEveryCall.run();
     streamPings.add(new StreamPing(streamId, peer, peerName, ping, deadline));
+  }
+
+  @Override
+  public Runnable openStandingStream(
+      long streamId, NodeAddress peer, String peerName, Ping ping, long deadline) {
+    atEveryCall.run();
+    standingStreams.add(new StreamPing(streamId, peer, peerName, ping, deadline));
+    return () -> closedStreams.add(streamId);
   }
 
   @Override

@@ -223,13 +223,15 @@ class SuspectTest {
     node.knowing("b", "c", "d");
     node.learns(new Suspect(1, "test", "me"));
 
-    assertThat(node.membership.crashed("nobody", 1, "refused", node.now)).isFalse();
-    assertThat(node.membership.crashed("b", 1, "refused", node.now)).as("not accused").isFalse();
-    assertThat(node.membership.crashed("test", 0, "refused", node.now))
+    assertThat(node.membership.endSuspicion("nobody", 1, "crash", "gone", node.now)).isFalse();
+    assertThat(node.membership.endSuspicion("b", 1, "crash", "gone", node.now))
+        .as("not accused")
+        .isFalse();
+    assertThat(node.membership.endSuspicion("test", 0, "crash", "gone", node.now))
         .as("has objected since")
         .isFalse();
     assertThat(node.state("test")).isEqualTo(NodeState.SUSPECT);
-    assertThat(node.membership.crashed("test", 1, "refused", node.now)).isTrue();
+    assertThat(node.membership.endSuspicion("test", 1, "crash", "gone", node.now)).isTrue();
 
     assertThat(node.state("test")).isEqualTo(NodeState.DEAD);
   }

@@ -1,6 +1,6 @@
 package io.memberlist.internal.driver;
 
-import static io.memberlist.internal.driver.StandingStreams.MOST;
+import static io.memberlist.internal.driver.StandingStreams.CAPACITY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Memberlist;
@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -21,13 +22,17 @@ class StandingStreamSocketsTest {
 
   private final Memberlist node = nodes.start("a", c -> c.withImprovements());
 
+  private final List<byte[]> payloads = new ArrayList<>();
+
   /** A stream on which a ping was answered. */
   private Socket pinged(int number) throws IOException {
     var codec = new StreamCodec(() -> CodecSettings.of(node.config()), nonce -> {}, size -> {});
     var socket = new Socket("127.0.0.1", node.config().bindPort());
     socket.setSoTimeout((int) Nodes.PATIENCE.toMillis());
     socket.getOutputStream().write(codec.encodePing(new Ping(number, "a", null, "")));
-    assertThat(codec.readAnswer(socket.getInputStream()).readAck().seqNo()).isEqualTo(number);
+    var ack = codec.readAnswer(socket.getInputStream()).readAck();
+    assertThat(ack.seqNo()).isEqualTo(number);
+    payloads.add(ack.payload());
     return socket;
   }
 
@@ -46,6 +51,7 @@ class StandingStreamSocketsTest {
         var standing = pinged(Ping.KEEP_OPEN_SEQ_NO)) {
       assertThat(usual.getInputStream().read()).isEqualTo(-1);
       assertThat(stands(standing)).isTrue();
+      assertThat(payloads).containsExactly(null, new byte[] {1});
 
       node.shutdown();
 
@@ -56,11 +62,12 @@ class StandingStreamSocketsTest {
   @Test
   void onlyAFewStay() throws IOException {
     var standing = new ArrayList<Socket>();
-    for (int i = 0; i <= MOST; i++) {
+    for (int i = 0; i <= CAPACITY; i++) {
       standing.add(pinged(Ping.KEEP_OPEN_SEQ_NO));
     }
     Nodes.eventually(() -> standing.removeIf(StandingStreamSocketsTest::ended));
-    assertThat(standing).hasSize(MOST);
+    assertThat(standing).hasSize(CAPACITY);
+    assertThat(payloads).as("the last peer is promised nothing").endsWith(new byte[] {0});
 
     for (var socket : standing) {
       assertThat(stands(socket)).isTrue();

@@ -1,6 +1,6 @@
 package io.memberlist.internal.driver;
 
-import static io.memberlist.internal.driver.StandingStreams.MOST;
+import static io.memberlist.internal.driver.StandingStreams.CAPACITY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.transport.StreamConnection;
@@ -41,7 +41,7 @@ class StandingStreamsTest {
 
   @Test
   void aFullNodeTakesAnotherStreamOnceAPeerHasClosedOne() {
-    var all = Stream.generate(this::kept).limit(MOST).toList();
+    var all = Stream.generate(this::kept).limit(CAPACITY).toList();
     assertThat(keeps(new Connection())).isFalse();
 
     all.get(0).hungUp = true;
@@ -53,7 +53,7 @@ class StandingStreamsTest {
   void theStreamsOfVanishedMachinesExpireAndMakeRoom() {
     streams = new StandingStreams(deadlines, Duration.ZERO);
 
-    for (int i = 0; i <= MOST; i++) {
+    for (int i = 0; i <= CAPACITY; i++) {
       assertThat(kept().closed).succeedsWithin(Nodes.PATIENCE);
     }
   }
@@ -65,7 +65,11 @@ class StandingStreamsTest {
   }
 
   private boolean keeps(Connection connection) {
-    return streams.keep(new TimedStream(connection, deadlines));
+    boolean room = streams.reserve();
+    if (room) {
+      streams.keep(new TimedStream(connection, deadlines));
+    }
+    return room;
   }
 
   private static final class Connection implements StreamConnection {

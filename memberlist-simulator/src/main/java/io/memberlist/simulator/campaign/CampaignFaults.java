@@ -22,6 +22,7 @@ final class CampaignFaults {
   private final CampaignPlan plan;
   private final Coverage coverage;
   private final Restarts restarts;
+  private final FalseDeaths falseDeaths;
   private final SimRandom random;
   private final List<Runnable> faults;
   private boolean over;
@@ -32,11 +33,13 @@ final class CampaignFaults {
       CampaignPlan plan,
       Coverage coverage,
       Restarts restarts,
+      FalseDeaths falseDeaths,
       SimRandom random) {
     this.cluster = cluster;
     this.plan = plan;
     this.coverage = coverage;
     this.restarts = restarts;
+    this.falseDeaths = falseDeaths;
     this.random = random;
     faults =
         List.of(
@@ -59,6 +62,7 @@ final class CampaignFaults {
 
   private void next() {
     if (!over) {
+      falseDeaths.faultBegins();
       faults.get(random.nextInt(faults.size())).run();
       begin();
     }

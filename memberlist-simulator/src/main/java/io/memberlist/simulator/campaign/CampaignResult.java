@@ -2,6 +2,7 @@ package io.memberlist.simulator.campaign;
 
 import io.memberlist.simulator.check.Coverage;
 import java.time.Duration;
+import java.util.Map;
 
 /**
  * One run of a campaign that held.
@@ -14,7 +15,7 @@ import java.time.Duration;
  * @param time of the run, virtual
  * @param convergence from the end of the faults until all views agreed
  * @param bound that was computed for that
- * @param falseDeaths times that a member was declared dead by one that it could have reached
+ * @param falseDeaths living members that were declared dead, once per member and fault, by rule
  * @param coverage what was met
  */
 public record CampaignResult(
@@ -26,5 +27,5 @@ public record CampaignResult(
     Duration time,
     Duration convergence,
     Duration bound,
-    long falseDeaths,
+    Map<String, Long> falseDeaths,
     Coverage coverage) {}

@@ -35,6 +35,7 @@ public final class CampaignRun {
   private final SimRandom random;
   private final Restarts restarts;
   private final CampaignFaults faults;
+  private final Middleboxes middleboxes;
   private final Users users;
 
   private CampaignRun(
@@ -53,7 +54,8 @@ public final class CampaignRun {
     checks = Checks.watch(cluster);
     random = new SimRandom(seed, -3);
     restarts = new Restarts(cluster, random);
-    faults = new CampaignFaults(cluster, plan, coverage, restarts, random);
+    faults = new CampaignFaults(cluster, plan, coverage, restarts, falseDeaths, random);
+    middleboxes = new Middleboxes(cluster, falseDeaths, new SimRandom(seed, -5));
     users = new Users(cluster, restarts, new SimRandom(seed, -4));
   }
 
@@ -101,13 +103,15 @@ public final class CampaignRun {
   private CampaignResult run() {
     start();
     faults.begin();
+    middleboxes.begin();
     users.begin();
     cluster.run(plan.stormy());
     faults.end();
+    middleboxes.end();
     users.end();
     long calm = cluster.clock().now();
     cluster.runUntil(this::everybodyMoves, Duration.ofMinutes(2));
-    if (!plan.improved() && (faults.split() || restarts.restarted())) {
+    if (!plan.improved() && (faults.split() || middleboxes.used() || restarts.restarted())) {
       joinAgain();
       cluster.clock().after(plan.dropping(), this::joinOnceMore);
     }
@@ -115,7 +119,7 @@ public final class CampaignRun {
     users.comeAndGo();
     cluster.awaitConverged(plan.bound());
     users.check();
-    long deaths = falseDeaths.count();
+    var deaths = falseDeaths.byRule();
     users.giveUp();
     coverage.refutations(cluster.nodes());
     return new CampaignResult(

@@ -7,11 +7,12 @@ import io.memberlist.simulator.network.StreamCaller;
 import io.memberlist.simulator.network.StreamFailure;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.net.ConnectException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.util.ArrayDeque;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 
 /** Streams that a node opens, 64 at a time. */
@@ -67,6 +68,7 @@ final class Outbound {
     }
 
     private void ask(SimStream stream) {
+      exchange.onConnected(() -> close(stream));
       byte[] request;
       try {
         request = exchange.request();
@@ -79,20 +81,44 @@ final class Outbound {
       stream.write(request);
       if (!exchange.expectsResponse()) {
         stream.finish();
-        read(new byte[0]);
+        read(InputStream.nullInputStream());
       }
+    }
+
+    private void close(SimStream stream) {
+      stream.finish();
+      fail(new SocketException("Socket closed"));
     }
 
     @Override
     public void answered(byte[] bytes) {
-      runtime.input(() -> read(bytes));
+      runtime.input(() -> read(new ByteArrayInputStream(bytes)));
     }
 
-    private void read(byte[] bytes) {
-      Callable<T> answer = () -> exchange.readResponse(new ByteArrayInputStream(bytes));
+    @Override
+    public void brokenOff(byte[] bytes, StreamFailure why) {
+      var failing =
+          new InputStream() {
+            @Override
+            public int read() throws IOException {
+              throw exception(why);
+            }
+
+            @Override
+            public int read(byte[] buffer, int offset, int length) throws IOException {
+              throw exception(why);
+            }
+          };
+      runtime.input(() -> read(new SequenceInputStream(new ByteArrayInputStream(bytes), failing)));
+    }
+
+    private void read(InputStream response) {
+      if (end.isDone()) {
+        return;
+      }
       T value;
       try {
-        value = answer.call();
+        value = exchange.readResponse(response);
       } catch (Throwable e) {
         fail(e);
         return;
@@ -107,8 +133,10 @@ final class Outbound {
     }
 
     private void fail(Throwable e) {
-      free();
-      end.completeExceptionally(e);
+      if (!end.isDone()) {
+        free();
+        end.completeExceptionally(e);
+      }
     }
   }
 

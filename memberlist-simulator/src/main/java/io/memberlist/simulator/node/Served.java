@@ -73,8 +73,9 @@ final class Served implements IncomingStream {
   }
 
   @Override
-  public void keepOpen() {
+  public boolean keepOpen() {
     stream.stay();
+    return true;
   }
 
   /** Without an answer, if there was none. */

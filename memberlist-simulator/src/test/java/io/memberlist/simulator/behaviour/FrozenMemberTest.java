@@ -16,9 +16,10 @@ import java.time.Duration;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** With crash evidence, a member that stays silent for more than four seconds is dead. */
+/** With {@code detection.maxPause}, a member that stays silent for longer is dead. */
 class FrozenMemberTest {
 
   private static final int SEEDS = 10;
@@ -27,7 +28,8 @@ class FrozenMemberTest {
     var cluster =
         SimCluster.of(seed)
             .nodes(nodes)
-            .config(config -> settings.apply(config.withImprovements()))
+            .config(
+                config -> settings.apply(config.withImprovements().detectionMaxPause(ofSeconds(4))))
             .warm();
     cluster.run(ofSeconds(3));
     return cluster;
@@ -90,22 +92,29 @@ class FrozenMemberTest {
   }
 
   @Test
-  void aLongerSuspicionThatWasConfiguredIsWaitedFor() {
-    assertThat(suspicion(cluster(1, 32, config -> config.suspicionMult(5))))
-        .isGreaterThan(ofSeconds(7));
+  void theLimitHoldsInALargeClusterAndWithLongerSuspicions() {
+    assertThat(suspicion(cluster(1, 150, config -> config.suspicionMult(8))))
+        .isLessThan(ofSeconds(4));
   }
 
   @Test
-  void withoutCrashEvidenceTheSuspicionTimesOut() {
-    var cluster = cluster(1, 32, config -> config.detection(set -> set.withCrashEvidence(false)));
-
-    assertThat(suspicion(cluster)).isGreaterThan(ofSeconds(6));
+  void withTooFewHelpersTheSuspicionTimesOut() {
+    assertThat(suspicion(cluster(1, 3, config -> config))).isGreaterThanOrEqualTo(ofSeconds(4));
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {3, 129})
-  void soItDoesWithTooFewWitnessesAndInALargeCluster(int nodes) {
-    assertThat(suspicion(cluster(1, nodes, config -> config))).isGreaterThanOrEqualTo(ofSeconds(4));
+  @CsvSource({"4, 4", "8, 4", "32, 6"})
+  void byDefaultAPauseAsLongAsTheShortestSuspicionIsSurvived(int nodes, int seconds) {
+    for (int seed = 1; seed <= SEEDS; seed++) {
+      var cluster = SimCluster.of(seed).nodes(nodes).improved().warm();
+      var paused = cluster.node(1);
+      cluster.run(ofSeconds(3));
+      onNextPacketTo(cluster, paused, () -> paused.pause(ofSeconds(seconds)));
+
+      cluster.run(ofSeconds(15));
+
+      assertThat(deaths(cluster)).as("seed %d", seed).isZero();
+    }
   }
 
   @Test

@@ -383,13 +383,22 @@ public class MemberlistProperties extends MemberlistConfigProperties {
   public static class Detection {
 
     /**
-     * Whether a silent member counts as dead without a long suspicion: at once if its machine
-     * refuses the connection, and after four seconds if other members cannot reach it either.
+     * Whether a member counts as dead at once if it closes its standing connection, refuses a new
+     * one and answers no direct or indirect ping.
      */
     private boolean crashEvidence = true;
 
-    /** Whether a suspicion waits for confirmations only from members that are alive. */
-    private boolean livingAccusers = true;
+    /**
+     * Whether a suspicion waits for confirmations only from members that are alive. In a small
+     * cluster, this shortens the pause or outage that a member survives.
+     */
+    private boolean livingAccusers;
+
+    /**
+     * Pause after which a silent member is declared dead without waiting for its suspicion to time
+     * out. It never extends a suspicion. Off unless set.
+     */
+    private @Nullable Duration maxPause;
 
     /** Whether to tell a suspected member of the suspicion as soon as it sends a packet. */
     private boolean promptRefutation = true;
@@ -408,6 +417,14 @@ public class MemberlistProperties extends MemberlistConfigProperties {
 
     public void setLivingAccusers(boolean livingAccusers) {
       this.livingAccusers = livingAccusers;
+    }
+
+    public @Nullable Duration getMaxPause() {
+      return maxPause;
+    }
+
+    public void setMaxPause(@Nullable Duration maxPause) {
+      this.maxPause = maxPause;
     }
 
     public boolean isPromptRefutation() {

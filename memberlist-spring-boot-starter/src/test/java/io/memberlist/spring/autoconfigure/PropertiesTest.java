@@ -69,7 +69,8 @@ class PropertiesTest {
     samples.put("rejoin.forgetAfter", new String[] {"2h", "2h"});
     samples.put("join.resync", new String[] {"false", "false"});
     samples.put("detection.crashEvidence", new String[] {"false", "false"});
-    samples.put("detection.livingAccusers", new String[] {"false", "false"});
+    samples.put("detection.livingAccusers", new String[] {"true", "true"});
+    samples.put("detection.maxPause", new String[] {"4s", "4s"});
     samples.put("detection.promptRefutation", new String[] {"false", "false"});
     samples.put("limits.streams", new String[] {"99", "99"});
     samples.put("interop.mappedAddress", new String[] {"true", "true"});
