@@ -48,14 +48,14 @@ public final class ClusterBroadcast {
   }
 
   /** Most messages in the queue of a small cluster; without a bound an isolated node fills up. */
-  private static final int SMALLEST_DEPTH = 1024;
+  private static final int MIN_QUEUE_DEPTH = 1024;
 
   private final ClusterBroadcastOptions options;
   private final LongSupplier nanoTime;
   private final Cluster cluster;
   private final KnownMessages known;
   private final TransmitLimitedQueue queue;
-  private final AtomicLong reported = new AtomicLong();
+  private final AtomicLong reportedDrops = new AtomicLong();
 
   /**
    * Creates an instance with no remembered or queued messages.
@@ -71,7 +71,7 @@ public final class ClusterBroadcast {
         new TransmitLimitedQueue(
             options.retransmitMult(),
             cluster::numNodes,
-            () -> Math.max(SMALLEST_DEPTH, 2 * cluster.numNodes()));
+            () -> Math.max(MIN_QUEUE_DEPTH, 2 * cluster.numNodes()));
   }
 
   /**
@@ -114,9 +114,9 @@ public final class ClusterBroadcast {
   }
 
   private void gossip(byte[] message) {
-    queue.queueBroadcast(new Once(message.clone()));
+    queue.queueBroadcast(new Message(message.clone()));
     long dropped = queue.dropped();
-    long before = reported.getAndAccumulate(dropped, Math::max);
+    long before = reportedDrops.getAndAccumulate(dropped, Math::max);
     if (dropped > before) {
       cluster.dropped(dropped - before);
     }
@@ -136,7 +136,7 @@ public final class ClusterBroadcast {
     return known.size();
   }
 
-  private record Once(byte[] message) implements UniqueBroadcast {
+  private record Message(byte[] message) implements UniqueBroadcast {
 
     @Override
     public boolean invalidates(Broadcast other) {

@@ -16,18 +16,18 @@ final class KnownMessages {
 
   private record Hash(long high, long low) {}
 
-  private final int most;
+  private final int capacity;
   private final long windowNanos;
   private final Map<Hash, Long> lastSeen = new LinkedHashMap<>();
 
   /**
    * Remembers nothing yet.
    *
-   * @param most messages; the one longest not seen makes room
+   * @param capacity messages; the one longest not seen makes room
    * @param windowNanos since a message was last seen, after which it is forgotten
    */
-  KnownMessages(int most, long windowNanos) {
-    this.most = most;
+  KnownMessages(int capacity, long windowNanos) {
+    this.capacity = capacity;
     this.windowNanos = windowNanos;
   }
 
@@ -35,13 +35,13 @@ final class KnownMessages {
   boolean add(byte[] message, long now) {
     var hash = hash(message); // outside the lock: it is the expensive part
     synchronized (this) {
-      forget(now);
-      boolean unknown = lastSeen.remove(hash) == null;
+      evictExpired(now);
+      boolean isNew = lastSeen.remove(hash) == null;
       lastSeen.put(hash, now);
-      if (lastSeen.size() > most) {
+      if (lastSeen.size() > capacity) {
         removeEldest();
       }
-      return unknown;
+      return isNew;
     }
   }
 
@@ -49,7 +49,7 @@ final class KnownMessages {
     return lastSeen.size();
   }
 
-  private void forget(long now) {
+  private void evictExpired(long now) {
     while (!lastSeen.isEmpty() && now - lastSeen.values().iterator().next() > windowNanos) {
       removeEldest();
     }

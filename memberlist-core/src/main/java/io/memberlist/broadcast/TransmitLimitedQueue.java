@@ -42,8 +42,8 @@ public final class TransmitLimitedQueue {
     }
 
     /** Sooner than all that were sent equally often and have at most that length. */
-    private Item orShorter(int longest) {
-      var item = new Item(broadcast, longest, Long.MAX_VALUE);
+    private Item searchKey(int maxLength) {
+      var item = new Item(broadcast, maxLength, Long.MAX_VALUE);
       item.transmits = transmits;
       return item;
     }
@@ -92,7 +92,7 @@ public final class TransmitLimitedQueue {
 
   /** Adds a broadcast; what it replaces is finished. */
   public void queueBroadcast(Broadcast broadcast) {
-    Runnable wake;
+    Runnable listenerToRun;
     lock.lock();
     try {
       var name = nameOf(broadcast);
@@ -107,13 +107,13 @@ public final class TransmitLimitedQueue {
       }
       insert(item);
       queuedBytes += item.length;
-      shrink(maxDepth.getAsInt());
-      wake = listener;
+      dropExcess(maxDepth.getAsInt());
+      listenerToRun = listener;
     } finally {
       publishSizeAndUnlock();
     }
-    if (wake != null) {
-      wake.run();
+    if (listenerToRun != null) {
+      listenerToRun.run();
     }
   }
 
@@ -162,7 +162,7 @@ public final class TransmitLimitedQueue {
     for (var item : take(overhead, limit)) {
       messages.add(item.broadcast.message());
       if (++item.transmits >= transmitLimit) {
-        forget(item);
+        unregister(item);
         finished.add(item);
       } else {
         insert(item);
@@ -175,14 +175,14 @@ public final class TransmitLimitedQueue {
   /** Takes out what fits, in order, each the next that fits what is left. */
   private List<Item> take(int overhead, int limit) {
     var taken = new ArrayList<Item>();
-    int free = limit - overhead;
-    for (int next = items.size() - 1; free > 0 && next >= 0; next--) {
+    int remaining = limit - overhead;
+    for (int next = items.size() - 1; remaining > 0 && next >= 0; next--) {
       var item = items.get(next);
-      if (item.length > free) {
-        next = position(item.orShorter(free));
+      if (item.length > remaining) {
+        next = position(item.searchKey(remaining));
       } else {
         taken.add(items.remove(next));
-        free -= overhead + item.length;
+        remaining -= overhead + item.length;
       }
     }
     return taken;
@@ -303,7 +303,7 @@ public final class TransmitLimitedQueue {
     lock.unlock();
   }
 
-  private void shrink(int depth) {
+  private void dropExcess(int depth) {
     while (items.size() > Math.max(0, depth)) {
       finish(items.get(0));
       dropped++;
@@ -313,12 +313,12 @@ public final class TransmitLimitedQueue {
   private void finish(@Nullable Item item) {
     if (item != null) {
       items.remove(position(item));
-      forget(item);
+      unregister(item);
       item.broadcast.finished();
     }
   }
 
-  private void forget(Item item) {
+  private void unregister(Item item) {
     queuedBytes -= item.length;
     var name = nameOf(item.broadcast);
     if (name != null) {

@@ -22,7 +22,7 @@ final class BoundSockets implements Closeable {
   /** The packet port that belongs to a free stream port may be taken. */
   private static final int ATTEMPTS_FOR_ANY_PORT = 10;
 
-  private static final int RECEIVE_BUFFER = 2_097_152;
+  private static final int RECEIVE_BUFFER_BYTES = 2_097_152;
   private static final int BACKLOG = 1024;
 
   final List<ServerSocket> streams = new ArrayList<>();
@@ -43,7 +43,7 @@ final class BoundSockets implements Closeable {
   static BoundSockets bind(List<String> addresses, int port, Opener opener) {
     var ips = new ArrayList<InetAddress>();
     for (var address : addresses) {
-      ips.add(literal(address));
+      ips.add(parseLiteral(address));
     }
     if (ips.isEmpty()) {
       throw new IllegalArgumentException("at least one bind address is needed");
@@ -63,7 +63,7 @@ final class BoundSockets implements Closeable {
     }
   }
 
-  private static InetAddress literal(String text) {
+  private static InetAddress parseLiteral(String text) {
     var ip = IpAddress.parse(text);
     if (ip == null) {
       throw new IllegalArgumentException("bind address \"" + text + "\" is not an IP address");
@@ -127,7 +127,7 @@ final class BoundSockets implements Closeable {
 
     /** Halves the size until the system accepts it; it may also silently give less. */
     private static void enlargeReceiveBuffer(DatagramSocket socket) throws SocketException {
-      for (int size = RECEIVE_BUFFER; ; size /= 2) {
+      for (int size = RECEIVE_BUFFER_BYTES; ; size /= 2) {
         try {
           socket.setReceiveBufferSize(size);
           return;

@@ -48,14 +48,14 @@ public final class MockNetwork {
   /** By name if there is one, else by address. */
   MockTransport route(Address to) throws IOException {
     var name = to.nodeName();
-    var transport = name == null || name.isEmpty() ? at(to) : byName.get(name);
+    var transport = name == null || name.isEmpty() ? findByAddress(to) : byName.get(name);
     if (transport == null) {
       throw new NoRouteToHostException("no route to " + to);
     }
     return transport;
   }
 
-  private @Nullable MockTransport at(Address to) {
+  private @Nullable MockTransport findByAddress(Address to) {
     var ip = to.socketAddress().getAddress();
     return MockTransport.HOST.equals(ip) ? byPort.get(to.socketAddress().getPort()) : null;
   }

@@ -19,15 +19,15 @@ final class MockStream implements StreamConnection {
   private final Object lock;
   private final MockStream peer;
   private final InetSocketAddress remoteAddress;
-  private byte[] arrived = {};
+  private byte[] received = {};
   private boolean closed;
   private @Nullable Long deadlineNanos;
 
   /** Makes both ends; the other one is the {@link #peer}. */
-  MockStream(InetSocketAddress here, InetSocketAddress there) {
+  MockStream(InetSocketAddress local, InetSocketAddress remote) {
     lock = this;
-    remoteAddress = there;
-    peer = new MockStream(this, here);
+    remoteAddress = remote;
+    peer = new MockStream(this, local);
   }
 
   private MockStream(MockStream peer, InetSocketAddress remoteAddress) {
@@ -52,7 +52,7 @@ final class MockStream implements StreamConnection {
       @Override
       public int read(byte[] target, int offset, int length) throws IOException {
         synchronized (lock) {
-          return take(target, offset, length);
+          return readSome(target, offset, length);
         }
       }
     };
@@ -70,40 +70,40 @@ final class MockStream implements StreamConnection {
       public void write(byte[] source, int offset, int length) throws IOException {
         synchronized (lock) {
           for (int written = 0; written < length; ) {
-            written += give(source, offset + written, length - written);
+            written += writeSome(source, offset + written, length - written);
           }
         }
       }
     };
   }
 
-  private int take(byte[] target, int offset, int length) throws IOException {
-    leftNanos();
-    while (arrived.length == 0 && length > 0 && !peer.closed && !closed) {
+  private int readSome(byte[] target, int offset, int length) throws IOException {
+    remainingNanos();
+    while (received.length == 0 && length > 0 && !peer.closed && !closed) {
       await();
     }
     requireOpen(closed);
-    if (arrived.length == 0 && length > 0) {
+    if (received.length == 0 && length > 0) {
       return -1;
     }
-    int count = Math.min(length, arrived.length);
-    System.arraycopy(arrived, 0, target, offset, count);
-    arrived = Arrays.copyOfRange(arrived, count, arrived.length);
+    int count = Math.min(length, received.length);
+    System.arraycopy(received, 0, target, offset, count);
+    received = Arrays.copyOfRange(received, count, received.length);
     lock.notifyAll();
     return count;
   }
 
   /** Waits until there is room for some of it. */
-  private int give(byte[] source, int offset, int length) throws IOException {
-    leftNanos();
-    while (peer.arrived.length == CAPACITY && !peer.closed && !closed) {
+  private int writeSome(byte[] source, int offset, int length) throws IOException {
+    remainingNanos();
+    while (peer.received.length == CAPACITY && !peer.closed && !closed) {
       await();
     }
     requireOpen(closed || peer.closed);
-    int before = peer.arrived.length;
+    int before = peer.received.length;
     int count = Math.min(length, CAPACITY - before);
-    peer.arrived = Arrays.copyOf(peer.arrived, before + count);
-    System.arraycopy(source, offset, peer.arrived, before, count);
+    peer.received = Arrays.copyOf(peer.received, before + count);
+    System.arraycopy(source, offset, peer.received, before, count);
     lock.notifyAll();
     return count;
   }
@@ -116,9 +116,9 @@ final class MockStream implements StreamConnection {
 
   @SuppressWarnings("WaitNotInLoop") // the callers loop
   private void await() throws IOException {
-    long left = leftNanos();
+    long remaining = remainingNanos();
     try {
-      TimeUnit.NANOSECONDS.timedWait(lock, left);
+      TimeUnit.NANOSECONDS.timedWait(lock, remaining);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw (IOException)
@@ -126,12 +126,12 @@ final class MockStream implements StreamConnection {
     }
   }
 
-  private long leftNanos() throws SocketTimeoutException {
-    long left = deadlineNanos == null ? Long.MAX_VALUE : deadlineNanos - System.nanoTime();
-    if (left <= 0) {
+  private long remainingNanos() throws SocketTimeoutException {
+    long remaining = deadlineNanos == null ? Long.MAX_VALUE : deadlineNanos - System.nanoTime();
+    if (remaining <= 0) {
       throw new SocketTimeoutException("the stream's deadline has passed");
     }
-    return left;
+    return remaining;
   }
 
   @Override

@@ -38,7 +38,7 @@ public final class MockTransport implements Transport {
   static final InetAddress HOST = IpAddress.inetAddress(new byte[] {127, 0, 0, 1});
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.transport");
-  private static final int WAITING_PACKETS = 1024;
+  private static final int QUEUE_CAPACITY = 1024;
 
   private final MockNetwork network;
   private final String name;
@@ -55,11 +55,11 @@ public final class MockTransport implements Transport {
     this.name = name;
     this.port = port;
     this.statistics = statistics;
-    var waiting = new ArrayBlockingQueue<Runnable>(WAITING_PACKETS);
-    reader = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, waiting, this::thread);
+    var queue = new ArrayBlockingQueue<Runnable>(QUEUE_CAPACITY);
+    reader = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, queue, this::newThread);
   }
 
-  private Thread thread(Runnable work) {
+  private Thread newThread(Runnable work) {
     var thread = Guard.newDaemonThread(name, "udp-0", work);
     threads.add(thread);
     return thread;
@@ -124,13 +124,13 @@ public final class MockTransport implements Transport {
       throw new ConnectException("connection refused by " + to);
     }
     var stream = new MockStream(address(), target.address());
-    keep(stream);
-    target.keep(stream.peer());
+    register(stream);
+    target.register(stream.peer());
     listener.onStream(stream.peer());
     return stream;
   }
 
-  private void keep(MockStream stream) {
+  private void register(MockStream stream) {
     streams.put(stream, true);
     if (reader.isShutdown()) {
       stream.close();

@@ -16,23 +16,23 @@ import org.slf4j.LoggerFactory;
 final class PacketReader {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.transport");
-  private static final int BUFFER = 65_536;
+  private static final int BUFFER_BYTES = 65_536;
   private static final long MINUTE_NANOS = 60_000_000_000L;
 
   /** Less than any receive buffer holds. */
-  private static final int HARMLESS_BYTES = 64 * 1024;
+  private static final int SAFE_BYTES = 64 * 1024;
 
   /** The most that the kernel charges a packet beyond its payload, with usual network drivers. */
   private static final int PACKET_OVERHEAD = 2048;
 
   private final DatagramSocket socket;
   private final Statistics statistics;
-  private final DatagramPacket packet = new DatagramPacket(new byte[BUFFER], BUFFER);
-  private final AtomicLong bytesSinceLook = new AtomicLong();
-  private volatile boolean waiting;
+  private final DatagramPacket packet = new DatagramPacket(new byte[BUFFER_BYTES], BUFFER_BYTES);
+  private final AtomicLong bytesSinceCheck = new AtomicLong();
+  private volatile boolean blockedInReceive;
   private long dropped;
-  private long unlogged;
-  private long loggedNanos = System.nanoTime() - MINUTE_NANOS;
+  private long suppressed;
+  private long lastLoggedNanos = System.nanoTime() - MINUTE_NANOS;
 
   PacketReader(DatagramSocket socket, Statistics statistics) {
     this.socket = socket;
@@ -41,15 +41,15 @@ final class PacketReader {
 
   /** Waits for a packet and hands it over. */
   void receive(PacketListener listener) throws IOException {
-    packet.setLength(BUFFER);
-    waiting = true;
+    packet.setLength(BUFFER_BYTES);
+    blockedInReceive = true;
     try {
       socket.receive(packet);
     } finally {
-      waiting = false;
+      blockedInReceive = false;
     }
     long receivedNanos = System.nanoTime();
-    bytesSinceLook.addAndGet(packet.getLength() + PACKET_OVERHEAD);
+    bytesSinceCheck.addAndGet(packet.getLength() + PACKET_OVERHEAD);
     var from = (InetSocketAddress) packet.getSocketAddress();
     if (packet.getLength() == 0) {
       skipEmpty(from, receivedNanos);
@@ -69,8 +69,8 @@ final class PacketReader {
    * so it is not read while the buffer is empty and too little has arrived to have filled it.
    */
   synchronized long dropped() {
-    boolean empty = waiting;
-    if ((bytesSinceLook.getAndSet(0) > HARMLESS_BYTES || !empty) && !socket.isClosed()) {
+    boolean empty = blockedInReceive;
+    if ((bytesSinceCheck.getAndSet(0) > SAFE_BYTES || !empty) && !socket.isClosed()) {
       dropped = UdpDrops.of(socket.getLocalAddress(), socket.getLocalPort());
     }
     return dropped;
@@ -79,18 +79,18 @@ final class PacketReader {
   /** Health checks send these, so they are logged once a minute, and are no error. */
   private void skipEmpty(InetSocketAddress from, long now) {
     statistics.count(Metric.PACKETS_DROPPED_DECODE, 1);
-    if (now - loggedNanos < MINUTE_NANOS) {
-      unlogged++;
+    if (now - lastLoggedNanos < MINUTE_NANOS) {
+      suppressed++;
       return;
     }
-    long before = unlogged;
+    long suppressedBefore = suppressed;
     AsyncLog.write(
         () ->
             log.info(
                 "Ignored an empty packet from {} (a health check?){}",
                 IpAddress.text(from.getAddress(), from.getPort()),
-                before == 0 ? "" : "; " + before + " before it were not logged"));
-    unlogged = 0;
-    loggedNanos = now;
+                suppressedBefore == 0 ? "" : "; " + suppressedBefore + " before it were not logged"));
+    suppressed = 0;
+    lastLoggedNanos = now;
   }
 }

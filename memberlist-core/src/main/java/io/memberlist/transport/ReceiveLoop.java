@@ -14,8 +14,8 @@ import org.slf4j.LoggerFactory;
 final class ReceiveLoop implements Runnable {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.transport");
-  private static final long FIRST_NANOS = 5_000_000;
-  private static final long LONGEST_NANOS = 1_000_000_000;
+  private static final long MIN_BACKOFF_NANOS = 5_000_000;
+  private static final long MAX_BACKOFF_NANOS = 1_000_000_000;
 
   /** Waits for one packet or stream, and hands it over. */
   @FunctionalInterface
@@ -29,15 +29,15 @@ final class ReceiveLoop implements Runnable {
     void nanos(long nanos) throws InterruptedException;
   }
 
-  private final String what;
+  private final String description;
   private final Step step;
   private final BooleanSupplier stopped;
   private final Pause pause;
-  private long nextNanos = FIRST_NANOS;
+  private long backoffNanos = MIN_BACKOFF_NANOS;
 
   /** What the step does is for the log: {@code "receive packets"}. */
-  ReceiveLoop(String what, Step step, BooleanSupplier stopped, Pause pause) {
-    this.what = what;
+  ReceiveLoop(String description, Step step, BooleanSupplier stopped, Pause pause) {
+    this.description = description;
     this.step = step;
     this.stopped = stopped;
     this.pause = pause;
@@ -45,30 +45,30 @@ final class ReceiveLoop implements Runnable {
 
   @Override
   public void run() {
-    Guard.repeat(this::once, e -> AsyncLog.write(() -> log.error("Could not {}", what, e)));
+    Guard.repeat(this::runOnce, e -> AsyncLog.write(() -> log.error("Could not {}", description, e)));
   }
 
   /** False if there will not be another one. */
-  private boolean once() {
+  private boolean runOnce() {
     if (stopped.getAsBoolean()) {
       return false;
     }
     try {
       step.run();
-      nextNanos = FIRST_NANOS;
+      backoffNanos = MIN_BACKOFF_NANOS;
     } catch (IOException e) {
       if (!stopped.getAsBoolean()) {
-        AsyncLog.write(() -> log.error("Could not {}: {}", what, e.toString()));
-        pause();
+        AsyncLog.write(() -> log.error("Could not {}: {}", description, e.toString()));
+        backOff();
       }
     }
     return true;
   }
 
   /** An interrupt ends the pause and nothing else: it is a listener's, left behind. */
-  private void pause() {
-    long nanos = nextNanos;
-    nextNanos = Math.min(2 * nanos, LONGEST_NANOS);
+  private void backOff() {
+    long nanos = backoffNanos;
+    backoffNanos = Math.min(2 * nanos, MAX_BACKOFF_NANOS);
     try {
       pause.nanos(nanos);
     } catch (InterruptedException e) {

@@ -19,15 +19,15 @@ final class SocketConnection implements StreamConnection {
 
   private final Socket socket;
   private final InetSocketAddress remoteAddress;
-  private final Consumer<SocketConnection> closed;
-  private volatile boolean limited;
+  private final Consumer<SocketConnection> onClose;
+  private volatile boolean hasDeadline;
   private volatile long deadlineNanos;
 
-  SocketConnection(Socket socket, Consumer<SocketConnection> closed) throws IOException {
+  SocketConnection(Socket socket, Consumer<SocketConnection> onClose) throws IOException {
     socket.setTcpNoDelay(true);
     this.socket = socket;
     this.remoteAddress = (InetSocketAddress) socket.getRemoteSocketAddress();
-    this.closed = closed;
+    this.onClose = onClose;
   }
 
   @Override
@@ -48,18 +48,18 @@ final class SocketConnection implements StreamConnection {
   @Override
   public void deadline(long nanoTime) {
     deadlineNanos = nanoTime;
-    limited = true;
+    hasDeadline = true;
   }
 
   @Override
   public void close() throws IOException {
-    closed.accept(this);
+    onClose.accept(this);
     socket.close();
   }
 
   /** Milliseconds left, rounded up; 0 if there is no deadline. */
-  private int timeLeft() throws SocketTimeoutException {
-    if (!limited) {
+  private int remainingMillis() throws SocketTimeoutException {
+    if (!hasDeadline) {
       return 0;
     }
     long nanos = deadlineNanos - System.nanoTime();
@@ -76,13 +76,13 @@ final class SocketConnection implements StreamConnection {
 
     @Override
     public int read() throws IOException {
-      socket.setSoTimeout(timeLeft());
+      socket.setSoTimeout(remainingMillis());
       return super.read();
     }
 
     @Override
     public int read(byte[] buffer, int offset, int length) throws IOException {
-      socket.setSoTimeout(timeLeft());
+      socket.setSoTimeout(remainingMillis());
       return super.read(buffer, offset, length);
     }
   }
@@ -94,13 +94,13 @@ final class SocketConnection implements StreamConnection {
 
     @Override
     public void write(int value) throws IOException {
-      timeLeft();
+      remainingMillis();
       out.write(value);
     }
 
     @Override
     public void write(byte[] buffer, int offset, int length) throws IOException {
-      timeLeft();
+      remainingMillis();
       out.write(buffer, offset, length);
     }
   }

@@ -17,7 +17,7 @@ import java.util.List;
  */
 final class UdpDrops {
 
-  private static final int ADDRESS = 1;
+  private static final int ADDRESS_COLUMN = 1;
   private static final List<Path> TABLES =
       List.of(Path.of("/proc/net/udp"), Path.of("/proc/net/udp6"));
 
@@ -39,11 +39,11 @@ final class UdpDrops {
   /** Such as {@code 42: 0100007F:1F0A 00000000:0000 07 … 0}. */
   static long of(InetAddress address, int port, String line) {
     var columns = line.trim().split(" +");
-    var local = columns[ADDRESS].split(":");
-    boolean same =
+    var local = columns[ADDRESS_COLUMN].split(":");
+    boolean matches =
         Integer.parseInt(local[1], 16) == port
-            && sameIp(IpAddress.unmapped(ip(local[0])), address.getAddress());
-    return same ? Long.parseLong(columns[columns.length - 1]) : 0;
+            && sameIp(IpAddress.unmapped(parseIp(local[0])), address.getAddress());
+    return matches ? Long.parseLong(columns[columns.length - 1]) : 0;
   }
 
   /** A socket for all addresses is one of IPv6, whichever family was asked for. */
@@ -53,7 +53,7 @@ final class UdpDrops {
   }
 
   /** The kernel writes words of 4 bytes as numbers of this machine. */
-  private static byte[] ip(String hex) {
+  private static byte[] parseIp(String hex) {
     var words = ByteBuffer.wrap(HexFormat.of().parseHex(hex));
     var ip = ByteBuffer.allocate(words.capacity()).order(ByteOrder.nativeOrder());
     while (words.hasRemaining()) {

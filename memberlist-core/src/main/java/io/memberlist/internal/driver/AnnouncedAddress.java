@@ -37,11 +37,11 @@ final class AnnouncedAddress {
   static final Duration RECHECK = Duration.ofSeconds(1);
 
   /** Addresses are taken away for a moment while they are renewed. */
-  private static final int CHECKS_UNTIL_GONE = 2;
+  private static final int MISSES_BEFORE_REPLACING = 2;
 
-  private static final int CHECKS_UNTIL_ERROR = 60;
+  private static final int MISSES_BEFORE_ERROR = 60;
 
-  private static final int OTHERS_LOOKED_AT = 10;
+  private static final int MAX_PEERS_TO_CHECK = 10;
 
   /** What this machine knows of its networks. */
   static class Machine {
@@ -80,15 +80,15 @@ final class AnnouncedAddress {
   }
 
   private final Config config;
-  private final boolean derived;
+  private final boolean detected;
   private final Machine machine;
   private final Cluster cluster;
   private final Logs logs;
   private final ReentrantLock lock = new ReentrantLock();
   private volatile AdvertisedAddress current;
   private byte @Nullable [] guess;
-  private volatile boolean proven;
-  private final AtomicInteger missing = new AtomicInteger();
+  private volatile boolean confirmed;
+  private final AtomicInteger misses = new AtomicInteger();
 
   /**
    * Begins with an address.
@@ -97,19 +97,19 @@ final class AnnouncedAddress {
    */
   AnnouncedAddress(
       Config config,
-      AdvertisedAddress first,
+      AdvertisedAddress initial,
       byte @Nullable [] guess,
       Machine machine,
       Cluster cluster,
       Logs logs) {
     this.config = config;
-    this.current = first;
+    this.current = initial;
     this.guess = guess;
     this.machine = machine;
     this.cluster = cluster;
     this.logs = logs;
     // a transport with addresses of its own knows better
-    derived = guess != null && Arrays.equals(guess, IpAddress.unmapped(first.ip()));
+    detected = guess != null && Arrays.equals(guess, IpAddress.unmapped(initial.ip()));
   }
 
   /** The best address of the machine; null if the configuration says what to announce. */
@@ -127,7 +127,7 @@ final class AnnouncedAddress {
 
   /** Whether the address was found by looking at this machine, and may change. */
   boolean derived() {
-    return derived;
+    return detected;
   }
 
   /**
@@ -142,43 +142,43 @@ final class AnnouncedAddress {
     if (source == null) {
       return;
     }
-    if (derived) {
-      settle(source, connected);
+    if (detected) {
+      preferSource(source, connected);
     }
-    if (connected && loopback() && !machine.has(target)) {
+    if (connected && isLoopback() && !machine.has(target)) {
       throw StreamFailedException.notReachable(to, IpAddress.text(current.ip()), REMEDY);
     }
   }
 
   /** Waits while the address is being changed: others would be told the old one again. */
-  private void settle(InetAddress source, boolean connected) {
+  private void preferSource(InetAddress source, boolean connected) {
     lock.lock();
     try {
       if (config.advertiseNetwork().isEmpty()) {
-        preferLocked(source, connected);
+        preferSourceLocked(source, connected);
       }
     } finally {
       lock.unlock();
     }
   }
 
-  private void preferLocked(InetAddress source, boolean connected) {
+  private void preferSourceLocked(InetAddress source, boolean connected) {
     boolean usable = usable();
-    if (proven && usable || !cluster.alone()) {
+    if (confirmed && usable || !cluster.alone()) {
       return;
     }
     if (usable && machine.hostsNetworkOf(source)) {
       return; // guests reach every address of their host, others would not reach this one
     }
-    if (!source.equals(ip()) && allowed(source)) {
+    if (!source.equals(ip()) && isAllowed(source)) {
       move(source, "address from which other members are reached");
     }
-    proven |= connected;
+    confirmed |= connected;
   }
 
   /** Whether {@link #check()} may find something to do; cheap. */
   boolean doubtful() {
-    return derived && (!proven || missing.get() > 0 || !usable());
+    return detected && (!confirmed || misses.get() > 0 || !usable());
   }
 
   /**
@@ -186,8 +186,8 @@ final class AnnouncedAddress {
    * its loss shows as missed acks.
    */
   boolean needsPolling() {
-    boolean guessed = !proven && config.advertiseNetwork().isEmpty();
-    return derived && (guessed || missing.get() > 0 || cluster.alone());
+    boolean guessed = !confirmed && config.advertiseNetwork().isEmpty();
+    return detected && (guessed || misses.get() > 0 || cluster.alone());
   }
 
   /** Looks whether the machine still has the address. */
@@ -203,21 +203,21 @@ final class AnnouncedAddress {
 
   private void checkLocked() {
     if (usable()) {
-      missing.set(0);
-      if (!proven && cluster.alone()) {
-        guessAgain();
-      } else if (!proven) {
-        followOthers();
+      misses.set(0);
+      if (!confirmed && cluster.alone()) {
+        updateGuess();
+      } else if (!confirmed) {
+        followRoutesToPeers();
       }
       return;
     }
-    int missed = missing.incrementAndGet();
-    var next = missed < CHECKS_UNTIL_GONE ? null : replacement();
+    int missed = misses.incrementAndGet();
+    var next = missed < MISSES_BEFORE_REPLACING ? null : replacement();
     if (next != null) {
       move(next, "since " + IpAddress.text(current.ip()) + " is gone");
-      missing.set(0);
-      proven = false; // perhaps only until the network is back
-    } else if (missed == CHECKS_UNTIL_ERROR && !loopback()) {
+      misses.set(0);
+      confirmed = false; // perhaps only until the network is back
+    } else if (missed == MISSES_BEFORE_ERROR && !isLoopback()) {
       logs.transport()
           .logUnlimited(
               Level.ERROR,
@@ -235,7 +235,7 @@ final class AnnouncedAddress {
           + " (memberlist.advertise-network) if the address cannot be detected automatically";
 
   /** Nobody knows the node yet: a network that has come since the start may be the better one. */
-  private void guessAgain() {
+  private void updateGuess() {
     var choice = choice();
     var ip = choice == null ? null : choice.address().ip();
     if (choice == null || ip == null || Arrays.equals(ip, guess)) {
@@ -243,14 +243,14 @@ final class AnnouncedAddress {
     }
     guess = ip;
     var address = IpAddress.inetAddress(ip);
-    if (!address.isLoopbackAddress() && !address.equals(ip()) && allowed(address)) {
+    if (!address.isLoopbackAddress() && !address.equals(ip()) && isAllowed(address)) {
       move(address, choice.reason());
     }
   }
 
   /** Others know an address that no member is reached from: it was replaced in a hurry. */
-  private void followOthers() {
-    var sources = sourcesForOthers();
+  private void followRoutesToPeers() {
+    var sources = sourcesForPeers();
     if (!sources.isEmpty()
         && !sources.contains(ip())
         && sources.stream().noneMatch(machine::hostsNetworkOf)) {
@@ -258,25 +258,25 @@ final class AnnouncedAddress {
     }
   }
 
-  private List<InetAddress> sourcesForOthers() {
+  private List<InetAddress> sourcesForPeers() {
     return config.advertiseNetwork().isEmpty()
         ? cluster.others().stream()
-            .limit(OTHERS_LOOKED_AT)
+            .limit(MAX_PEERS_TO_CHECK)
             .map(machine::sourceFor)
-            .filter(source -> source != null && allowed(source))
+            .filter(source -> source != null && isAllowed(source))
             .toList()
         : List.of();
   }
 
   private @Nullable InetAddress replacement() {
-    var sources = sourcesForOthers();
+    var sources = sourcesForPeers();
     if (!sources.isEmpty()) {
       return sources.get(0);
     }
-    boolean free = config.advertiseNetwork().isEmpty();
-    var choice = !free || cluster.alone() ? choice() : null;
+    boolean anyNetwork = config.advertiseNetwork().isEmpty();
+    var choice = !anyNetwork || cluster.alone() ? choice() : null;
     var address = choice == null ? null : IpAddress.inetAddress(choice.address().ip());
-    return address == null || address.isLoopbackAddress() || !allowed(address) ? null : address;
+    return address == null || address.isLoopbackAddress() || !isAllowed(address) ? null : address;
   }
 
   private @Nullable AddressChoice choice() {
@@ -293,12 +293,12 @@ final class AnnouncedAddress {
       return best;
     }
     var bound = IpAddress.parse(config.bindAddr());
-    boolean waits = bound != null && IpAddress.isUnspecified(bound);
+    boolean mayWait = bound != null && IpAddress.isUnspecified(bound);
     return AddressChoice.within(config.advertiseNetwork(), addresses)
-        .or(() -> best.filter(choice -> waits && choice.isLoopback()));
+        .or(() -> best.filter(choice -> mayWait && choice.isLoopback()));
   }
 
-  private boolean allowed(InetAddress address) {
+  private boolean isAllowed(InetAddress address) {
     return AllowList.of(config.cidrsAllowed()).allows(address.getAddress());
   }
 
@@ -326,10 +326,10 @@ final class AnnouncedAddress {
 
   /** Whether others can reach the node at its present address. */
   boolean usable() {
-    return !loopback() && machine.has(ip());
+    return !isLoopback() && machine.has(ip());
   }
 
-  private boolean loopback() {
+  private boolean isLoopback() {
     return ip().isLoopbackAddress();
   }
 }

@@ -24,12 +24,12 @@ final class Deadlines {
         new ScheduledThreadPoolExecutor(
             1,
             body ->
-                remember(Guard.newDaemonThread(node, "deadlines", () -> AsyncLog.enableFor(body))));
+                register(Guard.newDaemonThread(node, "deadlines", () -> AsyncLog.enableFor(body))));
     executor.setRemoveOnCancelPolicy(true);
     executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
   }
 
-  private Thread remember(Thread thread) {
+  private Thread register(Thread thread) {
     threads.add(thread);
     return thread;
   }

@@ -19,7 +19,7 @@ import java.util.Map;
 final class FirstAddress {
 
   /** Bytes of the IPv6 and UDP headers. */
-  private static final int PACKET_HEADERS = 48;
+  private static final int HEADER_BYTES = 48;
 
   private FirstAddress() {}
 
@@ -95,7 +95,7 @@ final class FirstAddress {
                   + mtu
                   + ", and get lost where fragments are dropped; set udpBufferSize"
                   + " (memberlist.udp-buffer-size) to "
-                  + (mtu - PACKET_HEADERS),
+                  + (mtu - HEADER_BYTES),
               Map.of("mtu", String.valueOf(mtu)));
     }
     if (!encrypted && !AddressChoice.isPrivate(advertised.ip())) {

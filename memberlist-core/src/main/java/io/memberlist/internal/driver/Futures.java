@@ -16,33 +16,33 @@ final class Futures {
    * Waits for the answer; what it failed with is thrown. An interrupted thread does not get it,
    * even if it is there.
    */
-  static <T> T await(CompletableFuture<T> future, String what) {
+  static <T> T await(CompletableFuture<T> future, String operation) {
     if (Thread.currentThread().isInterrupted()) {
-      throw interrupted(what);
+      throw interrupted(operation);
     }
     try {
       return future.get();
     } catch (InterruptedException e) {
-      throw interrupted(what);
+      throw interrupted(operation);
     } catch (ExecutionException e) {
       throw unchecked(e);
     }
   }
 
   /** As {@link #await(CompletableFuture, String)}, for a limited time. */
-  static <T> T await(Future<T> future, long limitNanos, String what) throws TimeoutException {
+  static <T> T await(Future<T> future, long timeoutNanos, String operation) throws TimeoutException {
     try {
-      return future.get(limitNanos, TimeUnit.NANOSECONDS);
+      return future.get(timeoutNanos, TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
-      throw interrupted(what);
+      throw interrupted(operation);
     } catch (ExecutionException e) {
       throw unchecked(e);
     }
   }
 
-  private static OperationInterruptedException interrupted(String what) {
+  private static OperationInterruptedException interrupted(String operation) {
     Thread.currentThread().interrupt();
-    return new OperationInterruptedException(what + " was interrupted");
+    return new OperationInterruptedException(operation + " was interrupted");
   }
 
   private static RuntimeException unchecked(ExecutionException e) {

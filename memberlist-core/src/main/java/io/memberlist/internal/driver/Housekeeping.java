@@ -23,7 +23,7 @@ final class Housekeeping {
   private final AtomicBoolean scheduled = new AtomicBoolean();
 
   // Not synchronised: if two threads lose a count, the check comes one packet later.
-  private long countingSince;
+  private long windowStart;
   private int packets;
 
   /**
@@ -49,8 +49,8 @@ final class Housekeeping {
 
   /** Counts a packet, since the system may drop some when many arrive. */
   void packetArrived(long now) {
-    if (packets == 0 || now - countingSince > DELAY.toNanos()) {
-      countingSince = now;
+    if (packets == 0 || now - windowStart > DELAY.toNanos()) {
+      windowStart = now;
       packets = 0;
     }
     if (++packets > ROUTINE_PACKETS) {

@@ -15,14 +15,14 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 final class Inbox {
 
-  private static final int URGENT = 1024;
+  private static final int URGENT_CAPACITY = 1024;
 
   private final ReentrantLock lock = new ReentrantLock();
-  private final Condition arrived = lock.newCondition();
-  private final Condition room = lock.newCondition();
-  private final Bounded urgent = new Bounded(URGENT, Long.MAX_VALUE);
-  private final Bounded high;
-  private final Bounded low;
+  private final Condition notEmpty = lock.newCondition();
+  private final Condition urgentNotFull = lock.newCondition();
+  private final BoundedQueue urgent = new BoundedQueue(URGENT_CAPACITY, Long.MAX_VALUE);
+  private final BoundedQueue high;
+  private final BoundedQueue low;
   private boolean sleeping;
   private boolean closed;
 
@@ -30,29 +30,29 @@ final class Inbox {
    * An empty inbox.
    *
    * @param depth {@code HandoffQueueDepth}: most messages in each of the lanes high and low
-   * @param limitBytes most bytes in each of them
+   * @param capacityBytes most bytes in each of them
    */
-  Inbox(int depth, long limitBytes) {
-    high = new Bounded(depth, limitBytes);
-    low = new Bounded(depth, limitBytes);
+  Inbox(int depth, long capacityBytes) {
+    high = new BoundedQueue(depth, capacityBytes);
+    low = new BoundedQueue(depth, capacityBytes);
   }
 
   /** Queues an input for the core and returns whether there was room. Ignores interrupts. */
   boolean enter(ProtocolTask task, TaskPriority priority, int bytes) {
-    var lane = priority == TaskPriority.HIGH ? high : priority == TaskPriority.LOW ? low : urgent;
+    var queue = priority == TaskPriority.HIGH ? high : priority == TaskPriority.LOW ? low : urgent;
     lock.lock();
     try {
-      while (priority == TaskPriority.BLOCKING && !closed && !lane.hasRoom(0)) {
-        room.awaitUninterruptibly();
+      while (priority == TaskPriority.BLOCKING && !closed && !queue.hasRoom(0)) {
+        urgentNotFull.awaitUninterruptibly();
       }
       if (!closed) {
-        if (lane != urgent && !lane.hasRoom(bytes)) {
+        if (queue != urgent && !queue.hasRoom(bytes)) {
           return false;
         }
-        lane.add(task, bytes);
+        queue.add(task, bytes);
         if (sleeping) {
           sleeping = false;
-          arrived.signal();
+          notEmpty.signal();
         }
         return true;
       }
@@ -67,14 +67,14 @@ final class Inbox {
    * Core thread: waits until there is something to do, for at most the given time, or the inbox is
    * closed.
    */
-  void await(long limitNanos) {
+  void await(long timeoutNanos) {
     lock.lock();
     try {
-      long left = limitNanos;
-      while (!closed && left > 0 && urgent.isEmpty() && high.isEmpty() && low.isEmpty()) {
+      long remaining = timeoutNanos;
+      while (!closed && remaining > 0 && urgent.isEmpty() && high.isEmpty() && low.isEmpty()) {
         sleeping = true;
         try {
-          left = arrived.awaitNanos(left);
+          remaining = notEmpty.awaitNanos(remaining);
         } catch (InterruptedException e) {
           // nobody has reason to interrupt the core thread; closing the inbox ends it
         }
@@ -92,7 +92,7 @@ final class Inbox {
       boolean full = !urgent.hasRoom(0);
       urgent.drainTo(target, limit);
       if (full) {
-        room.signalAll();
+        urgentNotFull.signalAll();
       }
     } finally {
       lock.unlock();
@@ -143,41 +143,41 @@ final class Inbox {
 
   /** Discards what waits and what will come. */
   void close() {
-    List<ProtocolTask> waiting = new ArrayList<>();
+    List<ProtocolTask> discarded = new ArrayList<>();
     lock.lock();
     try {
       closed = true;
-      for (var lane : List.of(urgent, high, low)) {
-        lane.drainTo(waiting, Integer.MAX_VALUE);
+      for (var queue : List.of(urgent, high, low)) {
+        queue.drainTo(discarded, Integer.MAX_VALUE);
       }
-      arrived.signalAll();
-      room.signalAll();
+      notEmpty.signalAll();
+      urgentNotFull.signalAll();
     } finally {
       lock.unlock();
     }
-    waiting.forEach(ProtocolTask::onDiscard);
+    discarded.forEach(ProtocolTask::onDiscard);
   }
 
   private record Entry(ProtocolTask task, int bytes) {}
 
   /** A queue bounded in number and bytes. */
-  private static final class Bounded {
+  private static final class BoundedQueue {
     private final ArrayDeque<Entry> entries = new ArrayDeque<>();
     private final int limit;
-    private final long limitBytes;
+    private final long capacityBytes;
     private long bytes;
 
-    private Bounded(int limit, long limitBytes) {
+    private BoundedQueue(int limit, long capacityBytes) {
       this.limit = limit;
-      this.limitBytes = limitBytes;
+      this.capacityBytes = capacityBytes;
     }
 
-    private boolean hasRoom(int more) {
-      return entries.size() < limit && bytes + more <= limitBytes;
+    private boolean hasRoom(int extraBytes) {
+      return entries.size() < limit && bytes + extraBytes <= capacityBytes;
     }
 
     private double fill() {
-      return Math.max((double) entries.size() / limit, (double) bytes / limitBytes);
+      return Math.max((double) entries.size() / limit, (double) bytes / capacityBytes);
     }
 
     private boolean isEmpty() {
@@ -189,8 +189,8 @@ final class Inbox {
       bytes += size;
     }
 
-    private void drainTo(List<ProtocolTask> target, int most) {
-      for (int i = 0; i < most && !entries.isEmpty(); i++) {
+    private void drainTo(List<ProtocolTask> target, int maxTasks) {
+      for (int i = 0; i < maxTasks && !entries.isEmpty(); i++) {
         var entry = entries.element();
         target.add(entry.task); // first, since it may fail for want of memory
         entries.remove();

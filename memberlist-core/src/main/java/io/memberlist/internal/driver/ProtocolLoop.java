@@ -18,15 +18,15 @@ final class ProtocolLoop {
 
   private static final int URGENT_BATCH = 64;
   private static final int BULK_BATCH = 16;
-  private static final long PAUSE_AFTER_BUG = TimeUnit.MILLISECONDS.toNanos(10);
+  private static final long ERROR_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final Inbox inbox;
   private final RateLimitedLog log;
-  private final Consumer<Throwable> bug = this::bug;
+  private final Consumer<Throwable> errorHandler = this::handleError;
   private final Activity activity = new Activity();
   private final List<ProtocolTask> batch = new ArrayList<>(URGENT_BATCH + BULK_BATCH);
-  private long minimumWait;
-  private @Nullable VirtualMachineError shortage;
+  private long minWaitNanos;
+  private @Nullable VirtualMachineError resourceError;
   private volatile @Nullable Thread thread;
 
   ProtocolLoop(Inbox inbox, RateLimitedLog log) {
@@ -47,35 +47,35 @@ final class ProtocolLoop {
   /** Body of the core thread; ends when the inbox is closed. */
   void run(ProtocolRunner runner) {
     thread = Thread.currentThread();
-    Guard.repeat(() -> turn(runner), bug);
-    Guard.repeat(() -> end(runner), bug);
+    Guard.repeat(() -> runOnce(runner), errorHandler);
+    Guard.repeat(() -> stop(runner), errorHandler);
   }
 
   /** Whoever still waits for an answer is told, even if that takes several attempts. */
-  private boolean end(ProtocolRunner runner) {
+  private boolean stop(ProtocolRunner runner) {
     inbox.close();
     runner.stop();
     return false;
   }
 
   /** False if there will not be another one. */
-  private boolean turn(ProtocolRunner runner) {
+  private boolean runOnce(ProtocolRunner runner) {
     if (inbox.isClosed()) {
       return false;
     }
-    if (shortage != null) {
+    if (resourceError != null) {
       runner.failPending(
-          new MemberlistException("the node ran out of memory or stack space", shortage));
+          new MemberlistException("the node ran out of memory or stack space", resourceError));
       runner.protocol().recover(System.nanoTime());
-      shortage = null;
+      resourceError = null;
     }
     activity.end();
-    inbox.await(untilDeadline(runner));
+    inbox.await(nanosUntilNextTimer(runner));
     activity.begin();
-    minimumWait = 0;
+    minWaitNanos = 0;
     inbox.drainUrgent(batch, URGENT_BATCH);
     runBatch(runner);
-    if (due(runner)) {
+    if (isTimerDue(runner)) {
       runner.runTask((protocol, now) -> protocol.onTime(now));
     }
     inbox.drainBulk(batch, BULK_BATCH);
@@ -84,14 +84,14 @@ final class ProtocolLoop {
     return true;
   }
 
-  private long untilDeadline(ProtocolRunner runner) {
+  private long nanosUntilNextTimer(ProtocolRunner runner) {
     long deadline = runner.protocol().nextDeadline();
     return deadline == Long.MAX_VALUE
         ? Long.MAX_VALUE
-        : Math.max(minimumWait, deadline - System.nanoTime());
+        : Math.max(minWaitNanos, deadline - System.nanoTime());
   }
 
-  private boolean due(ProtocolRunner runner) {
+  private boolean isTimerDue(ProtocolRunner runner) {
     long deadline = runner.protocol().nextDeadline();
     return deadline != Long.MAX_VALUE && deadline - System.nanoTime() <= 0;
   }
@@ -105,13 +105,13 @@ final class ProtocolLoop {
 
   /** A bug must not end the thread: it is logged, and the next input gets its chance. */
   void failed(Throwable e) {
-    Guard.report(e, bug);
+    Guard.report(e, errorHandler);
   }
 
-  private void bug(Throwable e) {
-    minimumWait = PAUSE_AFTER_BUG;
+  private void handleError(Throwable e) {
+    minWaitNanos = ERROR_BACKOFF_NANOS;
     if (e instanceof VirtualMachineError error) {
-      shortage = error; // an answer may have been lost with it
+      resourceError = error; // an answer may have been lost with it
     }
     log.log(Level.ERROR, "Unexpected error in the protocol core; the node keeps running", e);
   }

@@ -37,23 +37,23 @@ final class StreamThreads implements Executor {
             IDLE_SECONDS,
             TimeUnit.SECONDS,
             new SynchronousQueue<>(),
-            body -> factory.newThread(() -> live(body)));
+            body -> factory.newThread(() -> runThread(body)));
   }
 
   /**
    * A thread stays registered until a later one finds it terminated, so that {@link #close} can
    * wait for its very end.
    */
-  private void live(Runnable body) {
-    remember(threads);
+  private void runThread(Runnable body) {
+    register(threads);
     AsyncLog.enableFor(body);
   }
 
   /** The task must run even if registering runs out of memory, because a caller waits for it. */
-  private static void remember(Set<Thread> among) {
+  private static void register(Set<Thread> registry) {
     try {
-      among.removeIf(thread -> thread.getState() == Thread.State.TERMINATED);
-      among.add(Thread.currentThread());
+      registry.removeIf(thread -> thread.getState() == Thread.State.TERMINATED);
+      registry.add(Thread.currentThread());
     } catch (OutOfMemoryError e) {
       // closing does not wait for this thread, then
     }
@@ -74,7 +74,7 @@ final class StreamThreads implements Executor {
   }
 
   private void run(Runnable task) {
-    remember(busy);
+    register(busy);
     try {
       task.run();
     } finally {
@@ -100,28 +100,28 @@ final class StreamThreads implements Executor {
    * Waits for the threads of streams that are closed, for a limited time; those still running then
    * are interrupted. A stream thread that calls this, out of a delegate, does not wait.
    */
-  void close(Duration limit) {
+  void close(Duration timeout) {
     closed = true;
     pool.shutdown();
     if (isCurrentThread()) {
       return;
     }
-    if (!awaitEnd(limit)) {
+    if (!awaitTermination(timeout)) {
       pool.shutdownNow();
-      awaitEnd(limit);
+      awaitTermination(timeout);
     }
   }
 
   /** Once the pool has ended, every thread it ever started has remembered itself. */
-  private boolean awaitEnd(Duration limit) {
-    long end = System.nanoTime() + limit.toNanos();
-    boolean ended =
+  private boolean awaitTermination(Duration timeout) {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    boolean terminated =
         Guard.awaitUninterruptibly(
-            limit, left -> pool.awaitTermination(left, TimeUnit.NANOSECONDS));
+            timeout, remaining -> pool.awaitTermination(remaining, TimeUnit.NANOSECONDS));
     for (var thread : threads) {
-      ended &=
-          Guard.joinUninterruptibly(thread, Duration.ofNanos(Math.max(0, end - System.nanoTime())));
+      terminated &=
+          Guard.joinUninterruptibly(thread, Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
     }
-    return ended;
+    return terminated;
   }
 }

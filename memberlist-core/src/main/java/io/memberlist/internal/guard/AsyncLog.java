@@ -18,15 +18,15 @@ import org.slf4j.LoggerFactory;
 public final class AsyncLog {
 
   private static final long MAX_WAIT_MILLIS = 200;
-  private static final int WAITING_LINES = 1000;
+  private static final int QUEUE_CAPACITY = 1000;
 
   private static final ThreadLocal<Boolean> ENABLED = ThreadLocal.withInitial(() -> false);
-  private static final AtomicLong LOST = new AtomicLong();
+  private static final AtomicLong DROPPED = new AtomicLong();
 
   /** One thread for the whole process, while there is something to write. */
   private static final ThreadPoolExecutor WRITER =
       new ThreadPoolExecutor(
-          1, 1, 1, TimeUnit.SECONDS, new ArrayBlockingQueue<>(WAITING_LINES), AsyncLog::thread);
+          1, 1, 1, TimeUnit.SECONDS, new ArrayBlockingQueue<>(QUEUE_CAPACITY), AsyncLog::newThread);
 
   private static volatile boolean slow;
 
@@ -36,7 +36,7 @@ public final class AsyncLog {
 
   private AsyncLog() {}
 
-  private static Thread thread(Runnable body) {
+  private static Thread newThread(Runnable body) {
     var thread = new Thread(body, "memberlist-log");
     thread.setDaemon(true);
     return thread;
@@ -58,16 +58,16 @@ public final class AsyncLog {
       line.run();
       return;
     }
-    var author = Thread.currentThread().getName();
+    var callerName = Thread.currentThread().getName();
     try {
-      var written = WRITER.submit(() -> write(line, author));
+      var written = WRITER.submit(() -> write(line, callerName));
       if (!slow) {
         written.get(MAX_WAIT_MILLIS, TimeUnit.MILLISECONDS);
       }
     } catch (TimeoutException e) {
       slow = true;
     } catch (RejectedExecutionException e) {
-      LOST.incrementAndGet();
+      DROPPED.incrementAndGet();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException e) {
@@ -76,10 +76,10 @@ public final class AsyncLog {
   }
 
   /** The line shows the thread that it comes from. */
-  private static void write(Runnable line, String author) {
+  private static void write(Runnable line, String callerName) {
     var thread = Thread.currentThread();
     var name = thread.getName();
-    thread.setName(author);
+    thread.setName(callerName);
     try {
       line.run();
     } finally {
@@ -87,10 +87,10 @@ public final class AsyncLog {
     }
     if (WRITER.getQueue().isEmpty()) {
       slow = false;
-      long lost = LOST.getAndSet(0);
-      if (lost > 0) {
+      long dropped = DROPPED.getAndSet(0);
+      if (dropped > 0) {
         LoggerFactory.getLogger("io.memberlist.state")
-            .warn("{} log lines were dropped because the appender was too slow", lost);
+            .warn("{} log lines were dropped because the appender was too slow", dropped);
       }
     }
   }

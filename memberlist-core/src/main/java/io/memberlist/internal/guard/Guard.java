@@ -21,14 +21,14 @@ public final class Guard {
   /**
    * Runs the work once.
    *
-   * @param report is told what the work threw; whatever that throws in turn is dropped, since
+   * @param onError is told what the work threw; whatever that throws in turn is dropped, since
    *     without memory not even a log line may be possible
    */
-  public static void run(Runnable work, Consumer<Throwable> report) {
+  public static void run(Runnable action, Consumer<Throwable> onError) {
     try {
-      work.run();
+      action.run();
     } catch (Throwable e) {
-      report(e, report);
+      report(e, onError);
     }
   }
 
@@ -36,9 +36,9 @@ public final class Guard {
    * As {@link #run}, for a call of the application: an interrupt that it leaves behind is not meant
    * for whoever comes next on this thread.
    */
-  public static void callDelegate(Runnable delegate, Consumer<Throwable> report) {
+  public static void callDelegate(Runnable callback, Consumer<Throwable> onError) {
     boolean interrupted = Thread.currentThread().isInterrupted();
-    run(delegate, report);
+    run(callback, onError);
     restoreInterrupt(interrupted);
   }
 
@@ -46,16 +46,16 @@ public final class Guard {
    * Repeats the step until it returns false. After one that throws there is a short pause, since
    * the next one may meet the same shortage.
    *
-   * @param report as for {@link #run}
+   * @param onError as for {@link #run}
    */
-  public static void repeat(BooleanSupplier step, Consumer<Throwable> report) {
+  public static void repeat(BooleanSupplier step, Consumer<Throwable> onError) {
     while (true) {
       try {
         if (!step.getAsBoolean()) {
           return;
         }
       } catch (Throwable e) {
-        report(e, report);
+        report(e, onError);
         pause();
       }
     }
@@ -64,27 +64,27 @@ public final class Guard {
   /**
    * Runs the body of a thread that a member cannot do without.
    *
-   * @param over whether the body may end
-   * @param ended told if it has ended before that, and of what
+   * @param mayEnd whether the body may end
+   * @param onUnexpectedEnd told if it has ended before that, and of what
    */
-  public static void runEssential(Runnable body, BooleanSupplier over, Consumer<Throwable> ended) {
-    Throwable why = null;
+  public static void runEssential(Runnable body, BooleanSupplier mayEnd, Consumer<Throwable> onUnexpectedEnd) {
+    Throwable cause = null;
     try {
       AsyncLog.enableFor(body);
     } catch (Throwable e) {
-      why = e;
+      cause = e;
     }
-    if (!over.getAsBoolean()) {
+    if (!mayEnd.getAsBoolean()) {
       var name = Thread.currentThread().getName();
-      ended.accept(why == null ? new IllegalStateException("the thread " + name + " ended") : why);
+      onUnexpectedEnd.accept(cause == null ? new IllegalStateException("the thread " + name + " ended") : cause);
     }
   }
 
   /** Lets the future fail, so that nobody waits for ever; again if memory is too short for that. */
-  public static void fail(CompletableFuture<?> future, Throwable why) {
+  public static void fail(CompletableFuture<?> future, Throwable cause) {
     while (true) {
       try {
-        future.completeExceptionally(why);
+        future.completeExceptionally(cause);
         return;
       } catch (VirtualMachineError e) {
         pause();
@@ -96,30 +96,30 @@ public final class Guard {
    * To be called after a delegate: an interrupt that it has left behind is not meant for whoever
    * comes next on this thread.
    *
-   * @param before whether the thread was interrupted when the delegate was called
+   * @param wasInterrupted whether the thread was interrupted when the delegate was called
    */
   @SuppressWarnings("ResultOfMethodCallIgnored")
-  public static void restoreInterrupt(boolean before) {
-    if (!before) {
+  public static void restoreInterrupt(boolean wasInterrupted) {
+    if (!wasInterrupted) {
       Thread.interrupted();
     }
   }
 
   /** Something that is waited for. */
   @FunctionalInterface
-  public interface Wait {
+  public interface TimedWait {
     /** Whether it has happened, after at most that time. */
-    boolean within(long nanos) throws InterruptedException;
+    boolean await(long nanos) throws InterruptedException;
   }
 
   /** Waits for a limited time in spite of interrupts, of which the thread is told afterwards. */
-  public static boolean awaitUninterruptibly(Duration limit, Wait wait) {
-    long end = System.nanoTime() + limit.toNanos();
+  public static boolean awaitUninterruptibly(Duration timeout, TimedWait wait) {
+    long end = System.nanoTime() + timeout.toNanos();
     boolean interrupted = false;
     try {
       while (true) {
         try {
-          return wait.within(Math.max(0, end - System.nanoTime()));
+          return wait.await(Math.max(0, end - System.nanoTime()));
         } catch (InterruptedException e) {
           interrupted = true;
         }
@@ -132,10 +132,10 @@ public final class Guard {
   }
 
   /** Tells of a failure; see {@link #run}. */
-  public static void report(Throwable e, Consumer<Throwable> report) {
+  public static void report(Throwable e, Consumer<Throwable> onError) {
     try {
-      report.accept(e);
-    } catch (Throwable again) {
+      onError.accept(e);
+    } catch (Throwable ignored) {
       // nobody is left who could be told
     }
   }
@@ -164,13 +164,13 @@ public final class Guard {
    * Waits for the thread's end, ignoring interrupts but restoring the flag; false if it goes on
    * after the limit.
    */
-  public static boolean joinUninterruptibly(Thread thread, Duration limit) {
+  public static boolean joinUninterruptibly(Thread thread, Duration timeout) {
     return thread != Thread.currentThread()
         && awaitUninterruptibly(
-            limit,
-            left -> {
-              if (left > 0) { // otherwise it would wait for ever
-                TimeUnit.NANOSECONDS.timedJoin(thread, left);
+            timeout,
+            remaining -> {
+              if (remaining > 0) { // otherwise it would wait for ever
+                TimeUnit.NANOSECONDS.timedJoin(thread, remaining);
               }
               return !thread.isAlive();
             });

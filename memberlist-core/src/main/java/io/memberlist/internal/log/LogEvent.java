@@ -23,13 +23,13 @@ public record LogEvent(
   }
 
   /** A line without facts. */
-  public LogEvent(Level level, String area, String text, String subject) {
-    this(level, area, text, subject, Map.of());
+  public LogEvent(Level level, String area, String text, String key) {
+    this(level, area, text, key, Map.of());
   }
 
   /** The same line with facts. */
-  public LogEvent with(Map<String, String> facts) {
-    return new LogEvent(level, area, text, key, facts);
+  public LogEvent with(Map<String, String> attributes) {
+    return new LogEvent(level, area, text, key, attributes);
   }
 
   /** As loggers have them. */

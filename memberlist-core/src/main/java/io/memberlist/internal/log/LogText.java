@@ -11,21 +11,21 @@ import org.jspecify.annotations.Nullable;
 /** Formats values for log lines and exception messages. */
 public final class LogText {
 
-  private static final int LIMIT = 300;
+  private static final int MAX_LENGTH = 300;
 
   /** Control characters, line separators and what changes the direction of text. */
-  private static final Pattern DANGEROUS = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}\\p{Cs}]");
+  private static final Pattern UNSAFE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}\\p{Cs}]");
 
   private LogText() {}
 
   /** Text from the network as one line without control characters, cut to 300 characters. */
   static String escape(String text) {
-    boolean cut = text.length() > LIMIT && text.codePointCount(0, text.length()) > LIMIT;
-    var start = cut ? text.substring(0, text.offsetByCodePoints(0, LIMIT)) + "..." : text;
-    var dangerous = DANGEROUS.matcher(start);
-    return dangerous.find()
-        ? dangerous.replaceAll(found -> String.format("\\\\u%04x", found.group().codePointAt(0)))
-        : start;
+    boolean tooLong = text.length() > MAX_LENGTH && text.codePointCount(0, text.length()) > MAX_LENGTH;
+    var shortened = tooLong ? text.substring(0, text.offsetByCodePoints(0, MAX_LENGTH)) + "..." : text;
+    var unsafe = UNSAFE.matcher(shortened);
+    return unsafe.find()
+        ? unsafe.replaceAll(found -> String.format("\\\\u%04x", found.group().codePointAt(0)))
+        : shortened;
   }
 
   /** The exception's message, or its type if it has none. */

@@ -18,7 +18,7 @@ public final class Logs {
   private final RateLimitedLog pushPull;
   private final RateLimitedLog transport;
   private final RateLimitedLog security;
-  private final RateLimitedLog strangers;
+  private final RateLimitedLog foreignTraffic;
   private final MemberLog members;
 
   /**
@@ -41,7 +41,7 @@ public final class Logs {
     pushPull = log.apply("pushpull");
     transport = log.apply("transport");
     security = log.apply("security");
-    strangers = log.apply("transport");
+    foreignTraffic = log.apply("transport");
     members = new MemberLog(state, clock);
   }
 
@@ -77,17 +77,17 @@ public final class Logs {
    * for each, apart from the others' limit, so that no scan hides what matters.
    *
    * @param host without port, which is another one each time
-   * @param what {@code stream} or {@code packet}
+   * @param kind {@code stream} or {@code packet}
    * @param protocol what it seems to speak
    */
-  public void foreignTraffic(String host, String what, String protocol) {
-    strangers.logWithKey(
-        host, Level.INFO, "Ignored a " + what + " from " + host + " that looks like " + protocol);
+  public void foreignTraffic(String host, String kind, String protocol) {
+    foreignTraffic.logWithKey(
+        host, Level.INFO, "Ignored a " + kind + " from " + host + " that looks like " + protocol);
   }
 
   /** Writes what the core wants to say. */
   public void write(LogEvent event) {
-    if (state.isRateLimited() && MemberLog.takes(event)) {
+    if (state.isRateLimited() && MemberLog.accepts(event)) {
       members.write(event);
       return;
     }
@@ -115,12 +115,12 @@ public final class Logs {
   public static final class MemberLog {
 
     private static final long WINDOW_NANOS = 60_000_000_000L;
-    private static final int LINES = 20;
-    private static final int NAMES = 10;
+    private static final int MAX_LINES = 20;
+    private static final int MAX_NAMES = 10;
 
     private final RateLimitedLog log;
     private final LongSupplier clock;
-    private final Map<String, Others> others = new LinkedHashMap<>();
+    private final Map<String, Summary> suppressed = new LinkedHashMap<>();
     private long windowStart;
     private int lines;
 
@@ -131,29 +131,29 @@ public final class Logs {
     }
 
     /** Whether the line tells of a member that joined, left or failed. */
-    static boolean takes(LogEvent event) {
+    static boolean accepts(LogEvent event) {
       return event.area().equals("state") && event.attributes().containsKey("state");
     }
 
     /** Writes the line, or keeps the name for {@link #flush}. */
     void write(LogEvent event) {
-      if (admits(event)) {
+      if (tryAcquire(event)) {
         log.logUnlimited(event.level(), event.text(), event.attributes());
       }
     }
 
-    private synchronized boolean admits(LogEvent event) {
+    private synchronized boolean tryAcquire(LogEvent event) {
       long now = clock.getAsLong();
       if (now - windowStart >= WINDOW_NANOS) {
         windowStart = now;
         lines = 0;
       }
-      if (lines < LINES && others.isEmpty()) {
+      if (lines < MAX_LINES && suppressed.isEmpty()) {
         lines++;
         return true;
       }
-      others
-          .computeIfAbsent(event.attributes().getOrDefault("state", ""), state -> new Others())
+      suppressed
+          .computeIfAbsent(event.attributes().getOrDefault("state", ""), state -> new Summary())
           .add(event.attributes().getOrDefault("node", ""));
       return false;
     }
@@ -162,35 +162,35 @@ public final class Logs {
      * Tells of those who had no line of their own; to be called every few seconds, and at the end.
      */
     public void flush() {
-      taken()
+      drain()
           .forEach(
-              (state, who) ->
-                  log.logUnlimited(Level.INFO, who.text(state), Map.of("state", state)));
+              (state, summary) ->
+                  log.logUnlimited(Level.INFO, summary.text(state), Map.of("state", state)));
     }
 
-    private synchronized Map<String, Others> taken() {
-      var taken = new LinkedHashMap<>(others);
-      others.clear();
-      return taken;
+    private synchronized Map<String, Summary> drain() {
+      var drained = new LinkedHashMap<>(suppressed);
+      suppressed.clear();
+      return drained;
     }
 
     /** Members that did the same. */
-    private static final class Others {
+    private static final class Summary {
       private final List<String> names = new ArrayList<>();
       private int count;
 
       private void add(String name) {
         count++;
-        if (names.size() < NAMES) {
+        if (names.size() < MAX_NAMES) {
           names.add(name);
         }
       }
 
       private String text(String state) {
-        var did = state.equals("alive") ? "joined" : state.equals("left") ? "left" : "failed";
+        var verb = state.equals("alive") ? "joined" : state.equals("left") ? "left" : "failed";
         var more = count > names.size() ? ", ..." : "";
         var nodes = count == 1 ? " more node " : " more nodes ";
-        return count + nodes + did + ": " + String.join(", ", names) + more;
+        return count + nodes + verb + ": " + String.join(", ", names) + more;
       }
     }
   }

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 public final class RateLimitedLog {
 
   private static final long WINDOW_NANOS = 60_000_000_000L;
-  private static final int LINES = 20;
-  private static final int REMEMBERED = 256;
+  private static final int MAX_LINES = 20;
+  private static final int MAX_KEYS = 256;
 
   /** Takes the lines of one area of the log. */
   public interface Sink {
@@ -29,19 +29,19 @@ public final class RateLimitedLog {
     boolean isRateLimited();
 
     /** Writes a line. */
-    void write(Level level, String line, @Nullable Throwable cause, Map<String, String> facts);
+    void write(Level level, String line, @Nullable Throwable cause, Map<String, String> attributes);
   }
 
   /** The log of the process; what a line says is there once more as key/value pairs. */
   record Process(Logger log) implements Sink {
 
-    private static org.slf4j.event.Level slf4j(Level level) {
+    private static org.slf4j.event.Level toSlf4j(Level level) {
       return org.slf4j.event.Level.valueOf(level.name());
     }
 
     @Override
     public boolean isEnabled(Level level) {
-      return log.isEnabledForLevel(slf4j(level));
+      return log.isEnabledForLevel(toSlf4j(level));
     }
 
     @Override
@@ -51,16 +51,16 @@ public final class RateLimitedLog {
 
     @Override
     public void write(
-        Level level, String line, @Nullable Throwable cause, Map<String, String> facts) {
+        Level level, String line, @Nullable Throwable cause, Map<String, String> attributes) {
       if (!isEnabled(level)) {
         return; // the core would wait for the log's thread to drop the line
       }
-      var event = log.atLevel(slf4j(level)).setCause(cause);
-      for (var fact : facts.entrySet()) {
-        event = event.addKeyValue("memberlist." + fact.getKey(), LogText.escape(fact.getValue()));
+      var event = log.atLevel(toSlf4j(level)).setCause(cause);
+      for (var attribute : attributes.entrySet()) {
+        event = event.addKeyValue("memberlist." + attribute.getKey(), LogText.escape(attribute.getValue()));
       }
-      var complete = event;
-      AsyncLog.write(() -> complete.log(line));
+      var finalEvent = event;
+      AsyncLog.write(() -> finalEvent.log(line));
     }
   }
 
@@ -71,7 +71,7 @@ public final class RateLimitedLog {
       new LinkedHashMap<>() {
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Long> eldest) {
-          return size() > REMEMBERED;
+          return size() > MAX_KEYS;
         }
       };
 
@@ -96,8 +96,8 @@ public final class RateLimitedLog {
   }
 
   /** As {@link #log(Level, String)}; lines of the same subject count as the same line. */
-  public void logWithKey(String subject, Level level, String text) {
-    log(subject, level, text, null, Map.of());
+  public void logWithKey(String key, Level level, String text) {
+    log(key, level, text, null, Map.of());
   }
 
   /** Logs what the core wants to say, its facts as key/value pairs. */
@@ -106,56 +106,56 @@ public final class RateLimitedLog {
   }
 
   private void log(
-      String subject,
+      String key,
       Level level,
       String text,
       @Nullable Throwable cause,
-      Map<String, String> facts) {
+      Map<String, String> attributes) {
     if (!sink.isEnabled(level)) {
       return;
     }
     if (!sink.isRateLimited()) {
-      sink.write(level, text, cause, facts);
+      sink.write(level, text, cause, attributes);
       return;
     }
-    long omitted = admit(level, LogText.escape(subject)); // which limits its length as well
-    if (omitted >= 0) {
-      var line = LogText.escape(text) + (omitted == 0 ? "" : " (" + omitted + " lines suppressed)");
-      sink.write(level, line, cause, facts);
+    long suppressed = tryAcquire(level, LogText.escape(key)); // which limits its length as well
+    if (suppressed >= 0) {
+      var line = LogText.escape(text) + (suppressed == 0 ? "" : " (" + suppressed + " lines suppressed)");
+      sink.write(level, line, cause, attributes);
     }
   }
 
   /** Logs without a limit: for what the node itself decides. */
-  public void logUnlimited(Level level, String text, Map<String, String> facts) {
-    sink.write(level, sink.isRateLimited() ? LogText.escape(text) : text, null, facts);
+  public void logUnlimited(Level level, String text, Map<String, String> attributes) {
+    sink.write(level, sink.isRateLimited() ? LogText.escape(text) : text, null, attributes);
   }
 
   /** How many lines were left out before this one; -1 if this one is left out as well. */
-  private synchronized long admit(Level level, String subject) {
+  private synchronized long tryAcquire(Level level, String key) {
     long now = clock.getAsLong();
     var window = windows.computeIfAbsent(level, l -> new Window(now));
     if (now - window.start >= WINDOW_NANOS) {
       window.start = now;
       window.lines = 0;
     }
-    var last = lastLogged.get(subject);
-    if (last != null && now - last < WINDOW_NANOS || window.lines >= LINES) {
-      window.omitted++;
+    var last = lastLogged.get(key);
+    if (last != null && now - last < WINDOW_NANOS || window.lines >= MAX_LINES) {
+      window.suppressed++;
       return -1;
     }
-    lastLogged.remove(subject);
-    lastLogged.put(subject, now);
+    lastLogged.remove(key);
+    lastLogged.put(key, now);
     window.lines++;
-    long omitted = window.omitted;
-    window.omitted = 0;
-    return omitted;
+    long suppressed = window.suppressed;
+    window.suppressed = 0;
+    return suppressed;
   }
 
   /** What was logged at one level within the present minute. */
   private static final class Window {
     private long start;
     private int lines;
-    private long omitted;
+    private long suppressed;
 
     private Window(long start) {
       this.start = start;

@@ -30,9 +30,9 @@ public final class Addresses {
    * Whether an address is a node's own: what it announces, or an address of this machine at the
    * port it has bound.
    */
-  static boolean isLocal(Address address, AdvertisedAddress announced, Config config) {
+  static boolean isLocal(Address address, AdvertisedAddress advertised, Config config) {
     var socketAddress = address.socketAddress();
-    if (socketAddress.equals(IpAddress.socketAddress(announced.ip(), announced.port()))) {
+    if (socketAddress.equals(IpAddress.socketAddress(advertised.ip(), advertised.port()))) {
       return true;
     }
     var ip = socketAddress.getAddress();

@@ -14,9 +14,9 @@ final class Async {
   private Async() {}
 
   /** Starts the steps, and turns an exception of the first one into a failed future. */
-  static <T> CompletableFuture<T> call(Callable<CompletableFuture<T>> steps) {
+  static <T> CompletableFuture<T> call(Callable<CompletableFuture<T>> operation) {
     try {
-      return steps.call();
+      return operation.call();
     } catch (Throwable e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -24,9 +24,9 @@ final class Async {
 
   /** Maps the failure of a future, and leaves its result alone. */
   static <T> CompletableFuture<T> mapFailure(
-      CompletableFuture<T> steps, UnaryOperator<Throwable> failure) {
-    return steps.exceptionallyCompose(
-        e -> CompletableFuture.failedFuture(failure.apply(unwrap(e))));
+      CompletableFuture<T> operation, UnaryOperator<Throwable> mapper) {
+    return operation.exceptionallyCompose(
+        e -> CompletableFuture.failedFuture(mapper.apply(unwrap(e))));
   }
 
   /** What a step has failed with, without what futures put around it. */
@@ -41,31 +41,31 @@ final class Async {
    * @throws java.util.concurrent.RejectedExecutionException if the executor refuses
    */
   static <T> CompletableFuture<T> runOnWorker(
-      Executor executor, Callable<CompletableFuture<T>> steps) {
-    var end = new CompletableFuture<T>();
+      Executor executor, Callable<CompletableFuture<T>> operation) {
+    var outcome = new CompletableFuture<T>();
     executor.execute(
         () -> {
           try {
-            call(steps)
+            call(operation)
                 .whenComplete(
                     (result, e) -> {
                       if (e == null) {
-                        end.complete(result);
+                        outcome.complete(result);
                       } else {
-                        Guard.fail(end, unwrap(e));
+                        Guard.fail(outcome, unwrap(e));
                       }
                     });
           } catch (Throwable e) { // memory is short
-            Guard.fail(end, e);
+            Guard.fail(outcome, e);
           }
         });
-    return end;
+    return outcome;
   }
 
   /** The duration in nanoseconds, however long it is. */
-  static long saturatedNanos(Duration limit) {
+  static long saturatedNanos(Duration duration) {
     try {
-      return limit.toNanos();
+      return duration.toNanos();
     } catch (ArithmeticException e) {
       return Long.MAX_VALUE;
     }

@@ -86,7 +86,7 @@ final class CallbackQueue extends DeliveryQueue {
       }
       var pending = new PendingChange(change);
       if (hasRoom()) {
-        pending.remember(departed);
+        pending.updateDeparted(departed);
         enqueue(() -> pending.deliver(delegate));
       } else {
         overflow.put(name, pending);
@@ -101,11 +101,11 @@ final class CallbackQueue extends DeliveryQueue {
     return overflow.isEmpty() && queue.size() < LIMIT;
   }
 
-  private void addOrDrop(Runnable call) {
+  private void addOrDrop(Runnable callback) {
     lock.lock();
     try {
       if (hasRoom()) {
-        enqueue(call);
+        enqueue(callback);
       } else {
         measurements.count(Metric.EVENTS_DROPPED);
       }
@@ -114,8 +114,8 @@ final class CallbackQueue extends DeliveryQueue {
     }
   }
 
-  private void enqueue(Runnable call) {
-    queue.add(call);
+  private void enqueue(Runnable callback) {
+    queue.add(callback);
     measurements.gauge(Metric.EVENTS_PENDING, waiting());
     arrived();
   }
@@ -151,21 +151,21 @@ final class CallbackQueue extends DeliveryQueue {
 
   @Override
   @Nullable Runnable poll() {
-    var call = queue.poll();
-    if (call == null && !overflow.isEmpty()) {
-      call = nextMerged();
+    var callback = queue.poll();
+    if (callback == null && !overflow.isEmpty()) {
+      callback = nextMerged();
     }
-    if (call != null) {
+    if (callback != null) {
       measurements.gauge(Metric.EVENTS_PENDING, waiting());
     }
-    return call;
+    return callback;
   }
 
   private Runnable nextMerged() {
     var merged = overflow.values().iterator();
     var next = merged.next();
     merged.remove();
-    next.remember(departed);
+    next.updateDeparted(departed);
     var delegate = Objects.requireNonNull(events);
     return () -> next.deliver(delegate);
   }
@@ -181,7 +181,7 @@ final class CallbackQueue extends DeliveryQueue {
     private @Nullable Kind membership;
 
     /** Suspect or recover; null for neither. */
-    private @Nullable Kind doubt;
+    private @Nullable Kind suspicion;
 
     private boolean reaped;
     private Node node;
@@ -203,24 +203,24 @@ final class CallbackQueue extends DeliveryQueue {
         case UPDATE -> membership = membership == null ? Kind.UPDATE : membership;
         case LEAVE -> {
           membership = membership == Kind.JOIN ? null : Kind.LEAVE;
-          doubt = null;
+          suspicion = null;
         }
         case SUSPECT -> {
-          doubt = doubt == Kind.RECOVER ? null : Kind.SUSPECT;
+          suspicion = suspicion == Kind.RECOVER ? null : Kind.SUSPECT;
           accusers = change.accusers();
         }
-        case RECOVER -> doubt = doubt == Kind.SUSPECT ? null : Kind.RECOVER;
+        case RECOVER -> suspicion = suspicion == Kind.SUSPECT ? null : Kind.RECOVER;
         case REAP -> reaped = true;
       }
     }
 
     /** Whether the events cancelled each other. */
     boolean isEmpty() {
-      return membership == null && doubt == null && !reaped;
+      return membership == null && suspicion == null && !reaped;
     }
 
     /** Keeps the names of nodes that are dead or have left, as the application will know them. */
-    void remember(Set<String> departed) {
+    void updateDeparted(Set<String> departed) {
       if (reaped || membership == Kind.JOIN) {
         departed.remove(node.name());
       } else if (membership == Kind.LEAVE) {
@@ -236,9 +236,9 @@ final class CallbackQueue extends DeliveryQueue {
       } else if (membership == Kind.LEAVE) {
         events.notifyLeave(node);
       }
-      if (doubt == Kind.SUSPECT) {
+      if (suspicion == Kind.SUSPECT) {
         events.notifySuspect(node, accusers);
-      } else if (doubt == Kind.RECOVER) {
+      } else if (suspicion == Kind.RECOVER) {
         events.notifyRecover(node);
       }
       if (reaped) {

@@ -12,21 +12,21 @@ import org.jspecify.annotations.Nullable;
 /** Calls of the application, one at a time and in order, outside the protocol. */
 public abstract class DeliveryQueue implements Runnable {
 
-  private static final long COLLECT_NANOS = 100_000;
+  private static final long BATCH_DELAY_NANOS = 100_000;
 
   final ReentrantLock lock = new ReentrantLock();
-  private final Condition arrived = lock.newCondition();
+  private final Condition notEmpty = lock.newCondition();
   private final NodeRuntime runtime;
   private final RateLimitedLog log;
-  private final String failure;
+  private final String failureMessage;
   private final Activity activity = new Activity();
   private boolean closed;
-  private boolean burst;
+  private boolean inBurst;
 
-  DeliveryQueue(NodeRuntime runtime, RateLimitedLog log, String failure) {
+  DeliveryQueue(NodeRuntime runtime, RateLimitedLog log, String failureMessage) {
     this.runtime = runtime;
     this.log = log;
-    this.failure = failure;
+    this.failureMessage = failureMessage;
   }
 
   /** With the lock: takes the next call; null if there is none. */
@@ -40,7 +40,7 @@ public abstract class DeliveryQueue implements Runnable {
 
   /** With the lock: there is one more. */
   final void arrived() {
-    arrived.signal();
+    notEmpty.signal();
     runtime.onDeliveryQueued(this);
   }
 
@@ -72,7 +72,7 @@ public abstract class DeliveryQueue implements Runnable {
     lock.lock();
     try {
       closed = true;
-      arrived.signal();
+      notEmpty.signal();
     } finally {
       lock.unlock();
     }
@@ -98,25 +98,25 @@ public abstract class DeliveryQueue implements Runnable {
       return false;
     }
     activity.begin();
-    Guard.callDelegate(call, this::failed);
+    Guard.callDelegate(call, this::logFailure);
     activity.end();
     return true;
   }
 
-  private void failed(Throwable e) {
-    log.log(Level.ERROR, failure, e);
+  private void logFailure(Throwable e) {
+    log.log(Level.ERROR, failureMessage, e);
   }
 
   /** Body of a thread: makes all calls, until the lane is closed. */
   @Override
   public final void run() {
-    Guard.repeat(() -> deliver(next(true)), this::failed);
+    Guard.repeat(() -> deliver(next(true)), this::logFailure);
   }
 
-  private @Nullable Runnable next(boolean wait) {
+  private @Nullable Runnable next(boolean block) {
     lock.lock();
     try {
-      if (wait && waiting() == 0) {
+      if (block && waiting() == 0) {
         awaitCalls();
       }
       return poll();
@@ -130,17 +130,17 @@ public abstract class DeliveryQueue implements Runnable {
    * packets under a flood. So after a burst it sleeps briefly and lets the next calls queue up.
    */
   private void awaitCalls() {
-    if (burst && !closed) {
+    if (inBurst && !closed) {
       lock.unlock();
       try {
-        LockSupport.parkNanos(COLLECT_NANOS);
+        LockSupport.parkNanos(BATCH_DELAY_NANOS);
       } finally {
         lock.lock();
       }
     }
     while (!closed && waiting() == 0) {
-      arrived.awaitUninterruptibly();
+      notEmpty.awaitUninterruptibly();
     }
-    burst = waiting() > 1;
+    inBurst = waiting() > 1;
   }
 }

@@ -53,17 +53,17 @@ final class GuardedHooks implements Hooks {
   }
 
   /** Returns the delegate's answer, or the fallback if it throws. */
-  private <T> T ask(String hook, Supplier<T> delegate, Function<Throwable, T> failed) {
+  private <T> T callDelegate(String hookName, Supplier<T> delegate, Function<Throwable, T> fallback) {
     long start = runtime.nanoTime();
     try {
       return delegate.get();
     } catch (Throwable e) {
-      return failed.apply(e);
+      return fallback.apply(e);
     } finally {
       Guard.restoreInterrupt(false);
       if (runtime.nanoTime() - start > SLOW_NANOS) {
         localNode.measurements.count(Metric.HOOKS_SLOW);
-        var text = hook + " took more than 10 ms on the protocol thread, which delays acks";
+        var text = hookName + " took more than 10 ms on the protocol thread, which delays acks";
         logs.state().log(Level.WARN, text);
       }
     }
@@ -71,12 +71,12 @@ final class GuardedHooks implements Hooks {
 
   @Override
   public boolean admits(Node candidate) {
-    var asked = alive;
-    return asked == null
-        || ask(
+    var hook = alive;
+    return hook == null
+        || callDelegate(
             "AliveDelegate.notifyAlive",
             () -> {
-              asked.notifyAlive(candidate);
+              hook.notifyAlive(candidate);
               return true;
             },
             e -> {
@@ -102,14 +102,14 @@ final class GuardedHooks implements Hooks {
 
   @Override
   public List<byte[]> userBroadcasts(int overhead, int limit) {
-    var asked = delegate;
-    if (asked == null) {
+    var hook = delegate;
+    if (hook == null) {
       return List.of();
     }
     List<byte[]> broadcasts =
-        ask(
+        callDelegate(
             "Delegate.getBroadcasts",
-            () -> asked.getBroadcasts(overhead, limit),
+            () -> hook.getBroadcasts(overhead, limit),
             e -> {
               logs.gossip().log(Level.ERROR, "Delegate.getBroadcasts failed: " + e);
               return List.of();
@@ -136,12 +136,12 @@ final class GuardedHooks implements Hooks {
 
   @Override
   public byte @Nullable [] ackPayload() {
-    var asked = ping;
-    return asked == null
+    var hook = ping;
+    return hook == null
         ? null
-        : ask(
+        : callDelegate(
             "PingDelegate.ackPayload",
-            asked::ackPayload,
+            hook::ackPayload,
             e -> {
               logs.probe().log(Level.ERROR, "PingDelegate.ackPayload failed: " + e);
               return null;

@@ -86,8 +86,8 @@ public final class Measurements {
   }
 
   /** Replaces the observer; null: there is none any more. */
-  public void observe(@Nullable TrafficObserver wanted) {
-    observer.set(wanted);
+  public void observe(@Nullable TrafficObserver newObserver) {
+    observer.set(newObserver);
   }
 
   /** Whether there is an observer, so that callers can skip preparing its arguments. */
@@ -136,29 +136,29 @@ public final class Measurements {
 
   /** The request of a stream was sent, or a packet. */
   void sent(Kind kind, Address to, int bytes) {
-    tell(told -> told.sent(kind, named(to.nodeName()), to.socketAddress(), bytes));
+    notifyObserver(o -> o.sent(kind, emptyToNull(to.nodeName()), to.socketAddress(), bytes));
   }
 
   /** A stream with a readable request came in, or a packet. */
   void received(Kind kind, @Nullable String peer, InetSocketAddress from, long bytes) {
-    tell(told -> told.received(kind, named(peer), from, (int) Math.max(0, bytes)));
+    notifyObserver(o -> o.received(kind, emptyToNull(peer), from, (int) Math.max(0, bytes)));
   }
 
-  private static @Nullable String named(@Nullable String name) {
+  private static @Nullable String emptyToNull(@Nullable String name) {
     return name == null || name.isEmpty() ? null : name;
   }
 
   /** A probe is over. */
   void probed(ProbeTrace trace) {
-    tell(told -> told.probed(trace));
+    notifyObserver(o -> o.probed(trace));
   }
 
   /** An observer that throws harms nobody, and is not asked again. */
-  private void tell(Consumer<TrafficObserver> what) {
+  private void notifyObserver(Consumer<TrafficObserver> notification) {
     var current = observer.get();
     if (current != null) {
       Guard.callDelegate(
-          () -> what.accept(current),
+          () -> notification.accept(current),
           e -> {
             observer.compareAndSet(current, null); // there may be another one by now
             AsyncLog.write(() -> transportLog.warn("Traffic observer failed and was removed", e));

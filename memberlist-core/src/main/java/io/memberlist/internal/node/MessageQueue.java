@@ -13,23 +13,23 @@ import org.jspecify.annotations.Nullable;
 final class MessageQueue extends DeliveryQueue {
 
   private final Delegate delegate;
-  private final int limit;
-  private final long limitBytes;
+  private final int capacity;
+  private final long capacityBytes;
   private final Measurements measurements;
-  private final Condition room = lock.newCondition();
+  private final Condition notFull = lock.newCondition();
   private final ArrayDeque<byte[]> queue = new ArrayDeque<>();
   private long bytes;
 
   MessageQueue(
       NodeRuntime runtime,
       Delegate delegate,
-      int limit,
-      long limitBytes,
+      int capacity,
+      long capacityBytes,
       Measurements measurements) {
     super(runtime, runtime.logs().transport(), "The delegate failed to handle a user message");
     this.delegate = delegate;
-    this.limit = limit;
-    this.limitBytes = limitBytes;
+    this.capacity = capacity;
+    this.capacityBytes = capacityBytes;
     this.measurements = measurements;
   }
 
@@ -49,15 +49,15 @@ final class MessageQueue extends DeliveryQueue {
   }
 
   /** A message of a stream: waits for room; false if there was none within the limit. */
-  boolean offer(byte[] message, long limitNanos) throws InterruptedException {
+  boolean offer(byte[] message, long timeoutNanos) throws InterruptedException {
     lock.lockInterruptibly();
     try {
-      long left = limitNanos;
+      long remaining = timeoutNanos;
       while (!hasRoom(message.length)) {
-        if (left <= 0 || isClosed()) {
+        if (remaining <= 0 || isClosed()) {
           return false;
         }
-        left = room.awaitNanos(left);
+        remaining = notFull.awaitNanos(remaining);
       }
       enqueue(message);
       return true;
@@ -70,14 +70,14 @@ final class MessageQueue extends DeliveryQueue {
   double fill() {
     lock.lock();
     try {
-      return Math.max((double) queue.size() / limit, (double) bytes / limitBytes);
+      return Math.max((double) queue.size() / capacity, (double) bytes / capacityBytes);
     } finally {
       lock.unlock();
     }
   }
 
   private boolean hasRoom(int size) {
-    return queue.size() < limit && bytes + size <= limitBytes && !isClosed();
+    return queue.size() < capacity && bytes + size <= capacityBytes && !isClosed();
   }
 
   private void enqueue(byte[] message) {
@@ -91,7 +91,7 @@ final class MessageQueue extends DeliveryQueue {
     super.close();
     lock.lock();
     try {
-      room.signalAll();
+      notFull.signalAll();
     } finally {
       lock.unlock();
     }
@@ -115,7 +115,7 @@ final class MessageQueue extends DeliveryQueue {
       return null;
     }
     bytes -= message.length;
-    room.signalAll();
+    notFull.signalAll();
     return () -> delegate.notifyMsg(message);
   }
 }

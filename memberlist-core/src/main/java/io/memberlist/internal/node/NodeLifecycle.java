@@ -22,20 +22,20 @@ final class NodeLifecycle {
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.state");
 
   /** How long a shutdown waits for a start that has not bound its ports yet. */
-  private static final Duration UNBOUND_START = Duration.ofSeconds(5);
+  private static final Duration BIND_TIMEOUT = Duration.ofSeconds(5);
 
-  private final Session.Factory sessions;
+  private final Session.Factory sessionFactory;
   private final Measurements measurements;
   private final ReentrantLock lock = new ReentrantLock();
   private final AtomicLong starts = new AtomicLong();
   private volatile Config config;
   private volatile @Nullable Session current;
-  private volatile boolean stopWanted;
+  private volatile boolean stopRequested;
   private volatile @Nullable Failure failure;
 
-  NodeLifecycle(Config config, Session.Factory sessions) {
+  NodeLifecycle(Config config, Session.Factory sessionFactory) {
     this.config = config;
-    this.sessions = sessions;
+    this.sessionFactory = sessionFactory;
     measurements = new Measurements(config.metricsListener());
   }
 
@@ -45,42 +45,42 @@ final class NodeLifecycle {
       if (status() != Status.STOPPED) {
         throw new IllegalStateException("node \"" + config.name() + "\" is already running");
       }
-      release(current);
+      stopSession(current);
       failure = null;
-      stopWanted = false;
+      stopRequested = false;
       starts.incrementAndGet();
       var delegate = config.delegate();
       if (delegate != null) {
         delegate.beforeStart();
       }
-      var fresh = sessions.open(config, measurements, this::ended);
-      current = fresh;
-      startOrForget(fresh);
+      var session = sessionFactory.open(config, measurements, this::onSessionFailed);
+      current = session;
+      startSession(session);
     } finally {
       lock.unlock();
     }
   }
 
-  private void startOrForget(Session fresh) {
+  private void startSession(Session session) {
     boolean started = false;
     try {
-      if (stopWanted) { // since before the life could be seen
-        fresh.abortStart(abandoned());
+      if (stopRequested) { // since before the life could be seen
+        session.abortStart(startAborted());
       }
-      fresh.start();
+      session.start();
       started = true;
     } finally {
       if (!started) {
-        forget(fresh);
+        clearSession(session);
       }
     }
-    if (stopWanted) {
-      release(fresh);
-      throw abandoned();
+    if (stopRequested) {
+      stopSession(session);
+      throw startAborted();
     }
   }
 
-  private IllegalStateException abandoned() {
+  private IllegalStateException startAborted() {
     return new IllegalStateException("node \"" + config.name() + "\" was shut down while starting");
   }
 
@@ -91,17 +91,17 @@ final class NodeLifecycle {
           "shutdown waits for the protocol and cannot be called from AliveDelegate, getBroadcasts"
               + " or ackPayload");
     }
-    stopWanted = true; // for a start in progress, which may hold the lock for as long as it likes
+    stopRequested = true; // for a start in progress, which may hold the lock for as long as it likes
     session = current;
     if (session != null) {
-      session.abortStart(abandoned());
+      session.abortStart(startAborted());
     }
     if (!lockForShutdown(session)) {
       return;
     }
     try {
-      if (current == session || stopWanted) {
-        release(current);
+      if (current == session || stopRequested) {
+        stopSession(current);
       }
     } finally {
       lock.unlock();
@@ -115,7 +115,7 @@ final class NodeLifecycle {
   private boolean lockForShutdown(@Nullable Session session) {
     if (session == null) {
       return Guard.awaitUninterruptibly(
-          UNBOUND_START, left -> lock.tryLock(left, TimeUnit.NANOSECONDS));
+          BIND_TIMEOUT, remaining -> lock.tryLock(remaining, TimeUnit.NANOSECONDS));
     }
     if (session.ownsCurrentThread()) {
       return lock.tryLock();
@@ -124,18 +124,18 @@ final class NodeLifecycle {
     return true;
   }
 
-  private void release(@Nullable Session session) {
+  private void stopSession(@Nullable Session session) {
     if (session != null) {
       session.shutdown();
       keepName(session.localNode().config().name());
-      forget(session);
+      clearSession(session);
     }
   }
 
-  private void forget(Session session) {
-    var why = session.failure();
-    if (why != null) {
-      failure = why;
+  private void clearSession(Session session) {
+    var cause = session.failure();
+    if (cause != null) {
+      failure = cause;
     }
     current = null;
   }
@@ -148,20 +148,20 @@ final class NodeLifecycle {
   }
 
   /** The life has ended by itself: everything of it is closed, and the application told. */
-  private void ended(Session session, Throwable why) {
+  private void onSessionFailed(Session session, Throwable cause) {
     lock.lock();
     try {
       if (current != session) {
         return; // the application knows: its start has failed, or it has closed the node itself
       }
-      release(session);
+      stopSession(session);
     } finally {
       lock.unlock();
     }
     var events = session.localNode().config().events();
     if (events != null) {
       Guard.run(
-          () -> events.notifyFailure(why),
+          () -> events.notifyFailure(cause),
           e -> log.error("A delegate failed to handle an event", e));
     }
   }
@@ -206,8 +206,8 @@ final class NodeLifecycle {
   /** Why the last life has ended by itself; null if it has not. */
   @Nullable Failure failure() {
     var session = current;
-    var present = session == null ? null : session.failure();
-    return present == null ? failure : present;
+    var sessionFailure = session == null ? null : session.failure();
+    return sessionFailure == null ? failure : sessionFailure;
   }
 
   /** What is wrong with the present life; after the last one, that it has ended by itself. */
@@ -216,11 +216,11 @@ final class NodeLifecycle {
     if (session != null) {
       return session.problems();
     }
-    var end = failure();
-    return end == null
+    var lastFailure = failure();
+    return lastFailure == null
         ? List.of()
         : List.of(
-            new Problem(Code.ENDED, "The node stopped unexpectedly: " + end.cause(), end.since()));
+            new Problem(Code.ENDED, "The node stopped unexpectedly: " + lastFailure.cause(), lastFailure.since()));
   }
 
   /** Of the present life, or of the next one. */

@@ -23,7 +23,7 @@ import java.net.InetSocketAddress;
 final class PacketReceiver {
 
   /** What a queued message takes besides its variable parts, roughly. */
-  private static final int MESSAGE_BYTES = 96;
+  private static final int MESSAGE_OVERHEAD_BYTES = 96;
 
   private final LocalNode localNode;
   private final NodeRuntime runtime;
@@ -42,7 +42,7 @@ final class PacketReceiver {
 
   /** Takes a packet; the buffer belongs to the caller again afterwards. */
   void receive(byte[] buffer, int offset, int length, NodeAddress source, long receivedNanos) {
-    decode(buffer, offset, length, new Packet(buffer, offset, length, source, receivedNanos));
+    decode(buffer, offset, length, new Dispatcher(buffer, offset, length, source, receivedNanos));
   }
 
   private void decode(byte[] buffer, int offset, int length, PacketDecoder.Sink sink) {
@@ -84,7 +84,7 @@ final class PacketReceiver {
   }
 
   /** Takes the messages of one packet. */
-  private final class Packet implements PacketDecoder.Sink {
+  private final class Dispatcher implements PacketDecoder.Sink {
     private final byte[] bytes;
     private final int offset;
     private final int length;
@@ -92,7 +92,7 @@ final class PacketReceiver {
     private final long receivedNanos;
     private boolean observed;
 
-    private Packet(byte[] bytes, int offset, int length, NodeAddress source, long receivedNanos) {
+    private Dispatcher(byte[] bytes, int offset, int length, NodeAddress source, long receivedNanos) {
       this.bytes = bytes;
       this.offset = offset;
       this.length = length;
@@ -115,23 +115,23 @@ final class PacketReceiver {
       if (message instanceof Alive alive) {
         int meta = alive.meta() == null ? 0 : alive.meta().length;
         int size = alive.node().length() + alive.address().ip().length + meta;
-        enter(alive, TaskPriority.HIGH, size + alive.versions().length, "alive");
+        submit(alive, TaskPriority.HIGH, size + alive.versions().length, "alive");
       } else if (message instanceof Suspect suspect) {
         int size = suspect.node().length() + suspect.from().length();
-        enter(suspect, TaskPriority.LOW, size, "suspect");
+        submit(suspect, TaskPriority.LOW, size, "suspect");
       } else if (message instanceof Dead dead) {
-        enter(dead, TaskPriority.LOW, dead.node().length() + dead.from().length(), "dead");
+        submit(dead, TaskPriority.LOW, dead.node().length() + dead.from().length(), "dead");
       } else if (message instanceof User user) {
         deliver(user.payload());
       } else {
-        enter(message, TaskPriority.BLOCKING, 0, "probe");
+        submit(message, TaskPriority.BLOCKING, 0, "probe");
       }
     }
 
-    private void enter(Message message, TaskPriority priority, int size, String type) {
+    private void submit(Message message, TaskPriority priority, int size, String type) {
       NodeRuntime.ProtocolTask task =
           (protocol, now) -> protocol.onMessage(message, source, receivedNanos, now);
-      if (!runtime.submit(task, priority, MESSAGE_BYTES + size)) {
+      if (!runtime.submit(task, priority, MESSAGE_OVERHEAD_BYTES + size)) {
         measurements.count(Metric.PACKETS_DROPPED_QUEUE_FULL);
         warn("Queue full, dropped " + type + " message from " + LogText.of(from()));
       }

@@ -34,7 +34,7 @@ public interface Session {
   void start();
 
   /** The node is to be shut down, perhaps while {@link #start()} waits for the application. */
-  void abortStart(RuntimeException why);
+  void abortStart(RuntimeException cause);
 
   /** Ends everything, within a few seconds whatever the application does. */
   void shutdown();

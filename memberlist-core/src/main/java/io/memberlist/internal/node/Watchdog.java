@@ -22,40 +22,40 @@ import org.jspecify.annotations.Nullable;
 public final class Watchdog {
 
   /** Shorter stalls are normal on a busy machine or during a burst of gossip. */
-  private static final Duration STALLED = Duration.ofSeconds(3);
+  private static final Duration STALL_THRESHOLD = Duration.ofSeconds(3);
 
-  private static final Duration BLOCKED = Duration.ofSeconds(10);
+  private static final Duration BLOCKED_THRESHOLD = Duration.ofSeconds(10);
 
   /** Packets that were lost longer ago are no problem any more. */
-  private static final Duration LOSS = Duration.ofMinutes(1);
+  private static final Duration LOSS_WINDOW = Duration.ofMinutes(1);
 
-  private final Activity core;
-  private final DoubleSupplier packets;
+  private final Activity protocolThread;
+  private final DoubleSupplier inboxFill;
   private final DeliveryQueue callbacks;
   private final @Nullable DeliveryQueue messages;
   private final LongSupplier droppedPackets;
   private final NodeRuntime runtime;
   private final RateLimitedLog log;
-  private final Map<String, Long> filling = new HashMap<>();
+  private final Map<String, Long> halfFullSince = new HashMap<>();
   private final Set<Code> logged = EnumSet.noneOf(Code.class);
-  private final Loss loss = new Loss();
+  private final PacketLoss loss = new PacketLoss();
 
   /**
    * Finds nothing yet.
    *
-   * @param core the present turn of the core
+   * @param protocolThread the present turn of the core
    * @param packets how full the queue of packets is, from 0 to 1
    * @param droppedPackets how many packets the system has dropped so far
    */
   public Watchdog(
-      Activity core,
-      DoubleSupplier packets,
+      Activity protocolThread,
+      DoubleSupplier inboxFill,
       DeliveryQueue callbacks,
       @Nullable DeliveryQueue messages,
       LongSupplier droppedPackets,
       NodeRuntime runtime) {
-    this.core = core;
-    this.packets = packets;
+    this.protocolThread = protocolThread;
+    this.inboxFill = inboxFill;
     this.callbacks = callbacks;
     this.messages = messages;
     this.droppedPackets = droppedPackets;
@@ -73,54 +73,54 @@ public final class Watchdog {
 
   /** Logs what is new; not while {@link #problems} would have to wait for a slow log. */
   public void tick() {
-    news().forEach(problem -> log.log(Level.WARN, problem.text()));
+    newProblems().forEach(problem -> log.log(Level.WARN, problem.text()));
   }
 
-  private synchronized List<Problem> news() {
+  private synchronized List<Problem> newProblems() {
     var found = problems(runtime.nanoTime());
-    var news = found.stream().filter(problem -> !logged.contains(problem.code())).toList();
+    var newProblems = found.stream().filter(problem -> !logged.contains(problem.code())).toList();
     logged.clear();
     found.forEach(problem -> logged.add(problem.code()));
-    return news;
+    return newProblems;
   }
 
   /** Whether the core has been at its present turn for too long; cheap. */
   public boolean coreStalled(long now) {
-    return core.nanos(now) > STALLED.toNanos();
+    return protocolThread.elapsedNanos(now) > STALL_THRESHOLD.toNanos();
   }
 
   /** Whether the last {@link #tick} found nothing, and no work is going on that might get stuck. */
   public synchronized boolean allIdle() {
     return logged.isEmpty()
-        && filling.isEmpty()
-        && !core.goesOn()
+        && halfFullSince.isEmpty()
+        && !protocolThread.isRunning()
         && isIdle(callbacks)
         && (messages == null || isIdle(messages));
   }
 
   private static boolean isIdle(DeliveryQueue queue) {
-    return queue.size() == 0 && !queue.activity().goesOn();
+    return queue.size() == 0 && !queue.activity().isRunning();
   }
 
   /** Everything that is wrong at that moment. */
   public synchronized List<Problem> problems(long now) {
     var found = new ArrayList<Problem>();
-    long stalled = core.nanos(now);
-    if (stalled > STALLED.toNanos()) {
+    long stalledNanos = protocolThread.elapsedNanos(now);
+    if (stalledNanos > STALL_THRESHOLD.toNanos()) {
       var text =
           "The protocol thread has been stalled for "
-              + seconds(stalled)
-              + core.where()
+              + seconds(stalledNanos)
+              + protocolThread.location()
               + "; the others will declare this node dead";
-      found.add(problem(Code.PROTOCOL_STALLED, text, now - stalled));
+      found.add(problem(Code.PROTOCOL_STALLED, text, now - stalledNanos));
     }
-    blocked("An event delegate", callbacks.activity(), callbacks.size(), now, found);
-    filling("events for the application", callbacks.fill(), now, found);
+    checkBlocked("An event delegate", callbacks.activity(), callbacks.size(), now, found);
+    checkFill("events for the application", callbacks.fill(), now, found);
     if (messages != null) {
-      blocked("Delegate.notifyMsg", messages.activity(), messages.size(), now, found);
-      filling("messages for the application", messages.fill(), now, found);
+      checkBlocked("Delegate.notifyMsg", messages.activity(), messages.size(), now, found);
+      checkFill("messages for the application", messages.fill(), now, found);
     }
-    filling("packets for the protocol", packets.getAsDouble(), now, found);
+    checkFill("packets for the protocol", inboxFill.getAsDouble(), now, found);
     if (loss.isRecent(now)) {
       var text =
           "The system has dropped "
@@ -132,29 +132,29 @@ public final class Watchdog {
     return found;
   }
 
-  private void blocked(String who, Activity call, int waiting, long now, List<Problem> found) {
-    long blocked = call.nanos(now);
-    if (blocked > BLOCKED.toNanos()) {
+  private void checkBlocked(String delegateName, Activity call, int queued, long now, List<Problem> found) {
+    long blockedNanos = call.elapsedNanos(now);
+    if (blockedNanos > BLOCKED_THRESHOLD.toNanos()) {
       var text =
-          who
+          delegateName
               + " has not returned for "
-              + seconds(blocked)
-              + call.where()
-              + (waiting == 0 ? "" : "; waiting behind it: " + waiting);
-      found.add(problem(Code.CALLBACK_BLOCKED, text, now - blocked));
+              + seconds(blockedNanos)
+              + call.location()
+              + (queued == 0 ? "" : "; waiting behind it: " + queued);
+      found.add(problem(Code.CALLBACK_BLOCKED, text, now - blockedNanos));
     }
   }
 
-  private void filling(String what, double fill, long now, List<Problem> found) {
+  private void checkFill(String queueName, double fill, long now, List<Problem> found) {
     if (fill <= 0.5) {
-      filling.remove(what);
+      halfFullSince.remove(queueName);
       return;
     }
-    long since = filling.computeIfAbsent(what, begin -> now);
-    if (now - since > STALLED.toNanos()) {
+    long since = halfFullSince.computeIfAbsent(queueName, begin -> now);
+    if (now - since > STALL_THRESHOLD.toNanos()) {
       var text =
           "The queue of "
-              + what
+              + queueName
               + " is "
               + Math.round(100 * fill)
               + "% full; anything that does not fit is dropped";
@@ -171,41 +171,41 @@ public final class Watchdog {
   }
 
   /** The packets that were lost one soon after the other. */
-  private static final class Loss {
-    private long seen;
+  private static final class PacketLoss {
+    private long total;
     private long packets;
     private long begin;
     private long last;
 
     private void update(long dropped, long now) {
-      long more = dropped - seen;
-      seen = dropped;
-      if (more > 0) {
-        boolean goesOn = isRecent(now);
-        begin = goesOn ? begin : now;
-        packets = goesOn ? packets + more : more;
+      long delta = dropped - total;
+      total = dropped;
+      if (delta > 0) {
+        boolean continued = isRecent(now);
+        begin = continued ? begin : now;
+        packets = continued ? packets + delta : delta;
         last = now;
       }
     }
 
     private boolean isRecent(long now) {
-      return packets > 0 && now - last <= LOSS.toNanos();
+      return packets > 0 && now - last <= LOSS_WINDOW.toNanos();
     }
   }
 
   /** How long a thread has been at one piece of work, and where it is. */
   public static final class Activity {
 
-    private static final List<String> NOT_OF_THE_APPLICATION =
+    private static final List<String> LIBRARY_PACKAGES =
         List.of("java.", "javax.", "jdk.", "sun.", "io.memberlist.");
 
     private volatile @Nullable Thread thread;
-    private volatile long begun;
+    private volatile long startNanos;
 
     /** Work begins on this thread; nothing happens if it goes on. */
     public void begin() {
       if (thread == null) {
-        begun = System.nanoTime();
+        startNanos = System.nanoTime();
         thread = Thread.currentThread();
       }
     }
@@ -215,21 +215,21 @@ public final class Watchdog {
       thread = null;
     }
 
-    private boolean goesOn() {
+    private boolean isRunning() {
       return thread != null;
     }
 
     /** How long it has lasted at that moment; 0 if nothing goes on. */
-    long nanos(long now) {
-      return thread == null ? 0 : Math.max(0, now - begun);
+    long elapsedNanos(long now) {
+      return thread == null ? 0 : Math.max(0, now - startNanos);
     }
 
     /** Such as {@code , in com.example.Orders.notifyJoin (line 42)}; empty if it is not known. */
-    String where() {
+    String location() {
       var busy = thread;
       if (busy != null) {
         for (var frame : busy.getStackTrace()) {
-          if (NOT_OF_THE_APPLICATION.stream().noneMatch(frame.getClassName()::startsWith)) {
+          if (LIBRARY_PACKAGES.stream().noneMatch(frame.getClassName()::startsWith)) {
             return ", in "
                 + frame.getClassName()
                 + "."
