@@ -47,7 +47,9 @@ public final class ClusterBroadcast {
     default void dropped(long count) {}
   }
 
-  /** Most messages in the queue of a small cluster; without a bound an isolated node fills up. */
+  /**
+   * The queue's bound in a small cluster. Without one, the queue of an isolated node would grow.
+   */
   private static final int MIN_QUEUE_DEPTH = 1024;
 
   private final ClusterBroadcastOptions options;
@@ -145,7 +147,7 @@ public final class ClusterBroadcast {
 
     @Override
     public void finished() {
-      // nobody waits for it
+      // no caller waits for the end of a broadcast
     }
   }
 }

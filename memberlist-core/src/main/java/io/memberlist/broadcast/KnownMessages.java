@@ -7,10 +7,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Which messages were there before, by 128 bits of a hash, the one longest not seen first.
- * Thread-safe.
+ * Remembers recent messages by a 128-bit hash, to detect duplicates. Thread-safe.
  *
- * <p>Seeing a message again renews it: what still goes round must not be taken for new.
+ * <p>Seeing a message again renews its entry, so that one that is still being gossiped is never
+ * mistaken for new.
  */
 final class KnownMessages {
 
@@ -21,19 +21,19 @@ final class KnownMessages {
   private final Map<Hash, Long> lastSeen = new LinkedHashMap<>();
 
   /**
-   * Remembers nothing yet.
+   * Creates an empty set.
    *
-   * @param capacity messages; the one longest not seen makes room
-   * @param windowNanos since a message was last seen, after which it is forgotten
+   * @param capacity the number of messages above which the least recently seen is evicted
+   * @param windowNanos how long a message is remembered after it was last seen
    */
   KnownMessages(int capacity, long windowNanos) {
     this.capacity = capacity;
     this.windowNanos = windowNanos;
   }
 
-  /** Remembers a message; true if it was not known. */
+  /** Remembers a message, and returns whether it is new. */
   boolean add(byte[] message, long now) {
-    var hash = hash(message); // outside the lock: it is the expensive part
+    var hash = hash(message); // hashing is the expensive part, so it stays outside the lock
     synchronized (this) {
       evictExpired(now);
       boolean isNew = lastSeen.remove(hash) == null;

@@ -10,14 +10,15 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Broadcasts in the order of how often they were sent. Each is sent a limited number of times, so
- * that gossip ends. Thread-safe.
+ * A queue of broadcasts that sends each a limited number of times, so that gossip comes to an end.
+ * Thread-safe.
  *
- * <p>Fresh messages go first, among equally fresh ones the longest, among those the newest.
+ * <p>The broadcast with the fewest transmissions is sent first. Ties go to the longest, and then to
+ * the newest.
  */
 public final class TransmitLimitedQueue {
 
-  /** A broadcast at its place in the order of sending; not to be changed while it is there. */
+  /** A queued broadcast. It must not change while it is in the sorted list. */
   private static final class Item implements Comparable<Item> {
     private final Broadcast broadcast;
     private final int length;
@@ -30,7 +31,7 @@ public final class TransmitLimitedQueue {
       this.id = id;
     }
 
-    /** Greater is who is sent sooner. */
+    /** Orders items so that the greatest is sent first. */
     @Override
     public int compareTo(Item other) {
       if (transmits != other.transmits) {
@@ -41,7 +42,10 @@ public final class TransmitLimitedQueue {
           : Long.compare(id, other.id);
     }
 
-    /** Sooner than all that were sent equally often and have at most that length. */
+    /**
+     * Returns a key that sorts just above all items with as many transmissions and at most that
+     * length.
+     */
     private Item searchKey(int maxLength) {
       var item = new Item(broadcast, maxLength, Long.MAX_VALUE);
       item.transmits = transmits;
@@ -51,7 +55,9 @@ public final class TransmitLimitedQueue {
 
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** Sorted. The next to be sent is the last, since that end of a list is cheap to change. */
+  /**
+   * The items are sorted with the next to send last, because that end of a list is cheap to change.
+   */
   private final List<Item> items = new ArrayList<>();
 
   private final Map<String, Item> named = new HashMap<>();
@@ -59,7 +65,7 @@ public final class TransmitLimitedQueue {
   private final IntSupplier numNodes;
   private final IntSupplier maxDepth;
 
-  /** Read without the lock, since a node asks with every message and its queue is mostly empty. */
+  /** This size is read without the lock, because the node checks it for every packet it sends. */
   private volatile int queued;
 
   private long lastId;
@@ -68,21 +74,23 @@ public final class TransmitLimitedQueue {
   private @Nullable Runnable listener;
 
   /**
-   * A queue of any depth.
+   * Creates an unbounded queue.
    *
-   * @param retransmitMult how often each is sent, for every decimal digit of the cluster's size
-   * @param numNodes size of the cluster, asked at each use
+   * @param retransmitMult how many times a broadcast is sent for each decimal digit of the cluster
+   *     size
+   * @param numNodes supplies the current cluster size
    */
   public TransmitLimitedQueue(int retransmitMult, IntSupplier numNodes) {
     this(retransmitMult, numNodes, () -> Integer.MAX_VALUE);
   }
 
   /**
-   * A queue that never holds more than {@code maxDepth}: the last in order is dropped first.
+   * Creates a bounded queue. When it is full, the broadcast that would be sent last is dropped.
    *
-   * @param retransmitMult how often each is sent, for every decimal digit of the cluster's size
-   * @param numNodes size of the cluster, asked at each use
-   * @param maxDepth most broadcasts, asked at each submission
+   * @param retransmitMult how many times a broadcast is sent for each decimal digit of the cluster
+   *     size
+   * @param numNodes supplies the current cluster size
+   * @param maxDepth supplies the bound each time a broadcast is queued
    */
   public TransmitLimitedQueue(int retransmitMult, IntSupplier numNodes, IntSupplier maxDepth) {
     this.retransmitMult = retransmitMult;
@@ -90,7 +98,7 @@ public final class TransmitLimitedQueue {
     this.maxDepth = maxDepth;
   }
 
-  /** Adds a broadcast; what it replaces is finished. */
+  /** Adds a broadcast, and finishes those that it invalidates. */
   public void queueBroadcast(Broadcast broadcast) {
     Runnable listenerToRun;
     lock.lock();
@@ -138,10 +146,10 @@ public final class TransmitLimitedQueue {
   }
 
   /**
-   * Messages to send now, each counted as transmitted once.
+   * Returns the messages to send now, and counts one transmission for each.
    *
-   * @param overhead bytes that each message costs besides its own
-   * @param limit the sum of (length + {@code overhead}) does not exceed it
+   * @param overhead the bytes that each message takes in addition to its length
+   * @param limit the maximum size of all messages together, including their overhead
    */
   public List<byte[]> getBroadcasts(int overhead, int limit) {
     if (numQueued() == 0) {
@@ -168,11 +176,12 @@ public final class TransmitLimitedQueue {
         insert(item);
       }
     }
-    finished.forEach(item -> item.broadcast.finished()); // may well queue something
+    finished.forEach(
+        item -> item.broadcast.finished()); // last, because the callback may queue a broadcast
     return messages;
   }
 
-  /** Takes out what fits, in order, each the next that fits what is left. */
+  /** Removes items in send order, skipping those too large for the remaining space. */
   private List<Item> take(int overhead, int limit) {
     var taken = new ArrayList<Item>();
     int remaining = limit - overhead;
@@ -192,13 +201,13 @@ public final class TransmitLimitedQueue {
     items.add(position(item), item);
   }
 
-  /** Where an item is or belongs. */
+  /** Returns the index of the item, or the index at which to insert it. */
   private int position(Item item) {
     int found = Collections.binarySearch(items, item);
     return found < 0 ? -found - 1 : found;
   }
 
-  /** How often each broadcast is sent, at the present size of the cluster. */
+  /** Returns how many times each broadcast is sent at the current cluster size. */
   public int transmitLimit() {
     int digits = 0;
     for (int nodes = numNodes.getAsInt(); nodes > 0; nodes /= 10) {
@@ -207,7 +216,7 @@ public final class TransmitLimitedQueue {
     return retransmitMult * digits;
   }
 
-  /** Number of broadcasts waiting. */
+  /** Returns the number of queued broadcasts. */
   public int numQueued() {
     if (!lock.isLocked()) {
       return queued;
@@ -221,7 +230,7 @@ public final class TransmitLimitedQueue {
     }
   }
 
-  /** How often the broadcast that was sent most was sent so far; 0 if none waits. */
+  /** Returns the highest transmission count of any queued broadcast, or 0 if the queue is empty. */
   public int mostSent() {
     lock.lock();
     try {
@@ -231,7 +240,7 @@ public final class TransmitLimitedQueue {
     }
   }
 
-  /** Sum of the lengths of all waiting messages. */
+  /** Returns the total length of the queued messages. */
   public long queuedBytes() {
     lock.lock();
     try {
@@ -241,7 +250,7 @@ public final class TransmitLimitedQueue {
     }
   }
 
-  /** Number of broadcasts pushed out because the queue was at its maximum depth. */
+  /** Returns the number of broadcasts dropped because the queue was full. */
   public long dropped() {
     lock.lock();
     try {
@@ -251,7 +260,7 @@ public final class TransmitLimitedQueue {
     }
   }
 
-  /** Finishes and removes the named broadcast; nothing happens if there is none. */
+  /** Finishes and removes the broadcast with that name, if there is one. */
   public void remove(String name) {
     lock.lock();
     try {
@@ -261,7 +270,7 @@ public final class TransmitLimitedQueue {
     }
   }
 
-  /** Finishes and removes all. */
+  /** Finishes and removes all broadcasts. */
   public void reset() {
     lock.lock();
     try {
@@ -273,7 +282,7 @@ public final class TransmitLimitedQueue {
     }
   }
 
-  /** Keeps at most {@code maxRetain}, finishing the last in order. */
+  /** Keeps the {@code maxRetain} broadcasts that would be sent first, and finishes the rest. */
   public void prune(int maxRetain) {
     lock.lock();
     try {
@@ -286,8 +295,8 @@ public final class TransmitLimitedQueue {
   }
 
   /**
-   * Runs after each submission, on the submitting thread and outside the lock, so that a sender can
-   * wake up; replaces an earlier one.
+   * Sets the listener that runs whenever a broadcast is queued, replacing any earlier one. It runs
+   * on the queuing thread, outside the lock, and lets an idle sender wake up.
    */
   public void onQueued(Runnable newListener) {
     lock.lock();

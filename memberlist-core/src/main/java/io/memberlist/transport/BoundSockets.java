@@ -14,12 +14,12 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The sockets of a transport: one pair per bind address, all on one port. */
+/** Holds a TCP and a UDP socket for each bind address, all on the same port. */
 final class BoundSockets implements Closeable {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.transport");
 
-  /** The packet port that belongs to a free stream port may be taken. */
+  /** Binding to any free port is retried, because a free TCP port may be taken for UDP. */
   private static final int ATTEMPTS_FOR_ANY_PORT = 10;
 
   private static final int RECEIVE_BUFFER_BYTES = 2_097_152;
@@ -34,10 +34,10 @@ final class BoundSockets implements Closeable {
   }
 
   /**
-   * Binds everything, or nothing.
+   * Binds all sockets, or none of them.
    *
    * @param addresses IP literals, at least one
-   * @param port 0 for any that is free for streams and packets
+   * @param port the port, or 0 for any that is free for both TCP and UDP
    * @throws TransportBindException for the first socket that could not be bound
    */
   static BoundSockets bind(List<String> addresses, int port, Opener opener) {
@@ -91,7 +91,7 @@ final class BoundSockets implements Closeable {
     return port;
   }
 
-  /** Ends blocked receives and accepts. */
+  /** Closes all sockets, which wakes the threads that are blocked on them. */
   @Override
   public void close() {
     streams.forEach(BoundSockets::closeQuietly);
@@ -125,7 +125,9 @@ final class BoundSockets implements Closeable {
       }
     }
 
-    /** Halves the size until the system accepts it; it may also silently give less. */
+    /**
+     * Halves the requested size until the system accepts it. The system may silently grant less.
+     */
     private static void enlargeReceiveBuffer(DatagramSocket socket) throws SocketException {
       for (int size = RECEIVE_BUFFER_BYTES; ; size /= 2) {
         try {

@@ -45,7 +45,7 @@ public final class MockNetwork {
     return transport;
   }
 
-  /** By name if there is one, else by address. */
+  /** Finds the transport by node name if the address has one, and otherwise by port. */
   MockTransport route(Address to) throws IOException {
     var name = to.nodeName();
     var transport = name == null || name.isEmpty() ? findByAddress(to) : byName.get(name);

@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One end of a stream in memory. Both ends share a lock; each holds what has arrived for it. */
+/** One end of an in-memory stream. Both ends share a lock, and each buffers its own input. */
 final class MockStream implements StreamConnection {
 
   private static final int CAPACITY = 65_536;
@@ -23,7 +23,7 @@ final class MockStream implements StreamConnection {
   private boolean closed;
   private @Nullable Long deadlineNanos;
 
-  /** Makes both ends; the other one is the {@link #peer}. */
+  /** Creates both ends. {@link #peer} returns the other one. */
   MockStream(InetSocketAddress local, InetSocketAddress remote) {
     lock = this;
     remoteAddress = remote;
@@ -93,7 +93,7 @@ final class MockStream implements StreamConnection {
     return count;
   }
 
-  /** Waits until there is room for some of it. */
+  /** Waits for room in the peer's buffer, and returns the number of bytes written. */
   private int writeSome(byte[] source, int offset, int length) throws IOException {
     remainingNanos();
     while (peer.received.length == CAPACITY && !peer.closed && !closed) {
@@ -147,7 +147,7 @@ final class MockStream implements StreamConnection {
     }
   }
 
-  /** The other end still reads what was written. */
+  /** Closes this end. The peer can still read what was written before. */
   @Override
   public void close() {
     synchronized (lock) {

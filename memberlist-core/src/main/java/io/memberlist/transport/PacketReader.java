@@ -19,10 +19,10 @@ final class PacketReader {
   private static final int BUFFER_BYTES = 65_536;
   private static final long MINUTE_NANOS = 60_000_000_000L;
 
-  /** Less than any receive buffer holds. */
+  /** Every receive buffer holds more than this, so less traffic cannot have overflowed it. */
   private static final int SAFE_BYTES = 64 * 1024;
 
-  /** The most that the kernel charges a packet beyond its payload, with usual network drivers. */
+  /** With common network drivers, the kernel charges a packet at most this beyond its payload. */
   private static final int PACKET_OVERHEAD = 2048;
 
   private final DatagramSocket socket;
@@ -65,8 +65,9 @@ final class PacketReader {
   }
 
   /**
-   * Packets that found the receive buffer full. The kernel's table lists every socket of the host,
-   * so it is not read while the buffer is empty and too little has arrived to have filled it.
+   * Returns the number of packets that found the receive buffer full. The kernel's table lists
+   * every socket of the host, so it is not read if the buffer is empty and too little has arrived
+   * to have filled it.
    */
   synchronized long dropped() {
     boolean empty = blockedInReceive;
@@ -76,7 +77,7 @@ final class PacketReader {
     return dropped;
   }
 
-  /** Health checks send these, so they are logged once a minute, and are no error. */
+  /** Logs an empty packet at most once a minute. Health checks send them, so they are no error. */
   private void skipEmpty(InetSocketAddress from, long now) {
     statistics.count(Metric.PACKETS_DROPPED_DECODE, 1);
     if (now - lastLoggedNanos < MINUTE_NANOS) {
@@ -89,7 +90,9 @@ final class PacketReader {
             log.info(
                 "Ignored an empty packet from {} (a health check?){}",
                 IpAddress.text(from.getAddress(), from.getPort()),
-                suppressedBefore == 0 ? "" : "; " + suppressedBefore + " before it were not logged"));
+                suppressedBefore == 0
+                    ? ""
+                    : "; " + suppressedBefore + " before it were not logged"));
     suppressed = 0;
     lastLoggedNanos = now;
   }

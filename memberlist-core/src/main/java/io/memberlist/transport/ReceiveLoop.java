@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Receives packets, or accepts streams, until the transport stops. After a failure it pauses: 5 ms,
- * doubling up to 1 s.
+ * Receives packets, or accepts streams, until the transport stops. After a failure it backs off for
+ * 5 ms, doubling up to 1 s.
  */
 final class ReceiveLoop implements Runnable {
 
@@ -23,7 +23,7 @@ final class ReceiveLoop implements Runnable {
     void run() throws IOException;
   }
 
-  /** Lets time pass, or less of it once the transport stops. */
+  /** Sleeps for the given time, or until the transport stops. */
   @FunctionalInterface
   interface Pause {
     void nanos(long nanos) throws InterruptedException;
@@ -35,7 +35,7 @@ final class ReceiveLoop implements Runnable {
   private final Pause pause;
   private long backoffNanos = MIN_BACKOFF_NANOS;
 
-  /** What the step does is for the log: {@code "receive packets"}. */
+  /** Creates a loop whose description, such as {@code "receive packets"}, appears in the log. */
   ReceiveLoop(String description, Step step, BooleanSupplier stopped, Pause pause) {
     this.description = description;
     this.step = step;
@@ -45,10 +45,11 @@ final class ReceiveLoop implements Runnable {
 
   @Override
   public void run() {
-    Guard.repeat(this::runOnce, e -> AsyncLog.write(() -> log.error("Could not {}", description, e)));
+    Guard.repeat(
+        this::runOnce, e -> AsyncLog.write(() -> log.error("Could not {}", description, e)));
   }
 
-  /** False if there will not be another one. */
+  /** Runs the step once, and returns false if the transport has stopped. */
   private boolean runOnce() {
     if (stopped.getAsBoolean()) {
       return false;
@@ -65,14 +66,13 @@ final class ReceiveLoop implements Runnable {
     return true;
   }
 
-  /** An interrupt ends the pause and nothing else: it is a listener's, left behind. */
   private void backOff() {
     long nanos = backoffNanos;
     backoffNanos = Math.min(2 * nanos, MAX_BACKOFF_NANOS);
     try {
       pause.nanos(nanos);
     } catch (InterruptedException e) {
-      // who wants the loop to end says so otherwise
+      // a listener left this interrupt behind; only stopping the transport ends the loop
     }
   }
 }

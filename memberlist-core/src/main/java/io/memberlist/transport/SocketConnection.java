@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A TCP stream. Reads keep the deadline exactly; a write is refused once it is over, but not cut
- * short.
+ * A TCP stream. A read ends at the deadline. A write is refused after the deadline, but one in
+ * progress is not interrupted.
  */
 final class SocketConnection implements StreamConnection {
 
@@ -57,7 +57,7 @@ final class SocketConnection implements StreamConnection {
     socket.close();
   }
 
-  /** Milliseconds left, rounded up; 0 if there is no deadline. */
+  /** Returns the time left, rounded up, or 0 without a deadline. Throws if none is left. */
   private int remainingMillis() throws SocketTimeoutException {
     if (!hasDeadline) {
       return 0;

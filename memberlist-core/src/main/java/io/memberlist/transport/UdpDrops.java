@@ -12,8 +12,8 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * How many packets Linux has dropped since a socket's receive buffer was full. Other systems do not
- * tell it for single sockets.
+ * Reads how many packets Linux has dropped because a socket's receive buffer was full. Other
+ * systems do not report this for a single socket.
  */
 final class UdpDrops {
 
@@ -23,20 +23,23 @@ final class UdpDrops {
 
   private UdpDrops() {}
 
-  /** The last column of the socket's line; 0 if there is none. */
+  /** Returns the socket's count of dropped packets, or 0 if it is unknown. */
   static long of(InetAddress address, int port) {
     long drops = 0;
     for (var table : TABLES) {
       try (var lines = Files.lines(table)) {
         drops += lines.skip(1).mapToLong(line -> of(address, port, line)).sum();
       } catch (IOException | RuntimeException e) {
-        // another system, or no permission
+        // this is not Linux, or the table is not readable
       }
     }
     return drops;
   }
 
-  /** Such as {@code 42: 0100007F:1F0A 00000000:0000 07 … 0}. */
+  /**
+   * Returns the last column of a line such as {@code 42: 0100007F:1F0A 00000000:0000 07 … 0}, or 0
+   * if the line describes another socket.
+   */
   static long of(InetAddress address, int port, String line) {
     var columns = line.trim().split(" +");
     var local = columns[ADDRESS_COLUMN].split(":");
@@ -46,13 +49,15 @@ final class UdpDrops {
     return matches ? Long.parseLong(columns[columns.length - 1]) : 0;
   }
 
-  /** A socket for all addresses is one of IPv6, whichever family was asked for. */
+  /**
+   * Treats all wildcard addresses as equal, because Java binds an IPv6 socket for either family.
+   */
   private static boolean sameIp(byte[] one, byte[] other) {
     return Arrays.equals(one, other)
         || IpAddress.isUnspecified(one) && IpAddress.isUnspecified(other);
   }
 
-  /** The kernel writes words of 4 bytes as numbers of this machine. */
+  /** Parses an address, which the kernel prints as 4-byte words in the machine's byte order. */
   private static byte[] parseIp(String hex) {
     var words = ByteBuffer.wrap(HexFormat.of().parseHex(hex));
     var ip = ByteBuffer.allocate(words.capacity()).order(ByteOrder.nativeOrder());

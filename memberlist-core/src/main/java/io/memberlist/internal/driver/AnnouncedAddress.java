@@ -22,36 +22,37 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the node announces as its address, kept true while networks come and go.
+ * Keeps the address that the node advertises correct while networks come and go.
  *
- * <p>If none is configured, the choice at start is a guess. The address from which the node reaches
- * another member is better: it is one by which it can be reached. It replaces the guess as long as
- * nobody else knows that. Later the address changes only if the machine does not have it any more.
+ * <p>If no address is configured, the one chosen at startup is a guess. The source address of the
+ * route to a peer is better, because that peer can reach it, so it replaces the guess as long as
+ * the node is alone. Once a stream to a peer has confirmed the address, it changes only if the
+ * machine loses it. A configured address never changes.
  */
 final class AnnouncedAddress {
 
   /**
-   * While the address is gone. Short, so that others are told before they take the node for dead: a
-   * dead name cannot move for half a minute.
+   * The interval of checks while the address is gone. It is short so that peers learn the new
+   * address before they declare the node dead, after which its name cannot move for half a minute.
    */
   static final Duration RECHECK = Duration.ofSeconds(1);
 
-  /** Addresses are taken away for a moment while they are renewed. */
+  /** One miss is tolerated, because an address disappears briefly while it is renewed. */
   private static final int MISSES_BEFORE_REPLACING = 2;
 
   private static final int MISSES_BEFORE_ERROR = 60;
 
   private static final int MAX_PEERS_TO_CHECK = 10;
 
-  /** What this machine knows of its networks. */
+  /** Queries the machine's network interfaces and routes. Tests override it. */
   static class Machine {
     List<MachineAddress> addresses() {
       return MachineAddress.all();
     }
 
     /**
-     * The local address that routes to the target; null without a route and for the loopback
-     * interface.
+     * Returns the source address of the route to the target, or null if there is no route or it
+     * uses the loopback interface.
      */
     @Nullable InetAddress sourceFor(InetAddress target) {
       return MachineAddress.sourceFor(target);
@@ -61,21 +62,21 @@ final class AnnouncedAddress {
       return MachineAddress.isOfThisMachine(address);
     }
 
-    /** Whether the address is that of a bridge for this machine's containers or VMs. */
+    /** Returns whether the address belongs to a bridge for this machine's containers or VMs. */
     boolean hostsNetworkOf(InetAddress address) {
       return MachineAddress.isOfBridge(address);
     }
   }
 
-  /** The member list, as far as it matters here. */
+  /** The operations that this class needs from the node. */
   interface Cluster {
-    /** Whether nobody else is there. */
+    /** Returns whether this node is the only alive member. */
     boolean alone();
 
-    /** Addresses of other nodes, alive ones first. */
+    /** Returns the addresses of the other nodes, alive ones first. */
     List<InetAddress> others();
 
-    /** Announces another address; returns when that is done. */
+    /** Gossips the new address, and blocks until that is done. */
     void move(AdvertisedAddress to);
   }
 
@@ -91,9 +92,9 @@ final class AnnouncedAddress {
   private final AtomicInteger misses = new AtomicInteger();
 
   /**
-   * Begins with an address.
+   * Creates an instance that advertises the initial address.
    *
-   * @param guess of {@link #guess} before the transport was asked
+   * @param guess the result of {@link #guess}, from before the transport chose the initial address
    */
   AnnouncedAddress(
       Config config,
@@ -108,11 +109,11 @@ final class AnnouncedAddress {
     this.machine = machine;
     this.cluster = cluster;
     this.logs = logs;
-    // a transport with addresses of its own knows better
+    // if the transport chose something else, it has addresses of its own, which are left alone
     detected = guess != null && Arrays.equals(guess, IpAddress.unmapped(initial.ip()));
   }
 
-  /** The best address of the machine; null if the configuration says what to announce. */
+  /** Returns the machine's best address, or null if the configuration determines the address. */
   static byte @Nullable [] guess(Config config, Supplier<List<MachineAddress>> addresses) {
     var bound = IpAddress.parse(config.bindAddr());
     if (config.advertiseAddr() != null || bound == null || !IpAddress.isUnspecified(bound)) {
@@ -125,16 +126,16 @@ final class AnnouncedAddress {
     return current;
   }
 
-  /** Whether the address was found by looking at this machine, and may change. */
+  /** Returns whether the address was detected rather than configured, and so may change. */
   boolean derived() {
     return detected;
   }
 
   /**
-   * The node is about to tell another one its address.
+   * Prepares to send the address to a peer, switching to a better one if it is not yet confirmed.
    *
-   * @param connected whether a stream with it is open; false if one is only tried
-   * @throws StreamFailedException if the other one could not do anything with the address
+   * @param connected whether the stream to the peer is already open
+   * @throws StreamFailedException if the peer could not reach the address
    */
   void tell(Address to, boolean connected) {
     var target = to.socketAddress().getAddress();
@@ -150,7 +151,7 @@ final class AnnouncedAddress {
     }
   }
 
-  /** Waits while the address is being changed: others would be told the old one again. */
+  /** Waits for any change of address in progress, or the peer would be sent the old one. */
   private void preferSource(InetAddress source, boolean connected) {
     lock.lock();
     try {
@@ -168,7 +169,7 @@ final class AnnouncedAddress {
       return;
     }
     if (usable && machine.hostsNetworkOf(source)) {
-      return; // guests reach every address of their host, others would not reach this one
+      return; // containers reach every address of their host, but other machines miss this one
     }
     if (!source.equals(ip()) && isAllowed(source)) {
       move(source, "address from which other members are reached");
@@ -176,23 +177,25 @@ final class AnnouncedAddress {
     confirmed |= connected;
   }
 
-  /** Whether {@link #check()} may find something to do; cheap. */
+  /**
+   * Returns whether {@link #check()} may have something to do. This is much cheaper than the check.
+   */
   boolean doubtful() {
     return detected && (!confirmed || misses.get() > 0 || !usable());
   }
 
   /**
-   * Whether only a timer would notice that another address is needed. Once others know the address,
-   * its loss shows as missed acks.
+   * Returns whether only a timer would notice that another address is needed. Once peers know the
+   * address, its loss shows as missed acks.
    */
   boolean needsPolling() {
     boolean guessed = !confirmed && config.advertiseNetwork().isEmpty();
     return detected && (guessed || misses.get() > 0 || cluster.alone());
   }
 
-  /** Looks whether the machine still has the address. */
+  /** Checks that the address is still the right one, and replaces it if not. */
   void check() {
-    if (lock.tryLock()) { // else the address is being changed
+    if (lock.tryLock()) { // otherwise the address is being changed right now
       try {
         checkLocked();
       } finally {
@@ -216,7 +219,7 @@ final class AnnouncedAddress {
     if (next != null) {
       move(next, "since " + IpAddress.text(current.ip()) + " is gone");
       misses.set(0);
-      confirmed = false; // perhaps only until the network is back
+      confirmed = false; // the replacement may be needed only until the network is back
     } else if (missed == MISSES_BEFORE_ERROR && !isLoopback()) {
       logs.transport()
           .logUnlimited(
@@ -229,12 +232,14 @@ final class AnnouncedAddress {
     }
   }
 
-  /** How users set it, in the words of the library and of Spring Boot. */
+  /** Names the settings both as the library and as the starter spell them. */
   static final String REMEDY =
       "Set advertiseAddr (memberlist.advertise-addr) or advertiseNetwork"
           + " (memberlist.advertise-network) if the address cannot be detected automatically";
 
-  /** Nobody knows the node yet: a network that has come since the start may be the better one. */
+  /**
+   * Guesses again while the node is alone, because a better network may have come up since startup.
+   */
   private void updateGuess() {
     var choice = choice();
     var ip = choice == null ? null : choice.address().ip();
@@ -248,7 +253,7 @@ final class AnnouncedAddress {
     }
   }
 
-  /** Others know an address that no member is reached from: it was replaced in a hurry. */
+  /** Replaces an unconfirmed address if none of the routes to the peers uses it. */
   private void followRoutesToPeers() {
     var sources = sourcesForPeers();
     if (!sources.isEmpty()
@@ -284,8 +289,8 @@ final class AnnouncedAddress {
   }
 
   /**
-   * The best address of the machine that the configuration allows. A node that starts before any
-   * network is there waits for its own one.
+   * Returns the machine's best address that the configuration allows. A node that starts before its
+   * configured network is up uses loopback until then.
    */
   static Optional<AddressChoice> choose(Config config, List<MachineAddress> addresses) {
     var best = AddressChoice.of(addresses);
@@ -324,7 +329,7 @@ final class AnnouncedAddress {
     return IpAddress.inetAddress(current.ip());
   }
 
-  /** Whether others can reach the node at its present address. */
+  /** Returns whether other machines can reach the node at its current address. */
   boolean usable() {
     return !isLoopback() && machine.has(ip());
   }

@@ -11,9 +11,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The deadlines thread: what has to happen at an instant outside the core. Actions must not block.
- */
+/** Runs the timers that are not the protocol's own, on one thread. Actions must not block. */
 final class Deadlines {
 
   private final ScheduledThreadPoolExecutor executor;
@@ -34,7 +32,10 @@ final class Deadlines {
     return thread;
   }
 
-  /** Runs the action at the instant, unless cancelled; null after {@link #close()}. */
+  /**
+   * Schedules an action for a value of {@link System#nanoTime}. Returns null after {@link
+   * #close()}.
+   */
   @Nullable Future<?> scheduleAt(long nanos, Runnable action) {
     try {
       return executor.schedule(action, nanos - System.nanoTime(), TimeUnit.NANOSECONDS);

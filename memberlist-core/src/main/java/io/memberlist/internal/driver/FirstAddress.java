@@ -15,15 +15,15 @@ import io.memberlist.transport.AdvertisedAddress;
 import io.memberlist.transport.Transport;
 import java.util.Map;
 
-/** The address that a node announces when it starts, and what the log says of it. */
+/** Chooses the address that a node advertises at startup, and warns about doubtful choices. */
 final class FirstAddress {
 
-  /** Bytes of the IPv6 and UDP headers. */
+  /** The size of the IPv6 and UDP headers together. */
   private static final int HEADER_BYTES = 48;
 
   private FirstAddress() {}
 
-  /** What to announce, in 16-byte form if that is wished. */
+  /** Returns the address to advertise, in its 16-byte form if the configuration asks for that. */
   static AdvertisedAddress choose(Config config, Transport transport) {
     boolean byNetwork = config.advertiseAddr() == null && !config.advertiseNetwork().isEmpty();
     var address =
@@ -55,13 +55,13 @@ final class FirstAddress {
     return new AdvertisedAddress(address.ip(), address.port(), choice.reason());
   }
 
-  /** The node has started. */
+  /** Logs the start of the node, with any warnings about its address. */
   static void log(Config config, AdvertisedAddress advertised, Logs logs) {
     boolean encrypted = CodecSettings.of(config).encryptionEnabled();
     var address = new NodeAddress(advertised.ip(), advertised.port());
     logs.state()
         .logUnlimited(
-            Level.DEBUG, // whoever embeds the node says it in the application's words
+            Level.DEBUG, // the starter and the command line log their own line at INFO
             "Node "
                 + config.name()
                 + " started at "

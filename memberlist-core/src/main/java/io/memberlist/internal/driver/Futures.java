@@ -7,14 +7,14 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Blocking waits for futures, with the exceptions that the API documents. */
+/** Blocks on futures, and throws the exceptions that the API documents. */
 final class Futures {
 
   private Futures() {}
 
   /**
-   * Waits for the answer; what it failed with is thrown. An interrupted thread does not get it,
-   * even if it is there.
+   * Returns the future's result or throws its exception. An interrupted thread gets an exception
+   * even if the result is already available.
    */
   static <T> T await(CompletableFuture<T> future, String operation) {
     if (Thread.currentThread().isInterrupted()) {
@@ -29,8 +29,9 @@ final class Futures {
     }
   }
 
-  /** As {@link #await(CompletableFuture, String)}, for a limited time. */
-  static <T> T await(Future<T> future, long timeoutNanos, String operation) throws TimeoutException {
+  /** Returns the future's result or throws its exception, waiting for at most the timeout. */
+  static <T> T await(Future<T> future, long timeoutNanos, String operation)
+      throws TimeoutException {
     try {
       return future.get(timeoutNanos, TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {

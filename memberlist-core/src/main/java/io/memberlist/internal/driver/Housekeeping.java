@@ -15,7 +15,10 @@ final class Housekeeping {
 
   private static final Duration DELAY = Duration.ofSeconds(5);
 
-  /** Within {@link #DELAY}. Probing brings about 10, and a socket's buffer holds far more. */
+  /**
+   * More packets than this within {@link #DELAY} cause a check. Probing brings about 10, and a
+   * socket's buffer holds far more.
+   */
   private static final int ROUTINE_PACKETS = 25;
 
   private final BiConsumer<Duration, Runnable> timer;
@@ -27,7 +30,7 @@ final class Housekeeping {
   private int packets;
 
   /**
-   * Schedules nothing yet.
+   * Creates an instance with no check scheduled.
    *
    * @param timer runs an action after a delay
    * @param check returns whether it has to be repeated
@@ -37,17 +40,17 @@ final class Housekeeping {
     this.check = check;
   }
 
-  /** Checks within five seconds. */
+  /** Schedules a check within five seconds. */
   void checkSoon() {
     checkAfter(DELAY);
   }
 
-  /** Checks at once, unless a check is scheduled already. */
+  /** Schedules an immediate check, unless one is already scheduled. */
   void checkNow() {
     checkAfter(Duration.ZERO);
   }
 
-  /** Counts a packet, since the system may drop some when many arrive. */
+  /** Counts a packet, because the operating system may drop some when many arrive. */
   void packetArrived(long now) {
     if (packets == 0 || now - windowStart > DELAY.toNanos()) {
       windowStart = now;
@@ -63,7 +66,7 @@ final class Housekeeping {
       try {
         timer.accept(delay, this::run);
       } catch (OutOfMemoryError e) {
-        scheduled.set(false); // the next occasion tries again
+        scheduled.set(false); // the next call tries again
       }
     }
   }

@@ -9,9 +9,9 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * What waits for the core thread, in three lanes with a bound each: urgent, then high, then low;
- * FIFO within a lane. After {@link #close()} everything is discarded, so that nobody waits for
- * room.
+ * Holds the tasks for the protocol thread in three bounded FIFO queues. The urgent queue has probe
+ * messages and the application's calls, the high one alive messages, and the low one suspect and
+ * dead messages. After {@link #close()} every task is discarded, so that nobody waits for room.
  */
 final class Inbox {
 
@@ -27,17 +27,17 @@ final class Inbox {
   private boolean closed;
 
   /**
-   * An empty inbox.
+   * Creates an empty inbox.
    *
-   * @param depth {@code HandoffQueueDepth}: most messages in each of the lanes high and low
-   * @param capacityBytes most bytes in each of them
+   * @param depth the maximum number of tasks in the high queue, and in the low one
+   * @param capacityBytes the maximum number of bytes in each of those
    */
   Inbox(int depth, long capacityBytes) {
     high = new BoundedQueue(depth, capacityBytes);
     low = new BoundedQueue(depth, capacityBytes);
   }
 
-  /** Queues an input for the core and returns whether there was room. Ignores interrupts. */
+  /** Queues a task, or returns false if it was dropped for lack of room. Ignores interrupts. */
   boolean enter(ProtocolTask task, TaskPriority priority, int bytes) {
     var queue = priority == TaskPriority.HIGH ? high : priority == TaskPriority.LOW ? low : urgent;
     lock.lock();
@@ -63,10 +63,7 @@ final class Inbox {
     return true;
   }
 
-  /**
-   * Core thread: waits until there is something to do, for at most the given time, or the inbox is
-   * closed.
-   */
+  /** Blocks the protocol thread until a task arrives, the timeout passes or the inbox is closed. */
   void await(long timeoutNanos) {
     lock.lock();
     try {
@@ -76,7 +73,7 @@ final class Inbox {
         try {
           remaining = notEmpty.awaitNanos(remaining);
         } catch (InterruptedException e) {
-          // nobody has reason to interrupt the core thread; closing the inbox ends it
+          // only closing the inbox ends the protocol thread
         }
       }
     } finally {
@@ -85,7 +82,7 @@ final class Inbox {
     }
   }
 
-  /** Core thread: moves up to {@code limit} urgent inputs to {@code target}. */
+  /** Moves up to {@code limit} urgent tasks to {@code target}. */
   void drainUrgent(List<ProtocolTask> target, int limit) {
     lock.lock();
     try {
@@ -100,8 +97,8 @@ final class Inbox {
   }
 
   /**
-   * Core thread: moves up to {@code limit} inputs of the high lane to {@code target}, or of the low
-   * one if that is empty.
+   * Moves up to {@code limit} high-priority tasks to {@code target}, or low-priority ones if there
+   * are none.
    */
   void drainBulk(List<ProtocolTask> target, int limit) {
     lock.lock();
@@ -112,7 +109,7 @@ final class Inbox {
     }
   }
 
-  /** Number of inputs that wait in all lanes. */
+  /** Returns the number of tasks in all queues. */
   int size() {
     lock.lock();
     try {
@@ -122,7 +119,7 @@ final class Inbox {
     }
   }
 
-  /** How full the fullest lane is, from 0 to 1. */
+  /** Returns how full the fullest queue is, from 0 to 1. */
   double fill() {
     lock.lock();
     try {
@@ -141,7 +138,7 @@ final class Inbox {
     }
   }
 
-  /** Discards what waits and what will come. */
+  /** Discards the queued tasks and all later ones. */
   void close() {
     List<ProtocolTask> discarded = new ArrayList<>();
     lock.lock();
@@ -160,7 +157,7 @@ final class Inbox {
 
   private record Entry(ProtocolTask task, int bytes) {}
 
-  /** A queue bounded in number and bytes. */
+  /** A queue that is bounded in both tasks and bytes. */
   private static final class BoundedQueue {
     private final ArrayDeque<Entry> entries = new ArrayDeque<>();
     private final int limit;
@@ -192,7 +189,7 @@ final class Inbox {
     private void drainTo(List<ProtocolTask> target, int maxTasks) {
       for (int i = 0; i < maxTasks && !entries.isEmpty(); i++) {
         var entry = entries.element();
-        target.add(entry.task); // first, since it may fail for want of memory
+        target.add(entry.task); // before the removal, because adding can run out of memory
         entries.remove();
         bytes -= entry.bytes;
       }

@@ -4,12 +4,12 @@ import io.memberlist.Config;
 import io.memberlist.Memberlist;
 import io.memberlist.internal.node.DefaultMemberlist;
 
-/** Makes nodes. */
+/** Creates nodes that run on real threads. */
 public final class MemberlistFactory {
 
   private MemberlistFactory() {}
 
-  /** A node that is not started: no thread, no socket. */
+  /** Creates a node, which has no threads or sockets until it is started. */
   public static Memberlist of(Config config) {
     return new DefaultMemberlist(config, ThreadedSession::open);
   }

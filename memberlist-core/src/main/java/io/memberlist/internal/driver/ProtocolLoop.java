@@ -13,7 +13,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The core thread: the only one that touches the core. */
+/**
+ * The loop of the protocol thread, which is the only thread that touches the protocol's state.
+ *
+ * <p>Each iteration runs a batch of urgent tasks, the timers that are due and a batch of gossip,
+ * and then publishes the result. Urgent tasks precede the timers so that an ack that has arrived is
+ * seen before its probe times out. The batches are small so that a flood cannot starve the timers.
+ */
 final class ProtocolLoop {
 
   private static final int URGENT_BATCH = 64;
@@ -34,31 +40,31 @@ final class ProtocolLoop {
     this.log = log;
   }
 
-  /** The present turn. */
+  /** Returns the tracker of the iteration in progress. */
   Activity activity() {
     return activity;
   }
 
-  /** Whether the caller is the core thread, i.e. inside one of the hooks. */
+  /** Returns whether the caller is the protocol thread, for example inside an alive delegate. */
   boolean isCurrentThread() {
     return Thread.currentThread() == thread;
   }
 
-  /** Body of the core thread; ends when the inbox is closed. */
+  /** Runs the loop until the inbox is closed. */
   void run(ProtocolRunner runner) {
     thread = Thread.currentThread();
     Guard.repeat(() -> runOnce(runner), errorHandler);
     Guard.repeat(() -> stop(runner), errorHandler);
   }
 
-  /** Whoever still waits for an answer is told, even if that takes several attempts. */
+  /** Stops the protocol and fails the pending calls. It is retried until it succeeds. */
   private boolean stop(ProtocolRunner runner) {
     inbox.close();
     runner.stop();
     return false;
   }
 
-  /** False if there will not be another one. */
+  /** Runs one iteration, and returns false if the inbox is closed. */
   private boolean runOnce(ProtocolRunner runner) {
     if (inbox.isClosed()) {
       return false;
@@ -97,13 +103,13 @@ final class ProtocolLoop {
   }
 
   private void runBatch(ProtocolRunner runner) {
-    for (int i = 0; i < batch.size(); i++) { // without memory there is no iterator either
+    for (int i = 0; i < batch.size(); i++) { // an iterator could run out of memory
       runner.runTask(batch.get(i));
     }
     batch.clear();
   }
 
-  /** A bug must not end the thread: it is logged, and the next input gets its chance. */
+  /** Logs a task's exception. The thread continues with the next task. */
   void failed(Throwable e) {
     Guard.report(e, errorHandler);
   }
@@ -111,7 +117,7 @@ final class ProtocolLoop {
   private void handleError(Throwable e) {
     minWaitNanos = ERROR_BACKOFF_NANOS;
     if (e instanceof VirtualMachineError error) {
-      resourceError = error; // an answer may have been lost with it
+      resourceError = error; // the error may have lost a timer or the result of a call
     }
     log.log(Level.ERROR, "Unexpected error in the protocol core; the node keeps running", e);
   }

@@ -14,7 +14,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** Threads for streams, made on demand and ended after 5 s of idleness. */
+/**
+ * The pool of workers for streams. Threads are created on demand and end after 5 s without work.
+ */
 final class StreamThreads implements Executor {
 
   private static final int IDLE_SECONDS = 5;
@@ -41,21 +43,23 @@ final class StreamThreads implements Executor {
   }
 
   /**
-   * A thread stays registered until a later one finds it terminated, so that {@link #close} can
-   * wait for its very end.
+   * Runs a pool thread. It stays registered until a later one finds it terminated, so that {@link
+   * #close} can wait for its very end.
    */
   private void runThread(Runnable body) {
     register(threads);
     AsyncLog.enableFor(body);
   }
 
-  /** The task must run even if registering runs out of memory, because a caller waits for it. */
+  /**
+   * Registers the current thread. This never throws, because a caller waits for the thread's task.
+   */
   private static void register(Set<Thread> registry) {
     try {
       registry.removeIf(thread -> thread.getState() == Thread.State.TERMINATED);
       registry.add(Thread.currentThread());
     } catch (OutOfMemoryError e) {
-      // closing does not wait for this thread, then
+      // close() will not wait for this thread
     }
   }
 
@@ -82,7 +86,7 @@ final class StreamThreads implements Executor {
     }
   }
 
-  /** Whether the caller is one of the stream threads, inside a delegate for instance. */
+  /** Returns whether the caller is one of the workers, for example inside a delegate. */
   boolean isCurrentThread() {
     return busy.contains(Thread.currentThread());
   }
@@ -91,14 +95,14 @@ final class StreamThreads implements Executor {
     return closed;
   }
 
-  /** The node is about to be shut down: what fails from now on is no news. */
+  /** Marks the start of a shutdown, after which failing streams are expected and not logged. */
   void stopping() {
     closed = true;
   }
 
   /**
-   * Waits for the threads of streams that are closed, for a limited time; those still running then
-   * are interrupted. A stream thread that calls this, out of a delegate, does not wait.
+   * Waits for the workers, whose streams must already be closed, and interrupts those that still
+   * run after the timeout. A worker that calls this from a delegate does not wait.
    */
   void close(Duration timeout) {
     closed = true;
@@ -112,7 +116,7 @@ final class StreamThreads implements Executor {
     }
   }
 
-  /** Once the pool has ended, every thread it ever started has remembered itself. */
+  /** Waits for the pool first, because only then has every thread registered itself. */
   private boolean awaitTermination(Duration timeout) {
     long deadline = System.nanoTime() + timeout.toNanos();
     boolean terminated =
@@ -120,7 +124,8 @@ final class StreamThreads implements Executor {
             timeout, remaining -> pool.awaitTermination(remaining, TimeUnit.NANOSECONDS));
     for (var thread : threads) {
       terminated &=
-          Guard.joinUninterruptibly(thread, Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
+          Guard.joinUninterruptibly(
+              thread, Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
     }
     return terminated;
   }

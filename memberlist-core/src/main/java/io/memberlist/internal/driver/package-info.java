@@ -1,8 +1,9 @@
 /**
- * Threads, queues, streams and callbacks; connects the core, the codec and a transport.
+ * Runs a node on real threads and a {@code Transport}.
  *
- * <p>Start at {@link io.memberlist.internal.driver.MemberlistFactory}. May use everything; nobody
- * uses it.
+ * <p>Start reading at {@link io.memberlist.internal.driver.ThreadedSession}. This package may
+ * depend on every other, and is reached only through {@link
+ * io.memberlist.internal.driver.MemberlistFactory}.
  */
 @NullMarked
 package io.memberlist.internal.driver;

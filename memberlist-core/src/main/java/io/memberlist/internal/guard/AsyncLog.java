@@ -10,10 +10,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes log lines of the library's own threads. A log may take its time, for a slow disk, or for
- * ever, for a pipe that nobody reads; the protocol must not wait for that, or the others take the
- * member for dead. So another thread writes the lines. As a rule they are written when the call
- * returns; only a log that has proved to be slow is not waited for.
+ * Writes the log lines of the library's threads on a separate thread.
+ *
+ * <p>An appender can block on a slow disk, or for ever on a pipe that nobody reads. If the protocol
+ * thread waited for it, peers would declare the node dead. A caller therefore waits at most 200 ms
+ * for its line, which keeps lines in order with the application's. After one timeout, callers stop
+ * waiting until the writer has caught up. Lines that overflow the queue are counted and dropped.
  */
 public final class AsyncLog {
 
@@ -23,7 +25,7 @@ public final class AsyncLog {
   private static final ThreadLocal<Boolean> ENABLED = ThreadLocal.withInitial(() -> false);
   private static final AtomicLong DROPPED = new AtomicLong();
 
-  /** One thread for the whole process, while there is something to write. */
+  /** All nodes of the JVM share this thread, which ends when it is idle. */
   private static final ThreadPoolExecutor WRITER =
       new ThreadPoolExecutor(
           1, 1, 1, TimeUnit.SECONDS, new ArrayBlockingQueue<>(QUEUE_CAPACITY), AsyncLog::newThread);
@@ -42,7 +44,7 @@ public final class AsyncLog {
     return thread;
   }
 
-  /** Runs the body of a thread whose lines must not hold it up. */
+  /** Runs the body of a thread with asynchronous logging. */
   public static void enableFor(Runnable body) {
     ENABLED.set(true);
     try {
@@ -52,7 +54,7 @@ public final class AsyncLog {
     }
   }
 
-  /** Writes a line: right here on the application's threads, as it expects it. */
+  /** Writes a line. On an application's thread it does so directly, as the application expects. */
   public static void write(Runnable line) {
     if (!ENABLED.get()) {
       line.run();
@@ -71,11 +73,11 @@ public final class AsyncLog {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException e) {
-      // a log that fails has nowhere to say so
+      // a failure of the log itself cannot be logged
     }
   }
 
-  /** The line shows the thread that it comes from. */
+  /** Writes the line under the name of the calling thread, which is what the log should show. */
   private static void write(Runnable line, String callerName) {
     var thread = Thread.currentThread();
     var name = thread.getName();

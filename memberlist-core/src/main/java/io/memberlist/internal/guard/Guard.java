@@ -8,9 +8,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Runs what must not end a thread of the library, whatever is thrown: a delegate's {@code Error},
- * or an {@code OutOfMemoryError} that another part of the application has caused. A member whose
- * thread has died would look dead to the others while reporting itself healthy.
+ * Keeps the library's threads alive whatever is thrown, be it a delegate's {@code Error} or an
+ * {@code OutOfMemoryError} that another part of the application has caused. A node that had lost a
+ * thread would look dead to its peers while reporting itself healthy.
  */
 public final class Guard {
 
@@ -19,10 +19,10 @@ public final class Guard {
   private Guard() {}
 
   /**
-   * Runs the work once.
+   * Runs the action and catches everything that it throws.
    *
-   * @param onError is told what the work threw; whatever that throws in turn is dropped, since
-   *     without memory not even a log line may be possible
+   * @param onError receives the exception; whatever it throws in turn is ignored, because even
+   *     logging can fail without memory
    */
   public static void run(Runnable action, Consumer<Throwable> onError) {
     try {
@@ -33,8 +33,8 @@ public final class Guard {
   }
 
   /**
-   * As {@link #run}, for a call of the application: an interrupt that it leaves behind is not meant
-   * for whoever comes next on this thread.
+   * Runs an application's callback like {@link #run}, and clears an interrupt that the callback
+   * leaves behind, which would otherwise hit the next task on this thread.
    */
   public static void callDelegate(Runnable callback, Consumer<Throwable> onError) {
     boolean interrupted = Thread.currentThread().isInterrupted();
@@ -43,8 +43,8 @@ public final class Guard {
   }
 
   /**
-   * Repeats the step until it returns false. After one that throws there is a short pause, since
-   * the next one may meet the same shortage.
+   * Repeats the step until it returns false. A short pause follows each exception, because the next
+   * attempt may run out of memory again.
    *
    * @param onError as for {@link #run}
    */
@@ -62,12 +62,13 @@ public final class Guard {
   }
 
   /**
-   * Runs the body of a thread that a member cannot do without.
+   * Runs the body of a thread that the node cannot work without.
    *
-   * @param mayEnd whether the body may end
-   * @param onUnexpectedEnd told if it has ended before that, and of what
+   * @param mayEnd whether the node is shutting down, so that the thread is expected to end
+   * @param onUnexpectedEnd receives the cause if the thread ends at any other time
    */
-  public static void runEssential(Runnable body, BooleanSupplier mayEnd, Consumer<Throwable> onUnexpectedEnd) {
+  public static void runEssential(
+      Runnable body, BooleanSupplier mayEnd, Consumer<Throwable> onUnexpectedEnd) {
     Throwable cause = null;
     try {
       AsyncLog.enableFor(body);
@@ -76,11 +77,12 @@ public final class Guard {
     }
     if (!mayEnd.getAsBoolean()) {
       var name = Thread.currentThread().getName();
-      onUnexpectedEnd.accept(cause == null ? new IllegalStateException("the thread " + name + " ended") : cause);
+      onUnexpectedEnd.accept(
+          cause == null ? new IllegalStateException("the thread " + name + " ended") : cause);
     }
   }
 
-  /** Lets the future fail, so that nobody waits for ever; again if memory is too short for that. */
+  /** Fails the future, retrying while memory is short, so that nobody waits for it for ever. */
   public static void fail(CompletableFuture<?> future, Throwable cause) {
     while (true) {
       try {
@@ -93,10 +95,10 @@ public final class Guard {
   }
 
   /**
-   * To be called after a delegate: an interrupt that it has left behind is not meant for whoever
-   * comes next on this thread.
+   * Clears an interrupt that a delegate has left behind, which would otherwise hit the next task on
+   * this thread.
    *
-   * @param wasInterrupted whether the thread was interrupted when the delegate was called
+   * @param wasInterrupted whether the thread was already interrupted before the delegate ran
    */
   @SuppressWarnings("ResultOfMethodCallIgnored")
   public static void restoreInterrupt(boolean wasInterrupted) {
@@ -105,14 +107,14 @@ public final class Guard {
     }
   }
 
-  /** Something that is waited for. */
+  /** A blocking wait with a timeout, such as {@code Lock.tryLock}. */
   @FunctionalInterface
   public interface TimedWait {
-    /** Whether it has happened, after at most that time. */
+    /** Waits for at most the given time, and returns false on a timeout. */
     boolean await(long nanos) throws InterruptedException;
   }
 
-  /** Waits for a limited time in spite of interrupts, of which the thread is told afterwards. */
+  /** Waits for at most the timeout, ignoring interrupts but restoring the thread's flag. */
   public static boolean awaitUninterruptibly(Duration timeout, TimedWait wait) {
     long end = System.nanoTime() + timeout.toNanos();
     boolean interrupted = false;
@@ -131,16 +133,16 @@ public final class Guard {
     }
   }
 
-  /** Tells of a failure; see {@link #run}. */
+  /** Passes the exception to the handler, and ignores whatever the handler throws. */
   public static void report(Throwable e, Consumer<Throwable> onError) {
     try {
       onError.accept(e);
     } catch (Throwable ignored) {
-      // nobody is left who could be told
+      // the error handler itself has failed, so there is nowhere left to report to
     }
   }
 
-  /** Also for a thread that somebody has interrupted, which would not wait otherwise. */
+  /** Sleeps briefly, even on an interrupted thread, where parking would return at once. */
   private static void pause() {
     try {
       boolean interrupted = Thread.interrupted();
@@ -149,11 +151,11 @@ public final class Guard {
         Thread.currentThread().interrupt();
       }
     } catch (Throwable e) {
-      // no pause, then
+      // the caller retries without a pause
     }
   }
 
-  /** A daemon thread {@code memberlist-<node>-<role>}, not started. */
+  /** Creates an unstarted daemon thread named {@code memberlist-<node>-<role>}. */
   public static Thread newDaemonThread(String node, String role, Runnable body) {
     var thread = new Thread(body, "memberlist-" + node + "-" + role);
     thread.setDaemon(true);
@@ -161,15 +163,15 @@ public final class Guard {
   }
 
   /**
-   * Waits for the thread's end, ignoring interrupts but restoring the flag; false if it goes on
-   * after the limit.
+   * Waits for the thread to end, ignoring interrupts but restoring the flag. Returns false if the
+   * thread is still alive after the timeout, or is the caller itself.
    */
   public static boolean joinUninterruptibly(Thread thread, Duration timeout) {
     return thread != Thread.currentThread()
         && awaitUninterruptibly(
             timeout,
             remaining -> {
-              if (remaining > 0) { // otherwise it would wait for ever
+              if (remaining > 0) { // a timeout of 0 would wait for ever
                 TimeUnit.NANOSECONDS.timedJoin(thread, remaining);
               }
               return !thread.isAlive();

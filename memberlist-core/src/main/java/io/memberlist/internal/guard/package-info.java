@@ -1,7 +1,7 @@
 /**
- * What keeps the library's threads going.
+ * Keeps the library's threads running despite exceptions and a slow log.
  *
- * <p>Uses no other package of the library.
+ * <p>This package depends on no other package of the library.
  */
 @NullMarked
 package io.memberlist.internal.guard;

@@ -3,36 +3,36 @@ package io.memberlist.internal.log;
 import java.util.Map;
 
 /**
- * A line for the log. The core does not log itself, so that a simulation of thousands of nodes
- * stays quiet and the driver can limit the rate of what peers can cause.
+ * A line for the log. The protocol emits these instead of logging, so that a simulation of
+ * thousands of nodes stays quiet and production can limit their rate.
  *
- * @param level how much it matters
- * @param area which logger: {@code state}, {@code probe}, {@code gossip}, {@code pushpull} or
- *     {@code security}
- * @param text one line; names from the network already escaped by the driver, not here
- * @param key lines of the same subject count as repeats, whatever they say
- * @param attributes what the text says once more for programs: {@code node}, {@code address},
+ * @param level the severity
+ * @param area the logger: {@code state}, {@code probe}, {@code gossip}, {@code pushpull} or {@code
+ *     security}
+ * @param text the message, which is escaped only when it is written
+ * @param key identifies repeats: lines with equal keys count as the same, whatever their text
+ * @param attributes the values in the text, for structured logs: {@code node}, {@code address},
  *     {@code state}, {@code reason}
  */
 public record LogEvent(
     Level level, String area, String text, String key, Map<String, String> attributes) {
 
-  /** A line that is its own subject. */
+  /** Creates a line whose text is also its key. */
   public LogEvent(Level level, String area, String text) {
     this(level, area, text, text);
   }
 
-  /** A line without facts. */
+  /** Creates a line without attributes. */
   public LogEvent(Level level, String area, String text, String key) {
     this(level, area, text, key, Map.of());
   }
 
-  /** The same line with facts. */
+  /** Returns a copy with the given attributes. */
   public LogEvent with(Map<String, String> attributes) {
     return new LogEvent(level, area, text, key, attributes);
   }
 
-  /** As loggers have them. */
+  /** The severities, named as in SLF4J. */
   public enum Level {
     DEBUG,
     INFO,

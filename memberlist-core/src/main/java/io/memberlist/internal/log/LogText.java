@@ -13,27 +13,29 @@ public final class LogText {
 
   private static final int MAX_LENGTH = 300;
 
-  /** Control characters, line separators and what changes the direction of text. */
+  /** Matches control characters, line separators and characters that change the text direction. */
   private static final Pattern UNSAFE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}\\p{Cs}]");
 
   private LogText() {}
 
-  /** Text from the network as one line without control characters, cut to 300 characters. */
+  /** Escapes untrusted text to a single line, and truncates it to 300 characters. */
   static String escape(String text) {
-    boolean tooLong = text.length() > MAX_LENGTH && text.codePointCount(0, text.length()) > MAX_LENGTH;
-    var shortened = tooLong ? text.substring(0, text.offsetByCodePoints(0, MAX_LENGTH)) + "..." : text;
+    boolean tooLong =
+        text.length() > MAX_LENGTH && text.codePointCount(0, text.length()) > MAX_LENGTH;
+    var shortened =
+        tooLong ? text.substring(0, text.offsetByCodePoints(0, MAX_LENGTH)) + "..." : text;
     var unsafe = UNSAFE.matcher(shortened);
     return unsafe.find()
         ? unsafe.replaceAll(found -> String.format("\\\\u%04x", found.group().codePointAt(0)))
         : shortened;
   }
 
-  /** The exception's message, or its type if it has none. */
+  /** Returns the exception's message, or its type if it has none. */
   public static String of(Throwable e) {
     return Objects.requireNonNullElse(e.getMessage(), e.getClass().getSimpleName());
   }
 
-  /** Such as {@code 10 s}, {@code 1.5 s} or {@code 50 ms}. */
+  /** Formats a duration such as {@code 10 s}, {@code 1.5 s} or {@code 50 ms}. */
   public static String of(Duration duration) {
     long millis = duration.toMillis();
     if (millis < 1000) {
@@ -44,12 +46,12 @@ public final class LogText {
         : String.format(Locale.ROOT, "%.1f s", millis / 1000.0);
   }
 
-  /** Host and port. */
+  /** Formats an address as host and port. */
   public static String of(@Nullable InetSocketAddress address) {
     return address == null ? "<unknown address>" : new Address(address, null).toString();
   }
 
-  /** The host without its port, which is another one for each stream. */
+  /** Returns the host without the port, which differs for each stream. */
   public static String host(@Nullable InetSocketAddress address) {
     return address == null ? "<unknown address>" : address.getHostString();
   }

@@ -9,7 +9,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.slf4j.LoggerFactory;
 
-/** The loggers of a node, one for each area. */
+/** Holds the loggers of a node, one for each area. */
 public final class Logs {
 
   private final RateLimitedLog state;
@@ -24,7 +24,7 @@ public final class Logs {
   /**
    * Creates loggers that write to SLF4J.
    *
-   * @param clock monotonic, nanoseconds
+   * @param clock a monotonic clock in nanoseconds
    */
   public Logs(LongSupplier clock) {
     this(
@@ -45,7 +45,7 @@ public final class Logs {
     members = new MemberLog(state, clock);
   }
 
-  /** What happens to members and to this node. */
+  /** Returns the log for changes in the state of members and of this node. */
   public RateLimitedLog state() {
     return state;
   }
@@ -62,30 +62,30 @@ public final class Logs {
     return pushPull;
   }
 
-  /** Packets, streams and addresses. */
+  /** Returns the log for packets, streams and addresses. */
   public RateLimitedLog transport() {
     return transport;
   }
 
-  /** Labels and keys. */
+  /** Returns the log for wrong labels and keys. */
   public RateLimitedLog security() {
     return security;
   }
 
   /**
-   * Somebody who has nothing to do with the cluster knocked at the port: one quiet line a minute
-   * for each, apart from the others' limit, so that no scan hides what matters.
+   * Logs traffic of another protocol, once a minute for each host. These lines have a rate limit of
+   * their own, so that a port scan cannot crowd out important ones.
    *
-   * @param host without port, which is another one each time
+   * @param host the sender without its port, which differs for each connection
    * @param kind {@code stream} or {@code packet}
-   * @param protocol what it seems to speak
+   * @param protocol the protocol that the sender seems to speak
    */
   public void foreignTraffic(String host, String kind, String protocol) {
     foreignTraffic.logWithKey(
         host, Level.INFO, "Ignored a " + kind + " from " + host + " that looks like " + protocol);
   }
 
-  /** Writes what the core wants to say. */
+  /** Writes a line of the protocol to the log of its area. */
   public void write(LogEvent event) {
     if (state.isRateLimited() && MemberLog.accepts(event)) {
       members.write(event);
@@ -102,15 +102,15 @@ public final class Logs {
     area.write(event);
   }
 
-  /** Who joined, left and failed. */
+  /** Returns the log of members that join, leave or fail. */
   public MemberLog members() {
     return members;
   }
 
   /**
-   * Who joined, left and failed: a line for each while there are few. Whole clusters start and stop
-   * at once, and strangers may make members up; then the rest is told in one line every few
-   * seconds, so that nobody is missing without a word.
+   * Logs members that join, leave or fail. The first few in a minute get a line each. The rest are
+   * summarised every few seconds instead of dropped, because whole clusters start and stop at once,
+   * and an attacker can invent members.
    */
   public static final class MemberLog {
 
@@ -130,12 +130,12 @@ public final class Logs {
       this.windowStart = clock.getAsLong();
     }
 
-    /** Whether the line tells of a member that joined, left or failed. */
+    /** Returns whether the event is about a member that joined, left or failed. */
     static boolean accepts(LogEvent event) {
       return event.area().equals("state") && event.attributes().containsKey("state");
     }
 
-    /** Writes the line, or keeps the name for {@link #flush}. */
+    /** Writes the line, or saves the member's name for {@link #flush}. */
     void write(LogEvent event) {
       if (tryAcquire(event)) {
         log.logUnlimited(event.level(), event.text(), event.attributes());
@@ -158,9 +158,7 @@ public final class Logs {
       return false;
     }
 
-    /**
-     * Tells of those who had no line of their own; to be called every few seconds, and at the end.
-     */
+    /** Logs the summaries. The node calls this every few seconds, and at shutdown. */
     public void flush() {
       drain()
           .forEach(
@@ -174,7 +172,7 @@ public final class Logs {
       return drained;
     }
 
-    /** Members that did the same. */
+    /** The members that reached the same state without getting a line of their own. */
     private static final class Summary {
       private final List<String> names = new ArrayList<>();
       private int count;

@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * A logger for what peers can cause: the same line at most once a minute, different ones at most 20
- * a minute for each level. How many were left out is said with the next line that gets through.
+ * A logger for lines that peers can cause at will. It writes the same line at most once a minute,
+ * and at most 20 different lines a minute for each level. The next line that is written says how
+ * many were suppressed.
  */
 public final class RateLimitedLog {
 
@@ -19,20 +20,22 @@ public final class RateLimitedLog {
   private static final int MAX_LINES = 20;
   private static final int MAX_KEYS = 256;
 
-  /** Takes the lines of one area of the log. */
+  /** The destination of one area's lines. */
   public interface Sink {
 
-    /** Whether lines of that level are wanted. */
+    /** Returns whether lines of that level are logged. */
     boolean isEnabled(Level level);
 
-    /** Whether what peers can cause at will is limited, and made fit for a log file. */
+    /**
+     * Returns whether lines are rate-limited and escaped. A simulation wants every line as it is.
+     */
     boolean isRateLimited();
 
     /** Writes a line. */
     void write(Level level, String line, @Nullable Throwable cause, Map<String, String> attributes);
   }
 
-  /** The log of the process; what a line says is there once more as key/value pairs. */
+  /** Writes to SLF4J, with a line's attributes as key/value pairs. */
   record Process(Logger log) implements Sink {
 
     private static org.slf4j.event.Level toSlf4j(Level level) {
@@ -53,11 +56,13 @@ public final class RateLimitedLog {
     public void write(
         Level level, String line, @Nullable Throwable cause, Map<String, String> attributes) {
       if (!isEnabled(level)) {
-        return; // the core would wait for the log's thread to drop the line
+        return; // saves the protocol thread a wait for the log's thread
       }
       var event = log.atLevel(toSlf4j(level)).setCause(cause);
       for (var attribute : attributes.entrySet()) {
-        event = event.addKeyValue("memberlist." + attribute.getKey(), LogText.escape(attribute.getValue()));
+        event =
+            event.addKeyValue(
+                "memberlist." + attribute.getKey(), LogText.escape(attribute.getValue()));
       }
       var finalEvent = event;
       AsyncLog.write(() -> finalEvent.log(line));
@@ -80,7 +85,6 @@ public final class RateLimitedLog {
     this.clock = clock;
   }
 
-  /** Whether there is any limit. */
   boolean isRateLimited() {
     return sink.isRateLimited();
   }
@@ -90,17 +94,16 @@ public final class RateLimitedLog {
     log(text, level, text, null, Map.of());
   }
 
-  /** As {@link #log(Level, String)}, with the stack trace of what went wrong. */
+  /** Logs the text like {@link #log(Level, String)}, with a stack trace. */
   public void log(Level level, String text, Throwable cause) {
     log(text, level, text, cause, Map.of());
   }
 
-  /** As {@link #log(Level, String)}; lines of the same subject count as the same line. */
+  /** Logs the text like {@link #log(Level, String)}, treating lines with equal keys as repeats. */
   public void logWithKey(String key, Level level, String text) {
     log(key, level, text, null, Map.of());
   }
 
-  /** Logs what the core wants to say, its facts as key/value pairs. */
   void write(LogEvent event) {
     log(event.key(), event.level(), event.text(), null, event.attributes());
   }
@@ -118,19 +121,22 @@ public final class RateLimitedLog {
       sink.write(level, text, cause, attributes);
       return;
     }
-    long suppressed = tryAcquire(level, LogText.escape(key)); // which limits its length as well
+    long suppressed = tryAcquire(level, LogText.escape(key)); // escaping also truncates the key
     if (suppressed >= 0) {
-      var line = LogText.escape(text) + (suppressed == 0 ? "" : " (" + suppressed + " lines suppressed)");
+      var line =
+          LogText.escape(text) + (suppressed == 0 ? "" : " (" + suppressed + " lines suppressed)");
       sink.write(level, line, cause, attributes);
     }
   }
 
-  /** Logs without a limit: for what the node itself decides. */
+  /** Logs without a rate limit, for lines that peers cannot cause at will. */
   public void logUnlimited(Level level, String text, Map<String, String> attributes) {
     sink.write(level, sink.isRateLimited() ? LogText.escape(text) : text, null, attributes);
   }
 
-  /** How many lines were left out before this one; -1 if this one is left out as well. */
+  /**
+   * Returns how many lines were suppressed before this one, or -1 if this one is suppressed too.
+   */
   private synchronized long tryAcquire(Level level, String key) {
     long now = clock.getAsLong();
     var window = windows.computeIfAbsent(level, l -> new Window(now));
@@ -151,7 +157,7 @@ public final class RateLimitedLog {
     return suppressed;
   }
 
-  /** What was logged at one level within the present minute. */
+  /** Counts the lines of one level in the current minute. */
   private static final class Window {
     private long start;
     private int lines;

@@ -1,8 +1,8 @@
 /**
- * Log lines, escaped and rate-limited so that peers cannot forge or flood them.
+ * Escapes and rate-limits log lines, so that peers can neither forge nor flood them.
  *
- * <p>The core only creates {@link io.memberlist.internal.log.LogEvent}s. May use {@code guard} and
- * {@code transport}.
+ * <p>The protocol only creates {@link io.memberlist.internal.log.LogEvent}s. This package may
+ * depend on {@code guard} and {@code transport}.
  */
 @NullMarked
 package io.memberlist.internal.log;

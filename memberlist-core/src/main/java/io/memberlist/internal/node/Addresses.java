@@ -9,26 +9,26 @@ import io.memberlist.transport.AdvertisedAddress;
 import java.net.InetSocketAddress;
 import java.util.Arrays;
 
-/** Between the addresses of the protocol and those of the socket. */
+/** Converts between the protocol's addresses and the transport's. */
 public final class Addresses {
 
   private Addresses() {}
 
-  /** The bytes of a resolved socket address; none if it is not resolved. */
+  /** Converts a socket address. The IP of an unresolved one is empty. */
   public static NodeAddress of(InetSocketAddress address) {
     var ip = address.getAddress();
     return new NodeAddress(ip == null ? new byte[0] : ip.getAddress(), address.getPort());
   }
 
-  /** Where to send; the name is kept for transports that address by name. */
+  /** Converts to a transport's address, keeping the name for transports that route by name. */
   public static Address target(NodeAddress address, String name) {
     return new Address(
         IpAddress.socketAddress(address.ip(), address.port()), name.isEmpty() ? null : name);
   }
 
   /**
-   * Whether an address is a node's own: what it announces, or an address of this machine at the
-   * port it has bound.
+   * Returns whether the address leads to this node: it is the advertised address, or an address of
+   * this machine on which the node has bound that port.
    */
   static boolean isLocal(Address address, AdvertisedAddress advertised, Config config) {
     var socketAddress = address.socketAddress();

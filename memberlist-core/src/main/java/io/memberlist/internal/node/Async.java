@@ -13,7 +13,9 @@ final class Async {
 
   private Async() {}
 
-  /** Starts the steps, and turns an exception of the first one into a failed future. */
+  /**
+   * Starts an asynchronous operation, and turns an exception that it throws into a failed future.
+   */
   static <T> CompletableFuture<T> call(Callable<CompletableFuture<T>> operation) {
     try {
       return operation.call();
@@ -29,16 +31,16 @@ final class Async {
         e -> CompletableFuture.failedFuture(mapper.apply(unwrap(e))));
   }
 
-  /** What a step has failed with, without what futures put around it. */
+  /** Returns the exception without the {@link CompletionException} that a future wraps it in. */
   static Throwable unwrap(Throwable e) {
     var cause = e instanceof CompletionException ? e.getCause() : null;
     return cause == null ? e : cause;
   }
 
   /**
-   * Begins the steps where they may wait.
+   * Starts an asynchronous operation on a worker, where it may block.
    *
-   * @throws java.util.concurrent.RejectedExecutionException if the executor refuses
+   * @throws java.util.concurrent.RejectedExecutionException if the executor rejects it
    */
   static <T> CompletableFuture<T> runOnWorker(
       Executor executor, Callable<CompletableFuture<T>> operation) {
@@ -55,14 +57,14 @@ final class Async {
                         Guard.fail(outcome, unwrap(e));
                       }
                     });
-          } catch (Throwable e) { // memory is short
+          } catch (Throwable e) { // out of memory
             Guard.fail(outcome, e);
           }
         });
     return outcome;
   }
 
-  /** The duration in nanoseconds, however long it is. */
+  /** Converts to nanoseconds, returning {@link Long#MAX_VALUE} on overflow. */
   static long saturatedNanos(Duration duration) {
     try {
       return duration.toNanos();

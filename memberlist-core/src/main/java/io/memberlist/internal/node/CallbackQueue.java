@@ -20,9 +20,13 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the application what happened, one event at a time, in the order of the core's decisions.
- * Adding never blocks: above 8192 entries the events of one node are merged, others are dropped and
- * counted.
+ * Delivers events to the application's delegates, one at a time and in the order in which the
+ * protocol emitted them.
+ *
+ * <p>Adding an event never blocks, so a slow delegate cannot delay the protocol. When the queue is
+ * full, membership events go to an overflow map with one merged entry for each node, which is
+ * delivered after the queue. The application then skips intermediate states but still ends with the
+ * correct member list. Other events are dropped and counted.
  */
 final class CallbackQueue extends DeliveryQueue {
 
@@ -35,7 +39,7 @@ final class CallbackQueue extends DeliveryQueue {
   private final ArrayDeque<Runnable> queue = new ArrayDeque<>();
   private final Map<String, PendingChange> overflow = new LinkedHashMap<>();
 
-  /** The dead and left nodes that the application hears of; it is not told of the end of others. */
+  /** The nodes whose leave event the application gets. Only these get a reap event later. */
   private final Set<String> departed = new HashSet<>();
 
   CallbackQueue(NodeRuntime runtime, Config config, Measurements measurements) {
@@ -46,7 +50,7 @@ final class CallbackQueue extends DeliveryQueue {
     this.measurements = measurements;
   }
 
-  /** Queues an event if anybody wants to know of it. */
+  /** Queues an event if its delegate is configured. */
   void add(MemberEvent event) {
     if (event instanceof MemberEvent.Change change && events != null) {
       addChange(change, events);
@@ -60,7 +64,7 @@ final class CallbackQueue extends DeliveryQueue {
     }
   }
 
-  /** A rejoin round reached somebody. */
+  /** Queues the event for a successful rejoin. */
   void addRejoin(JoinResult result) {
     var delegate = events;
     if (delegate != null) {
@@ -74,7 +78,7 @@ final class CallbackQueue extends DeliveryQueue {
     try {
       var merged = overflow.get(name);
       if (change.kind() == Kind.REAP && merged == null && !departed.contains(name)) {
-        return; // its join and its end have cancelled each other
+        return; // its join and leave cancelled out, so the application never saw the node
       }
       if (merged != null) {
         measurements.count(Metric.EVENTS_DROPPED);
@@ -125,13 +129,12 @@ final class CallbackQueue extends DeliveryQueue {
     return queue.size() + overflow.size();
   }
 
-  /** Where it is full, events begin to be merged. */
   @Override
   double fill() {
     return Math.min(1, (double) size() / LIMIT);
   }
 
-  /** Completed when everything queued so far was delivered. */
+  /** Returns a future that completes when everything queued so far has been delivered. */
   CompletableFuture<@Nullable Void> delivered() {
     var done = new CompletableFuture<@Nullable Void>();
     lock.lock();
@@ -171,16 +174,15 @@ final class CallbackQueue extends DeliveryQueue {
   }
 
   /**
-   * What is still to be told about one node, merged so that an application that folds the events
-   * ends up with the same member list: join + update = join, join + leave = nothing, leave + join =
-   * update.
+   * The undelivered events of one node, merged so that the application ends with the same member
+   * list: join + update = join, join + leave = nothing, leave + join = update.
    */
   static final class PendingChange {
 
-    /** Join, update or leave; null for none of them. */
+    /** The pending join, update or leave, if any. */
     private @Nullable Kind membership;
 
-    /** Suspect or recover; null for neither. */
+    /** The pending suspect or recover event, if any. */
     private @Nullable Kind suspicion;
 
     private boolean reaped;
@@ -214,12 +216,12 @@ final class CallbackQueue extends DeliveryQueue {
       }
     }
 
-    /** Whether the events cancelled each other. */
+    /** Returns whether the events have cancelled out. */
     boolean isEmpty() {
       return membership == null && suspicion == null && !reaped;
     }
 
-    /** Keeps the names of nodes that are dead or have left, as the application will know them. */
+    /** Updates the set of nodes that the application knows as dead or left after this change. */
     void updateDeparted(Set<String> departed) {
       if (reaped || membership == Kind.JOIN) {
         departed.remove(node.name());

@@ -9,7 +9,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** Calls of the application, one at a time and in order, outside the protocol. */
+/**
+ * A queue of calls to the application, which are made one at a time, in order and outside the
+ * protocol thread. In production a dedicated thread executes {@link #run}. A simulation calls
+ * {@link #deliverNext} instead.
+ */
 public abstract class DeliveryQueue implements Runnable {
 
   private static final long BATCH_DELAY_NANOS = 100_000;
@@ -29,35 +33,35 @@ public abstract class DeliveryQueue implements Runnable {
     this.failureMessage = failureMessage;
   }
 
-  /** With the lock: takes the next call; null if there is none. */
+  /** Removes the next call, or returns null if there is none. The caller holds the lock. */
   abstract @Nullable Runnable poll();
 
-  /** With the lock: number of calls that wait. */
+  /** Returns the number of queued calls. The caller holds the lock. */
   abstract int waiting();
 
-  /** With the lock: forgets what waits. */
+  /** Removes all queued calls. The caller holds the lock. */
   abstract void clear();
 
-  /** With the lock: there is one more. */
+  /** Signals that a call was queued. The caller holds the lock. */
   final void arrived() {
     notEmpty.signal();
     runtime.onDeliveryQueued(this);
   }
 
-  /** With the lock: whether the lane takes nothing more. */
+  /** Returns whether {@link #close} was called. The caller holds the lock. */
   final boolean isClosed() {
     return closed;
   }
 
-  /** How full it is, from 0 to 1. */
+  /** Returns how full the queue is, from 0 to 1. */
   abstract double fill();
 
-  /** The present call. */
+  /** Returns the tracker of the call in progress. */
   final Activity activity() {
     return activity;
   }
 
-  /** Number of calls that wait. */
+  /** Returns the number of queued calls. */
   public final int size() {
     lock.lock();
     try {
@@ -67,7 +71,7 @@ public abstract class DeliveryQueue implements Runnable {
     }
   }
 
-  /** {@link #run} returns as soon as everything queued is delivered. */
+  /** Lets {@link #run} return once everything queued has been delivered. */
   public void close() {
     lock.lock();
     try {
@@ -78,7 +82,7 @@ public abstract class DeliveryQueue implements Runnable {
     }
   }
 
-  /** Forgets what is queued; for an application that does not return in time. */
+  /** Drops the queued calls, for a shutdown in which the application does not return in time. */
   public final void discard() {
     lock.lock();
     try {
@@ -88,7 +92,7 @@ public abstract class DeliveryQueue implements Runnable {
     }
   }
 
-  /** Makes the next call; false if none waits. */
+  /** Makes the next call, or returns false if there is none. */
   public final boolean deliverNext() {
     return deliver(next(false));
   }
@@ -107,7 +111,7 @@ public abstract class DeliveryQueue implements Runnable {
     log.log(Level.ERROR, failureMessage, e);
   }
 
-  /** Body of a thread: makes all calls, until the lane is closed. */
+  /** Makes the queued calls until the queue is closed and empty. */
   @Override
   public final void run() {
     Guard.repeat(() -> deliver(next(true)), this::logFailure);
@@ -126,8 +130,9 @@ public abstract class DeliveryQueue implements Runnable {
   }
 
   /**
-   * Waking this thread for every message slows the thread that reads the socket, which then loses
-   * packets under a flood. So after a burst it sleeps briefly and lets the next calls queue up.
+   * Waits for the next call. Waking this thread for every message would slow the thread that reads
+   * the socket, which then loses packets under a flood. After a burst it therefore sleeps briefly
+   * and lets the next calls queue up.
    */
   private void awaitCalls() {
     if (inBurst && !closed) {

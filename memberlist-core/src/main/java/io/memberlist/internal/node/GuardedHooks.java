@@ -24,8 +24,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the application where the core runs. A delegate that throws has refused or has nothing to
- * send; one that takes more than 10 ms is counted, since it delays acks.
+ * Calls the delegates that have to answer on the protocol thread. An exception counts as a refusal,
+ * or as nothing to send. A call that takes more than 10 ms is counted and logged, because it delays
+ * acks.
  */
 final class GuardedHooks implements Hooks {
 
@@ -53,7 +54,8 @@ final class GuardedHooks implements Hooks {
   }
 
   /** Returns the delegate's answer, or the fallback if it throws. */
-  private <T> T callDelegate(String hookName, Supplier<T> delegate, Function<Throwable, T> fallback) {
+  private <T> T callDelegate(
+      String hookName, Supplier<T> delegate, Function<Throwable, T> fallback) {
     long start = runtime.nanoTime();
     try {
       return delegate.get();
@@ -127,7 +129,10 @@ final class GuardedHooks implements Hooks {
     return queue == null ? delegate != null : queue.numQueued() > 0;
   }
 
-  /** Called whenever the application queues a broadcast, if its queue is known; null for nobody. */
+  /**
+   * Sets the listener for broadcasts that the application queues, or removes it if null. This has
+   * no effect unless the delegate exposes its queue.
+   */
   void onBroadcastQueued(@Nullable Runnable listener) {
     if (queue != null) {
       queue.onQueued(listener == null ? () -> {} : listener);

@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where everything goes that is counted, measured or observed: to the statistics, single values to
- * the application's listener, single messages to its observer. Outlives the lives of a node.
+ * Routes a node's counters and gauges to its {@link Statistics}, samples to the {@link
+ * MetricsListener}, and traffic to the {@link TrafficObserver}. It outlives sessions, so that
+ * counters survive a restart.
  */
 public final class Measurements {
 
@@ -36,17 +37,17 @@ public final class Measurements {
   private final @Nullable MetricsListener listener;
   private final AtomicReference<@Nullable TrafficObserver> observer = new AtomicReference<>();
 
-  /** Nothing is counted yet. */
+  /** Creates an instance with all counters at zero. */
   public Measurements(@Nullable MetricsListener listener) {
     this.listener = listener;
   }
 
-  /** All counts. */
+  /** Returns the counters and gauges. */
   public Statistics statistics() {
     return statistics;
   }
 
-  /** Counts one more. */
+  /** Increments a counter. */
   public void count(Metric metric) {
     statistics.count(metric, 1);
   }
@@ -69,7 +70,7 @@ public final class Measurements {
     }
   }
 
-  /** A duration or a sampled value, by the metric's kind. A listener that throws harms nobody. */
+  /** Passes a duration or a sample to the listener, and logs whatever the listener throws. */
   void sample(Metric metric, long value) {
     if (listener == null) {
       return;
@@ -85,21 +86,21 @@ public final class Measurements {
         e -> AsyncLog.write(() -> log.warn("Metrics listener failed on {}", metric.meter(), e)));
   }
 
-  /** Replaces the observer; null: there is none any more. */
+  /** Replaces the observer, or removes it if null. */
   public void observe(@Nullable TrafficObserver newObserver) {
     observer.set(newObserver);
   }
 
-  /** Whether there is an observer, so that callers can skip preparing its arguments. */
+  /** Returns whether there is an observer, so that callers can skip preparing its arguments. */
   boolean hasObserver() {
     return observer.get() != null;
   }
 
   /**
-   * A packet was sent.
+   * Reports a sent packet to the observer.
    *
-   * @param purpose one of {@code MESSAGES_SENT_…}
-   * @param first message of the packet, with its type byte
+   * @param purpose the packet's {@code MESSAGES_SENT_…} counter
+   * @param first the packet's first message, including its type byte
    */
   void packetSent(Metric purpose, byte[] first, Address to, int bytes) {
     if (hasObserver()) {
@@ -116,9 +117,9 @@ public final class Measurements {
   }
 
   /**
-   * A packet came in.
+   * Reports a received packet to the observer.
    *
-   * @param first its first message, which says what the packet is for
+   * @param first the packet's first message, which determines its kind
    */
   void packetReceived(Message first, InetSocketAddress from, int bytes) {
     if (first instanceof Ping ping) {
@@ -134,33 +135,35 @@ public final class Measurements {
     }
   }
 
-  /** The request of a stream was sent, or a packet. */
+  /** Reports a sent packet or stream request to the observer. */
   void sent(Kind kind, Address to, int bytes) {
-    notifyObserver(o -> o.sent(kind, emptyToNull(to.nodeName()), to.socketAddress(), bytes));
+    notifyObserver(
+        target -> target.sent(kind, emptyToNull(to.nodeName()), to.socketAddress(), bytes));
   }
 
-  /** A stream with a readable request came in, or a packet. */
+  /** Reports a received packet or stream request to the observer. */
   void received(Kind kind, @Nullable String peer, InetSocketAddress from, long bytes) {
-    notifyObserver(o -> o.received(kind, emptyToNull(peer), from, (int) Math.max(0, bytes)));
+    notifyObserver(
+        target -> target.received(kind, emptyToNull(peer), from, (int) Math.max(0, bytes)));
   }
 
   private static @Nullable String emptyToNull(@Nullable String name) {
     return name == null || name.isEmpty() ? null : name;
   }
 
-  /** A probe is over. */
+  /** Reports a finished probe to the observer. */
   void probed(ProbeTrace trace) {
-    notifyObserver(o -> o.probed(trace));
+    notifyObserver(target -> target.probed(trace));
   }
 
-  /** An observer that throws harms nobody, and is not asked again. */
+  /** Calls the observer, and removes it if it throws. */
   private void notifyObserver(Consumer<TrafficObserver> notification) {
     var current = observer.get();
     if (current != null) {
       Guard.callDelegate(
           () -> notification.accept(current),
           e -> {
-            observer.compareAndSet(current, null); // there may be another one by now
+            observer.compareAndSet(current, null); // it may have been replaced meanwhile
             AsyncLog.write(() -> transportLog.warn("Traffic observer failed and was removed", e));
           });
     }

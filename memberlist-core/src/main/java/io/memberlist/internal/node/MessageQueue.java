@@ -7,8 +7,8 @@ import java.util.concurrent.locks.Condition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands user messages to the application, one at a time. Bounded in number and bytes: messages of
- * packets are dropped when it is full, a stream waits.
+ * Delivers user messages to {@link Delegate#notifyMsg}, one at a time. The queue is bounded in both
+ * messages and bytes. When it is full, a packet's message is dropped and a stream waits.
  */
 final class MessageQueue extends DeliveryQueue {
 
@@ -33,7 +33,7 @@ final class MessageQueue extends DeliveryQueue {
     this.measurements = measurements;
   }
 
-  /** A message of a packet; false if there is no room and it was dropped. */
+  /** Queues a packet's message, or drops it and returns false if the queue is full. */
   boolean offer(byte[] message) {
     lock.lock();
     try {
@@ -48,7 +48,7 @@ final class MessageQueue extends DeliveryQueue {
     }
   }
 
-  /** A message of a stream: waits for room; false if there was none within the limit. */
+  /** Queues a stream's message, or returns false if no room appears within the timeout. */
   boolean offer(byte[] message, long timeoutNanos) throws InterruptedException {
     lock.lockInterruptibly();
     try {

@@ -16,7 +16,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Starts and ends the lives of a node; only its configuration and its counts outlive them. */
+/**
+ * Starts and stops the sessions of a node. Only the configuration and the counters outlive a
+ * session.
+ *
+ * <p>One lock serialises start and shutdown. Because a start calls delegates while it holds the
+ * lock, and delegates may call {@code shutdown}, a shutdown first sets {@code stopRequested} and
+ * aborts the start. If it then cannot safely wait for the lock, it leaves the rest to the lock's
+ * holder. Reading the status never takes the lock.
+ */
 final class NodeLifecycle {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.state");
@@ -64,7 +72,7 @@ final class NodeLifecycle {
   private void startSession(Session session) {
     boolean started = false;
     try {
-      if (stopRequested) { // since before the life could be seen
+      if (stopRequested) { // a shutdown began before this session was visible to it
         session.abortStart(startAborted());
       }
       session.start();
@@ -91,7 +99,7 @@ final class NodeLifecycle {
           "shutdown waits for the protocol and cannot be called from AliveDelegate, getBroadcasts"
               + " or ackPayload");
     }
-    stopRequested = true; // for a start in progress, which may hold the lock for as long as it likes
+    stopRequested = true; // a start in progress may hold the lock indefinitely, but sees this
     session = current;
     if (session != null) {
       session.abortStart(startAborted());
@@ -109,8 +117,9 @@ final class NodeLifecycle {
   }
 
   /**
-   * Returns false if waiting could hang: the lock's holder waits for this thread, or a delegate
-   * blocks the start. The holder then sees {@code stopWanted} and stops the node itself.
+   * Takes the lock, or returns false if waiting could hang because the lock's holder waits for this
+   * thread or a delegate blocks the start. The holder then sees {@code stopRequested} and stops the
+   * node itself.
    */
   private boolean lockForShutdown(@Nullable Session session) {
     if (session == null) {
@@ -140,19 +149,19 @@ final class NodeLifecycle {
     current = null;
   }
 
-  /** A name that was chosen after a conflict is kept across restarts. */
+  /** Keeps a name that was chosen after a conflict across restarts. */
   private void keepName(String name) {
     if (!name.equals(config.name())) {
       config = config.toBuilder().nameUnlessTaken(name).build();
     }
   }
 
-  /** The life has ended by itself: everything of it is closed, and the application told. */
+  /** Cleans up after a session that has failed, and notifies the application. */
   private void onSessionFailed(Session session, Throwable cause) {
     lock.lock();
     try {
       if (current != session) {
-        return; // the application knows: its start has failed, or it has closed the node itself
+        return; // the application already knows: its start failed, or it shut the node down
       }
       stopSession(session);
     } finally {
@@ -166,13 +175,13 @@ final class NodeLifecycle {
     }
   }
 
-  /** The present life; null if there is none, or none any more. */
+  /** Returns the current session, or null if there is none or it has failed. */
   @Nullable Session present() {
     var session = current;
     return session == null || session.hasFailed() ? null : session;
   }
 
-  /** The present life, unless it is ending. */
+  /** Returns the current session, or throws if there is none or it is closing. */
   Session running() {
     var session = current;
     if (session == null || session.isClosing()) {
@@ -203,14 +212,14 @@ final class NodeLifecycle {
     return session.localNode().runner.hasLeft() ? Status.LEFT : Status.RUNNING;
   }
 
-  /** Why the last life has ended by itself; null if it has not. */
+  /** Returns the failure of the latest session, or null if it did not fail. */
   @Nullable Failure failure() {
     var session = current;
     var sessionFailure = session == null ? null : session.failure();
     return sessionFailure == null ? failure : sessionFailure;
   }
 
-  /** What is wrong with the present life; after the last one, that it has ended by itself. */
+  /** Returns the problems of the current session, or the failure that ended the last one. */
   List<Problem> problems() {
     var session = present();
     if (session != null) {
@@ -220,10 +229,13 @@ final class NodeLifecycle {
     return lastFailure == null
         ? List.of()
         : List.of(
-            new Problem(Code.ENDED, "The node stopped unexpectedly: " + lastFailure.cause(), lastFailure.since()));
+            new Problem(
+                Code.ENDED,
+                "The node stopped unexpectedly: " + lastFailure.cause(),
+                lastFailure.since()));
   }
 
-  /** Of the present life, or of the next one. */
+  /** Returns the configuration of the current session, or that of the next one. */
   Config config() {
     var session = current;
     return session == null ? config : session.localNode().config();

@@ -19,10 +19,14 @@ import io.memberlist.internal.wire.User;
 import io.memberlist.metrics.Metric;
 import java.net.InetSocketAddress;
 
-/** Decodes packets where they arrive, and gives the core each message by its urgency. */
+/**
+ * Decodes packets on the thread that received them, and queues each message for the protocol
+ * thread. Probe messages come first, because a late ack causes a suspicion. Alive messages come
+ * before suspect and dead ones, so that under load a refutation overtakes the accusation.
+ */
 final class PacketReceiver {
 
-  /** What a queued message takes besides its variable parts, roughly. */
+  /** The approximate memory of a queued message, without its variable-length fields. */
   private static final int MESSAGE_OVERHEAD_BYTES = 96;
 
   private final LocalNode localNode;
@@ -40,7 +44,7 @@ final class PacketReceiver {
         new CodecPool<>(() -> new PacketDecoder(localNode::settings, runtime.messageReader()));
   }
 
-  /** Takes a packet; the buffer belongs to the caller again afterwards. */
+  /** Handles a packet. The caller may reuse the buffer as soon as this returns. */
   void receive(byte[] buffer, int offset, int length, NodeAddress source, long receivedNanos) {
     decode(buffer, offset, length, new Dispatcher(buffer, offset, length, source, receivedNanos));
   }
@@ -54,7 +58,7 @@ final class PacketReceiver {
     }
   }
 
-  /** Decodes a packet without any effect, since the first use of a cipher takes its time. */
+  /** Decodes a packet and ignores the result, because the first use of a cipher is slow. */
   void warmUp(byte[] packet) {
     decode(
         packet,
@@ -83,7 +87,7 @@ final class PacketReceiver {
     };
   }
 
-  /** Takes the messages of one packet. */
+  /** Dispatches the messages of one packet. */
   private final class Dispatcher implements PacketDecoder.Sink {
     private final byte[] bytes;
     private final int offset;
@@ -92,7 +96,8 @@ final class PacketReceiver {
     private final long receivedNanos;
     private boolean observed;
 
-    private Dispatcher(byte[] bytes, int offset, int length, NodeAddress source, long receivedNanos) {
+    private Dispatcher(
+        byte[] bytes, int offset, int length, NodeAddress source, long receivedNanos) {
       this.bytes = bytes;
       this.offset = offset;
       this.length = length;

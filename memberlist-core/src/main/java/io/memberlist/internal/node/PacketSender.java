@@ -29,9 +29,9 @@ final class PacketSender {
    * Sends the messages as one packet.
    *
    * @param crc whether the receiver is known to understand the checksum
-   * @param kind one of {@code MESSAGES_SENT_…}
+   * @param kind the {@code MESSAGES_SENT_…} counter to increment
    * @throws IllegalArgumentException if a node name is required and missing
-   * @throws IOException of the network
+   * @throws IOException if the transport fails
    */
   void send(Address to, List<byte[]> messages, boolean crc, Metric kind) throws IOException {
     requireName(to);
@@ -68,7 +68,7 @@ final class PacketSender {
     return length;
   }
 
-  /** A packet that is not sent, since the first use of a cipher takes its time. */
+  /** Encodes a dummy packet, because the first use of a cipher is slow. */
   byte[] warmUp() {
     var encoder = encoders.borrow();
     int length = encoder.encode(List.of(new byte[] {MessageType.USER}), true);

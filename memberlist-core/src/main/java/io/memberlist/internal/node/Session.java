@@ -7,57 +7,58 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** One life of a node, from start to end. */
+/** One run of a node, from a start to the following shutdown. A restart creates a new session. */
 public interface Session {
 
-  /** Begins lives; each is another one. */
+  /** Creates a session for each start. */
   @FunctionalInterface
   interface Factory {
 
     /**
-     * Makes everything ready; the node is no member yet.
+     * Creates a session and binds its transport, without starting it.
      *
-     * @param onFailure told if the life has ended by itself, on a thread that may begin another one
-     * @throws io.memberlist.MemberlistException if it cannot work; nothing is left of it then
+     * @param onFailure called if the session fails, on a thread that may start another one
+     * @throws io.memberlist.MemberlistException if the session cannot be created, in which case
+     *     nothing stays open
      */
     Session open(
         Config config, Measurements measurements, BiConsumer<Session, Throwable> onFailure);
   }
 
-  /** The node itself. */
+  /** Returns the node that this session runs. */
   LocalNode localNode();
 
   /**
-   * Announces the own node, and returns when the application was told of that. On failure
-   * everything is closed.
+   * Starts the node, and returns once its own join event has been delivered. If that fails, the
+   * session is shut down.
    */
   void start();
 
-  /** The node is to be shut down, perhaps while {@link #start()} waits for the application. */
+  /** Makes a {@link #start()} that is waiting for a delegate throw the given exception. */
   void abortStart(RuntimeException cause);
 
-  /** Ends everything, within a few seconds whatever the application does. */
+  /** Stops the node within a few seconds, even if a delegate blocks. */
   void shutdown();
 
-  /** Whether {@link #shutdown()} has begun. */
+  /** Returns whether the session has failed or {@link #shutdown()} has begun. */
   boolean isClosing();
 
-  /** Whether the caller is one of those that {@link #shutdown()} waits for. */
+  /** Returns whether {@link #shutdown()} waits for the calling thread. */
   boolean ownsCurrentThread();
 
-  /** What is wrong with the node at the moment. */
+  /** Returns the node's current problems. */
   List<Problem> problems();
 
-  /** Whether the node has ended without {@link #shutdown()}. */
+  /** Returns whether the node has stopped without a call of {@link #shutdown()}. */
   boolean hasFailed();
 
-  /** Why the node has ended by itself; null unless it has. */
+  /** Returns why the node stopped unexpectedly, or null if it did not. */
   @Nullable Failure failure();
 
   /**
-   * What has ended a node that nobody shut down.
+   * The unexpected end of a session.
    *
-   * @param since when
+   * @param since when it ended
    */
   record Failure(Throwable cause, Instant since) {}
 }

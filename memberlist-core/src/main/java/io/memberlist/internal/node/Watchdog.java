@@ -16,8 +16,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks after the node's own threads, queues and socket, so that it can say what is wrong with it
- * instead of seeming well.
+ * Watches the node's own threads, queues and socket, and reports what is wrong with them. It has no
+ * thread: the problems are computed by whoever asks, so they are available even if every thread of
+ * the node is stuck.
  */
 public final class Watchdog {
 
@@ -26,7 +27,7 @@ public final class Watchdog {
 
   private static final Duration BLOCKED_THRESHOLD = Duration.ofSeconds(10);
 
-  /** Packets that were lost longer ago are no problem any more. */
+  /** Lost packets count as a problem for this long. */
   private static final Duration LOSS_WINDOW = Duration.ofMinutes(1);
 
   private final Activity protocolThread;
@@ -41,11 +42,11 @@ public final class Watchdog {
   private final PacketLoss loss = new PacketLoss();
 
   /**
-   * Finds nothing yet.
+   * Creates a watchdog.
    *
-   * @param protocolThread the present turn of the core
-   * @param packets how full the queue of packets is, from 0 to 1
-   * @param droppedPackets how many packets the system has dropped so far
+   * @param protocolThread tracks the protocol thread's current iteration
+   * @param inboxFill supplies how full the protocol thread's queue is, from 0 to 1
+   * @param droppedPackets supplies how many packets the operating system has dropped so far
    */
   public Watchdog(
       Activity protocolThread,
@@ -71,7 +72,7 @@ public final class Watchdog {
     }
   }
 
-  /** Logs what is new; not while {@link #problems} would have to wait for a slow log. */
+  /** Logs new problems, outside the lock so that a slow log cannot block {@link #problems}. */
   public void tick() {
     newProblems().forEach(problem -> log.log(Level.WARN, problem.text()));
   }
@@ -84,12 +85,17 @@ public final class Watchdog {
     return newProblems;
   }
 
-  /** Whether the core has been at its present turn for too long; cheap. */
+  /**
+   * Returns whether the protocol thread is stalled. This is cheap enough to call for every packet.
+   */
   public boolean coreStalled(long now) {
     return protocolThread.elapsedNanos(now) > STALL_THRESHOLD.toNanos();
   }
 
-  /** Whether the last {@link #tick} found nothing, and no work is going on that might get stuck. */
+  /**
+   * Returns whether the last check found no problem, and no work is in progress that could get
+   * stuck.
+   */
   public synchronized boolean allIdle() {
     return logged.isEmpty()
         && halfFullSince.isEmpty()
@@ -102,7 +108,7 @@ public final class Watchdog {
     return queue.size() == 0 && !queue.activity().isRunning();
   }
 
-  /** Everything that is wrong at that moment. */
+  /** Returns the problems at the given time. */
   public synchronized List<Problem> problems(long now) {
     var found = new ArrayList<Problem>();
     long stalledNanos = protocolThread.elapsedNanos(now);
@@ -132,7 +138,8 @@ public final class Watchdog {
     return found;
   }
 
-  private void checkBlocked(String delegateName, Activity call, int queued, long now, List<Problem> found) {
+  private void checkBlocked(
+      String delegateName, Activity call, int queued, long now, List<Problem> found) {
     long blockedNanos = call.elapsedNanos(now);
     if (blockedNanos > BLOCKED_THRESHOLD.toNanos()) {
       var text =
@@ -170,7 +177,7 @@ public final class Watchdog {
     return Duration.ofNanos(nanos).toSeconds() + " s";
   }
 
-  /** The packets that were lost one soon after the other. */
+  /** Tracks the latest series of dropped packets, which ends after a minute without a drop. */
   private static final class PacketLoss {
     private long total;
     private long packets;
@@ -193,7 +200,7 @@ public final class Watchdog {
     }
   }
 
-  /** How long a thread has been at one piece of work, and where it is. */
+  /** Tracks how long a thread has been working on one task, and where in the code it is. */
   public static final class Activity {
 
     private static final List<String> LIBRARY_PACKAGES =
@@ -202,7 +209,7 @@ public final class Watchdog {
     private volatile @Nullable Thread thread;
     private volatile long startNanos;
 
-    /** Work begins on this thread; nothing happens if it goes on. */
+    /** Marks the start of a task on this thread, unless one is already in progress. */
     public void begin() {
       if (thread == null) {
         startNanos = System.nanoTime();
@@ -210,7 +217,7 @@ public final class Watchdog {
       }
     }
 
-    /** The work is over. */
+    /** Marks the end of the task. */
     public void end() {
       thread = null;
     }
@@ -219,12 +226,15 @@ public final class Watchdog {
       return thread != null;
     }
 
-    /** How long it has lasted at that moment; 0 if nothing goes on. */
+    /** Returns how long the task has been running, or 0 if there is none. */
     long elapsedNanos(long now) {
       return thread == null ? 0 : Math.max(0, now - startNanos);
     }
 
-    /** Such as {@code , in com.example.Orders.notifyJoin (line 42)}; empty if it is not known. */
+    /**
+     * Returns the application's topmost stack frame, such as {@code , in
+     * com.example.Orders.notifyJoin (line 42)}, or an empty string if there is none.
+     */
     String location() {
       var busy = thread;
       if (busy != null) {

@@ -1,11 +1,10 @@
 /**
- * A complete member without threads and sockets: joins and rejoin, both sides of streams,
- * push/pull, what is asked of the application and told to it, and the {@code Memberlist} that it
- * holds.
+ * A complete node except for threads and sockets: packets, both sides of streams, push/pull, joins,
+ * calls to delegates, and the implementation of {@code Memberlist}.
  *
- * <p>Start at {@link io.memberlist.internal.node.LocalNode}; {@link
- * io.memberlist.internal.node.NodeRuntime} is what it needs to live. May use everything but {@code
- * driver}.
+ * <p>Start reading at {@link io.memberlist.internal.node.LocalNode}. {@link
+ * io.memberlist.internal.node.NodeRuntime} is what it needs from its environment. This package may
+ * depend on every other except {@code driver}.
  */
 @NullMarked
 package io.memberlist.internal.node;
