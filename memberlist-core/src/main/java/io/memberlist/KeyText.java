@@ -17,41 +17,41 @@ final class KeyText {
   private static final Pattern PREFIX = Pattern.compile("^(b64|base64):");
 
   /** 16 bytes in base64, without padding. */
-  private static final int SHORTEST = 22;
+  private static final int MIN_BASE64_LENGTH = 22;
 
   private KeyText() {}
 
   static byte[] read(String text) {
-    var bare = PREFIX.matcher(PlainText.of(text)).replaceFirst("");
-    if (bare.isEmpty()) {
+    var encoded = PREFIX.matcher(PlainText.of(text)).replaceFirst("");
+    if (encoded.isEmpty()) {
       throw new InvalidKeyException("the key is empty", 0);
     }
     byte[] key;
     try {
-      key = Base64.getDecoder().decode(bare.replace('-', '+').replace('_', '/'));
+      key = Base64.getDecoder().decode(encoded.replace('-', '+').replace('_', '/'));
     } catch (IllegalArgumentException e) {
-      throw new InvalidKeyException("the key is not base64" + instead(bare), 0);
+      throw new InvalidKeyException("the key is not base64" + hint(encoded), 0);
     }
-    boolean hex = HEX.matcher(bare).matches();
+    boolean hex = HEX.matcher(encoded).matches();
     if (key.length != 16 && key.length != 24 && key.length != 32) {
       throw new InvalidKeyException(
           "the key decodes to "
               + key.length
               + " bytes. AES-GCM keys have 16, 24 or 32 bytes"
-              + instead(bare),
+              + hint(encoded),
           key.length);
     }
     if (hex) { // by chance one key in 10^14
       log.warn(
           "An encryption key of {} hexadecimal digits was read as base64, as Serf and Consul do."
               + " Create keys with 'openssl rand -base64 32' to get their full strength",
-          bare.length());
+          encoded.length());
     }
     return key;
   }
 
   /** What it may be, if people often write that where a key belongs. */
-  private static String instead(String text) {
+  private static String hint(String text) {
     if (HEX.matcher(text.replaceFirst("^(hex:|0x)", "")).matches()) {
       return ". It looks hexadecimal; write the same bytes in base64";
     }
@@ -62,7 +62,8 @@ final class KeyText {
       return ". It looks like the path of a file; use the file's content";
     }
     var words = PlainText.words(text);
-    boolean keys = words.size() > 1 && words.stream().allMatch(word -> word.length() >= SHORTEST);
+    boolean keys =
+        words.size() > 1 && words.stream().allMatch(word -> word.length() >= MIN_BASE64_LENGTH);
     return keys ? ". It looks like several keys; specify only one" : "";
   }
 }

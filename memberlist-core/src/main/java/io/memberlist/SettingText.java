@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SettingText {
 
-  private static final int USUAL_PORT = 7946;
+  private static final int DEFAULT_PORT = 7946;
 
   private static final Map<String, Long> NANOS =
       Map.of(
@@ -92,7 +92,7 @@ public final class SettingText {
    * @throws IllegalArgumentException if the seed can never work; the message says why
    */
   public static void checkSeed(String entry) {
-    var seed = Seed.parse(entry, USUAL_PORT);
+    var seed = Seed.parse(entry, DEFAULT_PORT);
     if (seed.port() == 0 && !seed.service()) {
       throw new IllegalArgumentException(
           "\"" + entry + "\" has port 0, which cannot be connected to");

@@ -10,7 +10,7 @@ public final class TransportBindException extends MemberlistException {
   private static final long serialVersionUID = 1L;
 
   /** Below it many systems ask for special rights, and refuse in the same way as a taken port. */
-  private static final int FIRST_ORDINARY_PORT = 1024;
+  private static final int FIRST_UNPRIVILEGED_PORT = 1024;
 
   private final String protocol;
   private final String address;
@@ -35,10 +35,10 @@ public final class TransportBindException extends MemberlistException {
 
   private static String text(String what, String address, int port, @Nullable Throwable cause) {
     if (portInUse(address, cause)) {
-      boolean special = port > 0 && port < FIRST_ORDINARY_PORT;
+      boolean special = port > 0 && port < FIRST_UNPRIVILEGED_PORT;
       return what
           + " is already in use"
-          + (special ? ", or this process may not open ports below " + FIRST_ORDINARY_PORT : "")
+          + (special ? ", or this process may not open ports below " + FIRST_UNPRIVILEGED_PORT : "")
           + "; set bindPort to another port, 0 picks a free one";
     }
     return "could not bind "

@@ -39,16 +39,16 @@ final class ClusterExtension implements ParameterResolver, AfterEachCallback {
   }
 
   private static VirtualCluster virtual(ExtensionContext context) {
-    var wanted = annotation(context);
-    var seed = Seeds.choose(context.getConfigurationParameter(Seeds.PROPERTY), wanted.seed());
-    var builder = VirtualCluster.of(seed).nodes(wanted.nodes()).configure(configurer(context));
-    return wanted.joined() ? builder.joined() : builder.started();
+    var settings = annotation(context);
+    var seed = Seeds.choose(context.getConfigurationParameter(Seeds.PROPERTY), settings.seed());
+    var builder = VirtualCluster.of(seed).nodes(settings.nodes()).configure(configurer(context));
+    return settings.joined() ? builder.joined() : builder.started();
   }
 
   private static RealCluster real(ExtensionContext context) {
-    var wanted = annotation(context);
-    var builder = RealCluster.ofNodes(wanted.nodes()).configure(configurer(context));
-    return wanted.joined() ? builder.joined() : builder.started();
+    var settings = annotation(context);
+    var builder = RealCluster.ofNodes(settings.nodes()).configure(configurer(context));
+    return settings.joined() ? builder.joined() : builder.started();
   }
 
   private static MemberlistCluster annotation(ExtensionContext context) {
@@ -66,10 +66,10 @@ final class ClusterExtension implements ParameterResolver, AfterEachCallback {
 
   /** The annotation's, then the test instances', from the outermost to the innermost. */
   private static NodeConfigurer configurer(ExtensionContext context) {
-    var named = annotation(context).configurer();
+    var configurerType = annotation(context).configurer();
     return (node, config) -> {
-      if (named != NodeConfigurer.class) {
-        ReflectionSupport.newInstance(named).configure(node, config);
+      if (configurerType != NodeConfigurer.class) {
+        ReflectionSupport.newInstance(configurerType).configure(node, config);
       }
       for (var instance : context.getRequiredTestInstances().getAllInstances()) {
         if (instance instanceof NodeConfigurer own) {

@@ -29,7 +29,7 @@ public final class EventHistory {
   }
 
   /** Waits until something is added, at most so long. */
-  synchronized void awaitNews(long nanos) throws InterruptedException {
+  synchronized void awaitEvent(long nanos) throws InterruptedException {
     wait(Math.max(1, NANOSECONDS.toMillis(nanos)));
   }
 
@@ -40,21 +40,21 @@ public final class EventHistory {
 
   /** Returns the events reported by the given node. */
   public EventHistory seenBy(String observer) {
-    return narrowed(notice -> notice.observer().equals(observer));
+    return filter(notice -> notice.observer().equals(observer));
   }
 
   /** Returns the events about the given member. */
   public EventHistory about(String subject) {
-    return narrowed(notice -> notice.subject().name().equals(subject));
+    return filter(notice -> notice.subject().name().equals(subject));
   }
 
   /** Returns the events of the given kind. */
   public EventHistory of(Kind kind) {
-    return narrowed(notice -> notice.kind() == kind);
+    return filter(notice -> notice.kind() == kind);
   }
 
-  private EventHistory narrowed(Predicate<Notice> wanted) {
-    return new EventHistory(new ArrayList<>(all().stream().filter(wanted).toList()));
+  private EventHistory filter(Predicate<Notice> predicate) {
+    return new EventHistory(new ArrayList<>(all().stream().filter(predicate).toList()));
   }
 
   /** Discards all events recorded so far. */

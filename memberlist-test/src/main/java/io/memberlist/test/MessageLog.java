@@ -20,17 +20,17 @@ import org.jspecify.annotations.Nullable;
 /** Keeps the last messages that came to nodes, to be read when a test has failed. */
 final class MessageLog implements NetworkObserver {
 
-  private static final int KEPT = 100;
+  private static final int MAX_ENTRIES = 100;
 
   /** Something on its way; a packet is decoded only when it is read. */
   private record Entry(long at, int from, int to, byte[] bytes, boolean stream) {}
 
-  private final SimCluster world;
+  private final SimCluster simulation;
   private final ArrayDeque<Entry> last = new ArrayDeque<>();
 
-  MessageLog(SimCluster world) {
-    this.world = world;
-    world.observe(this);
+  MessageLog(SimCluster simulation) {
+    this.simulation = simulation;
+    simulation.observe(this);
   }
 
   @Override
@@ -45,7 +45,7 @@ final class MessageLog implements NetworkObserver {
 
   private void add(Entry entry) {
     last.add(entry);
-    if (last.size() > KEPT) {
+    if (last.size() > MAX_ENTRIES) {
       last.remove();
     }
   }
@@ -59,22 +59,22 @@ final class MessageLog implements NetworkObserver {
               Locale.ROOT,
               "%.6f s  %s → %s  %s",
               entry.at / 1e9,
-              world.node(entry.from).name(),
-              world.node(entry.to).name(),
+              simulation.node(entry.from).name(),
+              simulation.node(entry.to).name(),
               what));
     }
     return lines;
   }
 
   private String messages(Entry entry) {
-    var settings = CodecSettings.of(world.node(entry.to).config());
-    var texts = new Texts();
-    new PacketDecoder(() -> settings).decode(entry.bytes, 0, entry.bytes.length, texts);
-    return String.join("; ", texts.found);
+    var settings = CodecSettings.of(simulation.node(entry.to).config());
+    var formatter = new MessageFormatter();
+    new PacketDecoder(() -> settings).decode(entry.bytes, 0, entry.bytes.length, formatter);
+    return String.join("; ", formatter.found);
   }
 
-  private static final class Texts implements PacketDecoder.Sink {
-    private static final int LONGEST = 8;
+  private static final class MessageFormatter implements PacketDecoder.Sink {
+    private static final int MAX_PRINTED_BYTES = 8;
 
     private final List<String> found = new ArrayList<>();
 
@@ -99,7 +99,7 @@ final class MessageLog implements NetworkObserver {
         if (!(value instanceof byte[] bytes)) {
           return value;
         }
-        return bytes.length > LONGEST ? bytes.length + " bytes" : Arrays.toString(bytes);
+        return bytes.length > MAX_PRINTED_BYTES ? bytes.length + " bytes" : Arrays.toString(bytes);
       } catch (ReflectiveOperationException e) {
         throw new IllegalStateException(e);
       }

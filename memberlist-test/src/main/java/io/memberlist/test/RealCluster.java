@@ -23,12 +23,12 @@ import java.util.stream.Collectors;
  */
 public final class RealCluster implements Cluster {
 
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
-  private static final long LOOK_NANOS = 10_000_000;
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(1);
+  private static final long POLL_NANOS = 10_000_000;
 
   private final List<RealNode> nodes = new ArrayList<>();
   private final EventHistory history = new EventHistory();
-  private final Cuts cuts = new Cuts();
+  private final Partitions partitions = new Partitions();
   private final long started = System.nanoTime();
 
   RealCluster() {}
@@ -39,11 +39,11 @@ public final class RealCluster implements Cluster {
   }
 
   void add(Config config) {
-    var witness = new Witness(config, history, this::now, failed -> {});
+    var recorder = new RecordingDelegate(config, history, this::now, failed -> {});
     var name = config.name();
-    var watched = witness.watching(config).toBuilder();
-    watched.transportFactory(cuts.around(name, config.transportFactory()));
-    nodes.add(new RealNode(this, watched.build(), witness));
+    var instrumented = recorder.instrument(config).toBuilder();
+    instrumented.transportFactory(partitions.wrap(name, config.transportFactory()));
+    nodes.add(new RealNode(this, instrumented.build(), recorder));
   }
 
   private Duration now() {
@@ -76,26 +76,26 @@ public final class RealCluster implements Cluster {
     var one = Arrays.stream(names).map(name -> node(name).name()).collect(Collectors.toSet());
     for (var node : nodes) {
       if (!one.contains(node.name())) {
-        one.forEach(name -> cuts.add(name, node.name()));
+        one.forEach(name -> partitions.add(name, node.name()));
       }
     }
   }
 
   @Override
   public void heal() {
-    cuts.clear();
+    partitions.clear();
   }
 
   @Override
   public boolean converged() {
     var members =
-        nodes.stream().filter(RealNode::member).map(RealNode::name).collect(Collectors.toSet());
-    return nodes.stream().filter(RealNode::member).allMatch(node -> node.seesExactly(members));
+        nodes.stream().filter(RealNode::isMember).map(RealNode::name).collect(Collectors.toSet());
+    return nodes.stream().filter(RealNode::isMember).allMatch(node -> node.seesExactly(members));
   }
 
   @Override
   public void awaitConverged() {
-    awaitConverged(PATIENCE);
+    awaitConverged(DEFAULT_TIMEOUT);
   }
 
   @Override
@@ -122,7 +122,7 @@ public final class RealCluster implements Cluster {
         if (System.nanoTime() - end >= 0) {
           return false;
         }
-        history.awaitNews(LOOK_NANOS);
+        history.awaitEvent(POLL_NANOS);
       }
       return true;
     } catch (InterruptedException e) {

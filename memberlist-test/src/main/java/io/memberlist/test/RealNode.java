@@ -14,13 +14,13 @@ public final class RealNode implements ClusterNode {
   private final RealCluster cluster;
   private final String name;
   private final Memberlist memberlist;
-  private final Witness witness;
+  private final RecordingDelegate recorder;
 
-  RealNode(RealCluster cluster, Config config, Witness witness) {
+  RealNode(RealCluster cluster, Config config, RecordingDelegate recorder) {
     this.cluster = cluster;
     this.name = config.name();
     this.memberlist = Memberlist.of(config);
-    this.witness = witness;
+    this.recorder = recorder;
   }
 
   @Override
@@ -65,21 +65,21 @@ public final class RealNode implements ClusterNode {
 
   @Override
   public EventHistory events() {
-    return witness.events();
+    return recorder.events();
   }
 
   @Override
   public List<byte[]> messages() {
-    return witness.messages();
+    return recorder.messages();
   }
 
   @Override
   public List<Throwable> failures() {
-    return witness.failures();
+    return recorder.failures();
   }
 
   /** Whether others should see it. */
-  boolean member() {
+  boolean isMember() {
     return memberlist.status() == Memberlist.Status.RUNNING;
   }
 

@@ -26,28 +26,30 @@ import java.util.function.BooleanSupplier;
  */
 public final class VirtualCluster implements Cluster {
 
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
-  private static final Duration LOOK_EVERY = Duration.ofMillis(10);
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(5);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
   private final VirtualClusterBuilder settings;
   private final List<Config> configs = new ArrayList<>();
   private final List<VirtualNode> nodes = new ArrayList<>();
   private final EventHistory history = new EventHistory();
-  private final SimCluster world;
+  private final SimCluster simulation;
   private final VirtualTime time;
   private final MessageLog log;
 
   VirtualCluster(VirtualClusterBuilder settings) {
     this.settings = settings;
-    world = SimCluster.of(settings.seed()).nodes(0).config(this::placed).off();
-    time = new VirtualTime(world);
-    log = new MessageLog(world);
+    simulation = SimCluster.of(settings.seed()).nodes(0).config(this::withAssignedAddress).off();
+    time = new VirtualTime(simulation);
+    log = new MessageLog(simulation);
   }
 
   /** The node's own configuration, at the place in the network that it was given. */
-  private Config.Builder placed(int number, Config.Builder place) {
-    var given = place.build();
-    return configs.get(number).toBuilder().bindAddr(given.bindAddr()).bindPort(given.bindPort());
+  private Config.Builder withAssignedAddress(int number, Config.Builder assigned) {
+    var address = assigned.build();
+    return configs.get(number).toBuilder()
+        .bindAddr(address.bindAddr())
+        .bindPort(address.bindPort());
   }
 
   /** Returns a builder for a cluster whose random behaviour is determined by the seed. */
@@ -62,19 +64,19 @@ public final class VirtualCluster implements Cluster {
 
   /** Adds a node with the name and delegates of the given configuration, without starting it. */
   public VirtualNode add(Config config) {
-    return time.call(() -> added(config));
+    return time.call(() -> createNode(config));
   }
 
-  private VirtualNode added(Config config) {
+  private VirtualNode createNode(Config config) {
     if (nodes.stream().anyMatch(node -> node.name().equals(config.name()))) {
       throw new IllegalArgumentException("node \"" + config.name() + "\" already exists");
     }
-    var witness = new Witness(config, history, this::now, world.clock()::fail);
-    configs.add(witness.watching(config));
-    var sim = world.addNode();
-    world.world().names().put(config.name(), List.of(sim.address()));
+    var recorder = new RecordingDelegate(config, history, this::now, simulation.clock()::fail);
+    configs.add(recorder.instrument(config));
+    var sim = simulation.addNode();
+    simulation.world().names().put(config.name(), List.of(sim.address()));
     var memberlist = sim.memberlist(sim.config());
-    var node = new VirtualNode(this, time, sim, memberlist, witness);
+    var node = new VirtualNode(this, time, sim, memberlist, recorder);
     nodes.add(node);
     return node;
   }
@@ -126,12 +128,12 @@ public final class VirtualCluster implements Cluster {
   public void partition(String... names) {
     var one = Arrays.stream(names).map(name -> node(name).sim().number()).toList();
     var rest = nodes.stream().map(node -> node.sim().number()).filter(n -> !one.contains(n));
-    time.run(() -> world.network().partition(one, rest.toList()));
+    time.run(() -> simulation.network().partition(one, rest.toList()));
   }
 
   @Override
   public void heal() {
-    time.run(() -> world.network().heal());
+    time.run(() -> simulation.network().heal());
   }
 
   /**
@@ -143,7 +145,7 @@ public final class VirtualCluster implements Cluster {
   public void latency(Duration shortest, Duration longest) {
     time.run(
         () -> {
-          var network = world.network();
+          var network = simulation.network();
           network.conditions(network.conditions().withDelay(shortest, longest));
         });
   }
@@ -156,19 +158,19 @@ public final class VirtualCluster implements Cluster {
   public void loss(double share) {
     time.run(
         () -> {
-          var network = world.network();
+          var network = simulation.network();
           network.conditions(network.conditions().withLoss(share));
         });
   }
 
   @Override
   public boolean converged() {
-    return time.call(world::converged);
+    return time.call(simulation::converged);
   }
 
   @Override
   public void awaitConverged() {
-    awaitConverged(PATIENCE);
+    awaitConverged(DEFAULT_TIMEOUT);
   }
 
   @Override
@@ -178,7 +180,7 @@ public final class VirtualCluster implements Cluster {
       if (now().compareTo(end) >= 0) {
         throw failure("the cluster has not converged within " + limit + ": " + Views.of(nodes));
       }
-      advance(LOOK_EVERY);
+      advance(POLL_INTERVAL);
     }
   }
 

@@ -12,19 +12,19 @@ public final class VirtualNode implements ClusterNode {
   private final VirtualTime time;
   private final SimNode node;
   private final Memberlist memberlist;
-  private final Witness witness;
+  private final RecordingDelegate recorder;
 
   VirtualNode(
       VirtualCluster cluster,
       VirtualTime time,
       SimNode node,
       Memberlist memberlist,
-      Witness witness) {
+      RecordingDelegate recorder) {
     this.cluster = cluster;
     this.time = time;
     this.node = node;
     this.memberlist = memberlist;
-    this.witness = witness;
+    this.recorder = recorder;
   }
 
   @Override
@@ -45,15 +45,15 @@ public final class VirtualNode implements ClusterNode {
   /** Simulates a process crash. The machine stays up, so connections to it are refused. */
   @Override
   public void kill() {
-    end(node::kill);
+    stopIfRunning(node::kill);
   }
 
   /** Simulates a power loss, so connections time out. Does nothing if the node is not running. */
   public void powerOff() {
-    end(node::powerOff);
+    stopIfRunning(node::powerOff);
   }
 
-  private void end(Runnable action) {
+  private void stopIfRunning(Runnable action) {
     time.run(
         () -> {
           if (node.running()) {
@@ -90,17 +90,17 @@ public final class VirtualNode implements ClusterNode {
 
   @Override
   public EventHistory events() {
-    return witness.events();
+    return recorder.events();
   }
 
   @Override
   public List<byte[]> messages() {
-    return witness.messages();
+    return recorder.messages();
   }
 
   @Override
   public List<Throwable> failures() {
-    return witness.failures();
+    return recorder.failures();
   }
 
   SimNode sim() {

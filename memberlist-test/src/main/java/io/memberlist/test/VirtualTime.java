@@ -14,13 +14,13 @@ import java.util.function.Supplier;
  */
 final class VirtualTime {
 
-  private final SimCluster world;
+  private final SimCluster simulation;
   private final ReentrantLock lock = new ReentrantLock();
   private final List<Runnable> between = new CopyOnWriteArrayList<>();
 
-  VirtualTime(SimCluster world) {
-    this.world = world;
-    world.world().share(lock);
+  VirtualTime(SimCluster simulation) {
+    this.simulation = simulation;
+    simulation.world().share(lock);
   }
 
   /** Is called between any two events of {@link #advance} and {@link #await}, without the lock. */
@@ -29,7 +29,7 @@ final class VirtualTime {
   }
 
   long now() {
-    return call(() -> world.clock().now());
+    return call(() -> simulation.clock().now());
   }
 
   /** Asks the nodes for something, or tells them something. */
@@ -50,8 +50,8 @@ final class VirtualTime {
         });
   }
 
-  private void refuseInProtocol(String operation) {
-    if (world.world().inCore()) {
+  private void requireOutsideProtocol(String operation) {
+    if (simulation.world().inCore()) {
       throw new IllegalStateException(
           operation
               + " waits for the protocol and cannot be called from AliveDelegate, getBroadcasts or"
@@ -61,32 +61,32 @@ final class VirtualTime {
 
   /** Lets everything happen that belongs to the next moments. */
   void advance(Duration time) {
-    refuseInProtocol("advance");
+    requireOutsideProtocol("advance");
     if (time.isNegative()) {
       throw new IllegalArgumentException("cannot advance by a negative duration: " + time);
     }
     long end = now() + time.toNanos();
-    letOthers();
+    runBetweenEvents();
     while (step(end)) {
-      letOthers();
+      runBetweenEvents();
     }
   }
 
   /** Lets everything happen until a condition holds; false if it does not by then. */
   boolean await(BooleanSupplier condition, Duration limit) {
-    refuseInProtocol("waiting");
+    requireOutsideProtocol("waiting");
     long end = now() + limit.toNanos();
-    letOthers();
+    runBetweenEvents();
     while (!condition.getAsBoolean()) {
       if (!step(end)) {
         return condition.getAsBoolean();
       }
-      letOthers();
+      runBetweenEvents();
     }
     return true;
   }
 
-  private void letOthers() {
+  private void runBetweenEvents() {
     if (!lock.isHeldByCurrentThread()) {
       between.forEach(Runnable::run);
     }
@@ -96,20 +96,20 @@ final class VirtualTime {
   private boolean step(long end) {
     return call(
         () -> {
-          var once = new Once();
-          var left = Duration.ofNanos(Math.max(0, end - world.clock().now()));
-          return world.clock().runUntil(once, left);
+          var once = new TrueAfterFirstCall();
+          var left = Duration.ofNanos(Math.max(0, end - simulation.clock().now()));
+          return simulation.clock().runUntil(once, left);
         });
   }
 
   /** True from the second time on. */
-  private static final class Once implements BooleanSupplier {
-    private boolean asked;
+  private static final class TrueAfterFirstCall implements BooleanSupplier {
+    private boolean called;
 
     @Override
     public boolean getAsBoolean() {
-      boolean before = asked;
-      asked = true;
+      boolean before = called;
+      called = true;
       return before;
     }
   }

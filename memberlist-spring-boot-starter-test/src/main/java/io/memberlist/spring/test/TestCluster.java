@@ -21,7 +21,7 @@ import org.springframework.beans.factory.ObjectProvider;
  */
 public final class TestCluster {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration LISTENER_TIMEOUT = Duration.ofSeconds(30);
 
   private final VirtualCluster cluster;
   private final int size;
@@ -33,7 +33,7 @@ public final class TestCluster {
     this.size = size;
     this.publisher = publisher;
     cluster = VirtualCluster.of(seed).nodes(0).off();
-    cluster.between(this::settle);
+    cluster.between(this::awaitListeners);
   }
 
   /** Makes a node a member of this cluster; the peers are like the first one. */
@@ -50,10 +50,10 @@ public final class TestCluster {
     return node.memberlist();
   }
 
-  private void addPeer(String name, Config like) {
+  private void addPeer(String name, Config template) {
     var announcement = new TestPeer.Announcement();
     var config =
-        like.toBuilder()
+        template.toBuilder()
             .name(name)
             .delegate(announcement)
             .events(null)
@@ -114,7 +114,7 @@ public final class TestCluster {
    */
   public void advance(Duration length) {
     cluster.advance(length);
-    settle();
+    awaitListeners();
   }
 
   /**
@@ -124,7 +124,7 @@ public final class TestCluster {
    */
   public void awaitConverged() {
     cluster.awaitConverged();
-    settle();
+    awaitListeners();
   }
 
   /**
@@ -134,7 +134,7 @@ public final class TestCluster {
    */
   public void awaitUntil(BooleanSupplier condition, Duration limit) {
     cluster.awaitUntil(condition, limit);
-    settle();
+    awaitListeners();
   }
 
   /** Returns the virtual time elapsed since the cluster was created. */
@@ -160,10 +160,11 @@ public final class TestCluster {
   }
 
   /** Waits for the listeners, who have a thread of their own. */
-  void settle() {
+  void awaitListeners() {
     var present = publisher.getIfAvailable();
-    if (present != null && present.isRunning() && !present.awaitDelivered(PATIENCE)) {
-      throw new AssertionError("membership event listeners did not finish within " + PATIENCE);
+    if (present != null && present.isRunning() && !present.awaitDelivered(LISTENER_TIMEOUT)) {
+      throw new AssertionError(
+          "membership event listeners did not finish within " + LISTENER_TIMEOUT);
     }
   }
 

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 /** A simulated peer of the application's node. Others notice its actions as time advances. */
 public final class TestPeer {
 
-  private static final Duration LIMIT = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** Announces tags. */
   static final class Announcement implements Delegate {
@@ -56,8 +56,8 @@ public final class TestPeer {
 
   /** Leaves the cluster gracefully. The peer keeps responding. */
   public void leave() {
-    node.memberlist().leave(LIMIT);
-    cluster.settle();
+    node.memberlist().leave(TIMEOUT);
+    cluster.awaitListeners();
   }
 
   /** Restarts the peer and joins the cluster. Does nothing if it is running and has not left. */
@@ -67,15 +67,15 @@ public final class TestPeer {
     }
     if (!node.running()) {
       node.restart();
-      cluster.settle();
+      cluster.awaitListeners();
     }
   }
 
   /** Replaces the peer's tags and announces them. */
   public void updateTags(Map<String, String> tags) {
     announcement.tags = new TreeMap<>(tags);
-    node.memberlist().updateNode(LIMIT);
-    cluster.settle();
+    node.memberlist().updateNode(TIMEOUT);
+    cluster.awaitListeners();
   }
 
   /**
@@ -85,7 +85,7 @@ public final class TestPeer {
    */
   public void send(byte[] message) {
     node.memberlist().sendReliable(cluster.local().memberlist().localNode(), message);
-    cluster.settle();
+    cluster.awaitListeners();
   }
 
   /** Returns copies of the messages that the peer has received, in order. */

@@ -28,20 +28,20 @@ final class Peer {
 
   private final String name;
   private final Transport transport;
-  private final Duration patience;
+  private final Duration timeout;
   private final BlockingQueue<Packet> packets = new LinkedBlockingQueue<>();
   private final BlockingQueue<StreamConnection> streams = new LinkedBlockingQueue<>();
   private volatile boolean throwing;
 
-  private Peer(String name, Transport transport, Duration patience) {
+  private Peer(String name, Transport transport, Duration timeout) {
     this.name = name;
     this.transport = transport;
-    this.patience = patience;
+    this.timeout = timeout;
   }
 
-  static Peer open(String name, TransportFactory factory, String bindAddr, Duration patience) {
+  static Peer open(String name, TransportFactory factory, String bindAddr, Duration timeout) {
     var context = new TransportFactory.Context(name, bindAddr, 0, new Statistics());
-    return new Peer(name, factory.create(context), patience);
+    return new Peer(name, factory.create(context), timeout);
   }
 
   void start() {
@@ -81,7 +81,7 @@ final class Peer {
   }
 
   StreamConnection dial(Peer to) throws IOException {
-    return transport.dial(to.address(), patience);
+    return transport.dial(to.address(), timeout);
   }
 
   int packetsWaiting() {
@@ -97,9 +97,9 @@ final class Peer {
   }
 
   private <T> T next(BlockingQueue<T> queue, String what) throws InterruptedException {
-    var next = queue.poll(patience.toNanos(), TimeUnit.NANOSECONDS);
+    var next = queue.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);
     if (next == null) {
-      throw new AssertionError("no " + what + " reached " + name + " within " + patience);
+      throw new AssertionError("no " + what + " reached " + name + " within " + timeout);
     }
     return next;
   }

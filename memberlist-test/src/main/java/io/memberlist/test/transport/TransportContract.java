@@ -64,7 +64,7 @@ public abstract class TransportContract {
   }
 
   @BeforeEach
-  final void begin() {
+  final void createFactory() {
     factory = factory();
   }
 
@@ -86,7 +86,7 @@ public abstract class TransportContract {
   }
 
   @Test
-  void somethingCanBeAnnounced() {
+  void anAddressCanBeAdvertised() {
     var transport = open("a").transport();
 
     var address = transport.finalAdvertiseAddress(null, 0);
@@ -134,7 +134,7 @@ public abstract class TransportContract {
   }
 
   @Test
-  void anEmptyPacketIsNoPacket() throws Exception {
+  void anEmptyPacketIsIgnored() throws Exception {
     var a = started("a");
     var b = started("b");
 
@@ -145,7 +145,7 @@ public abstract class TransportContract {
   }
 
   @Test
-  void whoeverIsAddressedGetsThePacket() throws Exception {
+  void aPacketReachesOnlyItsDestination() throws Exception {
     var a = started("a");
     var b = started("b");
     var c = started("c");
@@ -171,7 +171,7 @@ public abstract class TransportContract {
   }
 
   @Test
-  void timesAreThoseOfTheNanoClock() throws Exception {
+  void timestampsComeFromNanoTime() throws Exception {
     var a = started("a");
     var b = started("b");
     long before = System.nanoTime();
@@ -187,7 +187,7 @@ public abstract class TransportContract {
   }
 
   @Test
-  void aListenerThatThrowsHearsTheNextPacket() throws Exception {
+  void aListenerThatThrowsReceivesTheNextPacket() throws Exception {
     var a = started("a");
     var b = started("b");
     b.throwForPackets();
@@ -200,7 +200,7 @@ public abstract class TransportContract {
   }
 
   @Test
-  void aPacketToNobodyIsLostOrFails() {
+  void aPacketToAClosedPortIsLostOrFails() {
     var a = started("a");
     var gone = started("b");
     gone.transport().shutdown();
@@ -213,7 +213,7 @@ public abstract class TransportContract {
   }
 
   @Test
-  void anInterruptedSenderHarmsNobody() throws Exception {
+  void anInterruptedSenderLeavesTheTransportUsable() throws Exception {
     var a = started("a");
     var b = started("b");
 
@@ -268,7 +268,7 @@ public abstract class TransportContract {
   }
 
   @Test
-  void theEndOfAStreamIsSeenBehindItsLastByte() throws Exception {
+  void theEndOfAStreamFollowsItsLastByte() throws Exception {
     var a = started("a");
     var b = started("b");
     var dialled = a.dial(b);
@@ -303,7 +303,7 @@ public abstract class TransportContract {
   }
 
   @Test
-  void aStreamKnowsWhoIsAtItsOtherEnd() throws Exception {
+  void aStreamKnowsItsRemoteAddress() throws Exception {
     var a = started("a");
     var b = started("b");
 
@@ -345,7 +345,7 @@ public abstract class TransportContract {
   }
 
   @Test
-  void nobodyCannotBeDialled() {
+  void diallingAClosedPortFails() {
     var a = started("a");
     var gone = started("b");
     gone.transport().shutdown();
@@ -354,7 +354,7 @@ public abstract class TransportContract {
   }
 
   @Test
-  void withoutTimeThereIsNoDialling() {
+  void diallingWithAZeroTimeoutFails() {
     var a = started("a");
     var b = started("b");
 
@@ -418,7 +418,7 @@ public abstract class TransportContract {
   }
 
   @Test
-  void whatWasNeverStartedCanBeShutDown() {
+  void aTransportThatWasNeverStartedCanBeShutDown() {
     open("a").transport().shutdown();
   }
 

@@ -16,41 +16,41 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Cuts between real nodes: transports that lose what would cross one. */
-final class Cuts {
+final class Partitions {
 
   private record Pair(String one, String other) {}
 
-  private final Set<Pair> cut = ConcurrentHashMap.newKeySet();
+  private final Set<Pair> blocked = ConcurrentHashMap.newKeySet();
   private final Map<Integer, String> namesByPort = new ConcurrentHashMap<>();
 
   void add(String one, String other) {
-    cut.add(new Pair(one, other));
-    cut.add(new Pair(other, one));
+    blocked.add(new Pair(one, other));
+    blocked.add(new Pair(other, one));
   }
 
   void clear() {
-    cut.clear();
+    blocked.clear();
   }
 
   /** Transports of a node that respect the cuts. */
-  TransportFactory around(String node, TransportFactory factory) {
+  TransportFactory wrap(String node, TransportFactory factory) {
     return context -> {
       var transport = factory.create(context);
       namesByPort.put(transport.boundPort(), node);
-      return new CuttableTransport(node, transport);
+      return new PartitionedTransport(node, transport);
     };
   }
 
-  private boolean between(String node, Address to) {
+  private boolean isBlocked(String node, Address to) {
     var other = namesByPort.get(to.socketAddress().getPort());
-    return other != null && cut.contains(new Pair(node, other));
+    return other != null && blocked.contains(new Pair(node, other));
   }
 
-  private final class CuttableTransport implements Transport {
+  private final class PartitionedTransport implements Transport {
     private final String node;
     private final Transport transport;
 
-    private CuttableTransport(String node, Transport transport) {
+    private PartitionedTransport(String node, Transport transport) {
       this.node = node;
       this.transport = transport;
     }
@@ -72,12 +72,14 @@ final class Cuts {
 
     @Override
     public long writeTo(byte[] buffer, int offset, int length, Address to) throws IOException {
-      return between(node, to) ? System.nanoTime() : transport.writeTo(buffer, offset, length, to);
+      return isBlocked(node, to)
+          ? System.nanoTime()
+          : transport.writeTo(buffer, offset, length, to);
     }
 
     @Override
     public StreamConnection dial(Address to, Duration timeout) throws IOException {
-      if (between(node, to)) {
+      if (isBlocked(node, to)) {
         throw new SocketTimeoutException("cut off from " + to);
       }
       return transport.dial(to, timeout);

@@ -31,16 +31,16 @@ import org.springframework.util.StringUtils;
  * may hold: their nodes listen on a free port of the loopback interface and join nobody, whatever
  * the application's own files say. What a test sets itself counts.
  */
-final class QuietProperties implements ContextCustomizerFactory {
+final class LoopbackContextCustomizerFactory implements ContextCustomizerFactory {
 
   /** True for a test that wants the addresses, the port and the seeds of the application. */
   private static final String NETWORK = "memberlist.test.network";
 
-  private static final Map<String, Object> LISTENS =
+  private static final Map<String, Object> LOOPBACK =
       Map.of("memberlist.bind-addr", "127.0.0.1", "memberlist.bind-port", 0);
 
   /** What the application's files set does not count. */
-  private static final Map<String, Object> NOT_SET =
+  private static final Map<String, Object> CLEARED =
       Map.of(
           "memberlist.advertise-addr", "",
           "memberlist.advertise-network", "",
@@ -58,11 +58,11 @@ final class QuietProperties implements ContextCustomizerFactory {
       Class<?> testClass, List<ContextConfigurationAttributes> attributes) {
     return TestContextAnnotationUtils.hasAnnotation(testClass, AutoConfigureMemberlist.class)
         ? null // its cluster is in memory
-        : new Quiet();
+        : new LoopbackCustomizer();
   }
 
   /** Equal to any other, so that contexts are cached. */
-  private record Quiet() implements ContextCustomizer {
+  private record LoopbackCustomizer() implements ContextCustomizer {
     @Override
     public void customizeContext(
         ConfigurableApplicationContext context, MergedContextConfiguration test) {
@@ -74,25 +74,25 @@ final class QuietProperties implements ContextCustomizerFactory {
       var files = new ArrayList<PropertySource<?>>();
       environment.getPropertySources().forEach(files::add);
       // what ranks above them is the test's, or of the machine it runs on
-      var machine = PropertySource.named(SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME);
-      files.subList(0, 1 + files.indexOf(machine)).clear();
+      var systemEnvironment = PropertySource.named(SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME);
+      files.subList(0, 1 + files.indexOf(systemEnvironment)).clear();
 
-      var instead = new HashMap<String, Object>();
-      var names = new HashMap<>(LISTENS);
-      names.putAll(NOT_SET);
+      var overrides = new HashMap<String, Object>();
+      var names = new HashMap<>(LOOPBACK);
+      names.putAll(CLEARED);
       names.forEach(
           (name, value) ->
               files.stream()
                   .filter(file -> sets(file, name))
                   .findFirst()
-                  .filter(file -> !isOfTest(file, profiles))
-                  .ifPresent(file -> instead.put(name, value)));
+                  .filter(file -> !belongsToTest(file, profiles))
+                  .ifPresent(file -> overrides.put(name, value)));
       var sources = environment.getPropertySources();
-      if (!instead.isEmpty()) {
+      if (!overrides.isEmpty()) {
         sources.addBefore(
-            files.get(0).getName(), new MapPropertySource("memberlistQuiet", instead));
+            files.get(0).getName(), new MapPropertySource("memberlistQuiet", overrides));
       }
-      DefaultPropertiesPropertySource.addOrMerge(LISTENS, sources);
+      DefaultPropertiesPropertySource.addOrMerge(LOOPBACK, sources);
     }
   }
 
@@ -105,7 +105,7 @@ final class QuietProperties implements ContextCustomizerFactory {
   }
 
   /** A file among the resources of the tests, or what counts only with a profile of the test. */
-  private static boolean isOfTest(PropertySource<?> file, List<String> profiles) {
+  private static boolean belongsToTest(PropertySource<?> file, List<String> profiles) {
     var path = path(file);
     var name = StringUtils.stripFilenameExtension(path);
     var condition = file.getProperty("spring.config.activate.on-profile");

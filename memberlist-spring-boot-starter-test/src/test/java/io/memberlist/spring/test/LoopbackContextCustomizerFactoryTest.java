@@ -22,7 +22,7 @@ import org.springframework.core.io.FileSystemResource;
 import org.springframework.test.context.MergedContextConfiguration;
 
 /** An application's tests neither need its port nor join its cluster, unless they say so. */
-class QuietPropertiesTest {
+class LoopbackContextCustomizerFactoryTest {
 
   private static final String SEEDS = "memberlist.join.seeds";
 
@@ -61,7 +61,8 @@ class QuietPropertiesTest {
   }
 
   private void customize(String... profiles) {
-    var customizer = new QuietProperties().createContextCustomizer(getClass(), List.of());
+    var customizer =
+        new LoopbackContextCustomizerFactory().createContextCustomizer(getClass(), List.of());
     assertThat(customizer).isNotNull();
     customizer.customizeContext(
         context, new MergedContextConfiguration(getClass(), null, null, profiles, null));

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Stands between a node and its application, and writes down what passes. */
-final class Witness implements EventDelegate {
+final class RecordingDelegate implements EventDelegate {
 
   private final String name;
   private final EventHistory history;
@@ -34,7 +34,7 @@ final class Witness implements EventDelegate {
    * @param failedAssertion is told of assertions that fail in a delegate, which should fail the
    *     test
    */
-  Witness(
+  RecordingDelegate(
       Config config,
       EventHistory history,
       Supplier<Duration> time,
@@ -48,8 +48,8 @@ final class Witness implements EventDelegate {
   }
 
   /** The same configuration, with this in between. */
-  Config watching(Config config) {
-    return config.toBuilder().events(this).delegate(new WatchedDelegate()).build();
+  Config instrument(Config config) {
+    return config.toBuilder().events(this).delegate(new MessageRecorder()).build();
   }
 
   EventHistory events() {
@@ -66,50 +66,50 @@ final class Witness implements EventDelegate {
 
   @Override
   public void notifyJoin(Node node) {
-    tell(Kind.JOINED, node, told -> told.notifyJoin(node));
+    recordAndForward(Kind.JOINED, node, target -> target.notifyJoin(node));
   }
 
   @Override
   public void notifyLeave(Node node) {
     var kind = node.state() == NodeState.DEAD ? Kind.FAILED : Kind.LEFT;
-    tell(kind, node, told -> told.notifyLeave(node));
+    recordAndForward(kind, node, target -> target.notifyLeave(node));
   }
 
   @Override
   public void notifyUpdate(Node node) {
-    tell(Kind.UPDATED, node, told -> told.notifyUpdate(node));
+    recordAndForward(Kind.UPDATED, node, target -> target.notifyUpdate(node));
   }
 
   @Override
   public void notifySuspect(Node node, List<String> accusers) {
-    tell(Kind.SUSPECTED, node, told -> told.notifySuspect(node, accusers));
+    recordAndForward(Kind.SUSPECTED, node, target -> target.notifySuspect(node, accusers));
   }
 
   @Override
   public void notifyRecover(Node node) {
-    tell(Kind.RECOVERED, node, told -> told.notifyRecover(node));
+    recordAndForward(Kind.RECOVERED, node, target -> target.notifyRecover(node));
   }
 
   @Override
   public void notifyReap(Node node) {
-    tell(Kind.REAPED, node, told -> told.notifyReap(node));
+    recordAndForward(Kind.REAPED, node, target -> target.notifyReap(node));
   }
 
   @Override
   public void notifyRejoin(JoinResult result) {
     if (events != null) {
-      guard(() -> events.notifyRejoin(result));
+      recordFailures(() -> events.notifyRejoin(result));
     }
   }
 
-  private void tell(Kind kind, Node node, Consumer<EventDelegate> call) {
+  private void recordAndForward(Kind kind, Node node, Consumer<EventDelegate> call) {
     history.add(new Notice(time.get(), name, kind, node));
     if (events != null) {
-      guard(() -> call.accept(events));
+      recordFailures(() -> call.accept(events));
     }
   }
 
-  private void guard(Runnable call) {
+  private void recordFailures(Runnable call) {
     try {
       call.run();
     } catch (RuntimeException | Error e) {
@@ -121,10 +121,10 @@ final class Witness implements EventDelegate {
     }
   }
 
-  private final class WatchedDelegate implements Delegate {
+  private final class MessageRecorder implements Delegate {
 
     /** What takes the place of a delegate that there is not: the node knows that it is empty. */
-    private final TransmitLimitedQueue nothing = new TransmitLimitedQueue(1, () -> 1);
+    private final TransmitLimitedQueue emptyQueue = new TransmitLimitedQueue(1, () -> 1);
 
     @Override
     public void beforeStart() {
@@ -146,7 +146,7 @@ final class Witness implements EventDelegate {
     public void notifyMsg(byte[] message) {
       messages.add(message.clone());
       if (delegate != null) {
-        guard(() -> delegate.notifyMsg(message));
+        recordFailures(() -> delegate.notifyMsg(message));
       }
     }
 
@@ -157,7 +157,7 @@ final class Witness implements EventDelegate {
 
     @Override
     public @Nullable TransmitLimitedQueue broadcastQueue() {
-      return delegate == null ? nothing : delegate.broadcastQueue();
+      return delegate == null ? emptyQueue : delegate.broadcastQueue();
     }
 
     @Override
@@ -168,7 +168,7 @@ final class Witness implements EventDelegate {
     @Override
     public void mergeRemoteState(byte[] state, boolean join) {
       if (delegate != null) {
-        guard(() -> delegate.mergeRemoteState(state, join));
+        recordFailures(() -> delegate.mergeRemoteState(state, join));
       }
     }
   }
