@@ -1,7 +1,7 @@
 package io.memberlist;
 
 /**
- * Group {@code join}: what follows a join.
+ * The {@code join} settings, which control what follows a join.
  *
  * @param resync whether a node tells the members directly that it has joined or is leaving, and
  *     exchanges its state with the seed once more shortly after a join; off in the presets

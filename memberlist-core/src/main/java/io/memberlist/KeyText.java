@@ -6,17 +6,17 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keys as text. No message shows one, nor does a cause. */
+/** Decodes encryption keys from text. No exception message or cause contains a key. */
 final class KeyText {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.security");
 
   private static final Pattern HEX = Pattern.compile("[0-9a-fA-F]+");
 
-  /** Marks of the command line, which no base64 begins with. */
+  /** The command line uses these prefixes, and valid base64 never starts with them. */
   private static final Pattern PREFIX = Pattern.compile("^(b64|base64):");
 
-  /** 16 bytes in base64, without padding. */
+  /** The shortest key, 16 bytes, has this many base64 characters without padding. */
   private static final int MIN_BASE64_LENGTH = 22;
 
   private KeyText() {}
@@ -41,7 +41,7 @@ final class KeyText {
               + hint(encoded),
           key.length);
     }
-    if (hex) { // by chance one key in 10^14
+    if (hex) { // only one random key in 10^14 has hexadecimal digits alone
       log.warn(
           "An encryption key of {} hexadecimal digits was read as base64, as Serf and Consul do."
               + " Create keys with 'openssl rand -base64 32' to get their full strength",
@@ -50,7 +50,7 @@ final class KeyText {
     return key;
   }
 
-  /** What it may be, if people often write that where a key belongs. */
+  /** Returns a hint if the text looks like a common mistake, and otherwise an empty string. */
   private static String hint(String text) {
     if (HEX.matcher(text.replaceFirst("^(hex:|0x)", "")).matches()) {
       return ". It looks hexadecimal; write the same bytes in base64";

@@ -38,7 +38,7 @@ public final class Retryer {
       Duration longest,
       double jitter) {}
 
-  /** Longer than any program runs, and still a number of nanoseconds. */
+  /** A hundred years outlast any program, and still fit into a long as nanoseconds. */
   private static final Duration UNLIMITED = Duration.ofDays(36_500);
 
   private final Plan plan;

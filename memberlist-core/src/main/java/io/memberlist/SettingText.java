@@ -145,14 +145,14 @@ public final class SettingText {
     }
   }
 
-  /** A value as a text that can be read again. */
+  /** Formats a value so that it can be parsed again. */
   static String of(@Nullable Object value) {
     if (value instanceof Duration duration) {
       return text(duration);
     } else if (value instanceof List<?> list) {
       return list.stream().map(String::valueOf).collect(Collectors.joining(";"));
     } else if (value instanceof Map<?, ?> labels) {
-      return of(labels.entrySet().stream().toList()); // each is key=value
+      return of(labels.entrySet().stream().toList()); // an entry prints as key=value
     }
     return value == null ? "" : value.toString();
   }

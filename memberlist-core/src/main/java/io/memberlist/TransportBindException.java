@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 public final class TransportBindException extends MemberlistException {
   private static final long serialVersionUID = 1L;
 
-  /** Below it many systems ask for special rights, and refuse in the same way as a taken port. */
+  /** Lower ports often need privileges, and that failure looks like a port in use. */
   private static final int FIRST_UNPRIVILEGED_PORT = 1024;
 
   private final String protocol;
@@ -49,8 +49,8 @@ public final class TransportBindException extends MemberlistException {
   }
 
   /**
-   * The system refuses an address that it does not have in the same way as a port that is taken,
-   * with a text in its own language.
+   * Returns whether the port is taken. The JDK throws the same exception for an address that is not
+   * local, and its message is localized.
    */
   private static boolean portInUse(String address, @Nullable Throwable cause) {
     var ip = IpAddress.parse(address);

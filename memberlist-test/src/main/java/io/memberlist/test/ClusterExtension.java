@@ -11,7 +11,9 @@ import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.ReflectionSupport;
 import org.opentest4j.TestAbortedException;
 
-/** Makes the clusters of {@link MemberlistCluster}, and reports of them when a test fails. */
+/**
+ * Creates the clusters for {@link MemberlistCluster}, and reports their state when a test fails.
+ */
 final class ClusterExtension implements ParameterResolver, AfterEachCallback {
 
   private static final ExtensionContext.Namespace NAMESPACE =
@@ -64,7 +66,7 @@ final class ClusterExtension implements ParameterResolver, AfterEachCallback {
         context.getRequiredTestClass(), MemberlistCluster.class, context.getEnclosingTestClasses());
   }
 
-  /** The annotation's, then the test instances', from the outermost to the innermost. */
+  /** Combines the annotation's configurer with those of the test instances, outermost first. */
   private static NodeConfigurer configurer(ExtensionContext context) {
     var configurerType = annotation(context).configurer();
     return (node, config) -> {

@@ -28,7 +28,7 @@ public final class EventHistory {
     notifyAll();
   }
 
-  /** Waits until something is added, at most so long. */
+  /** Waits until an event is added or the timeout elapses. */
   synchronized void awaitEvent(long nanos) throws InterruptedException {
     wait(Math.max(1, NANOSECONDS.toMillis(nanos)));
   }

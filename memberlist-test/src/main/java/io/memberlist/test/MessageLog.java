@@ -17,12 +17,12 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the last messages that came to nodes, to be read when a test has failed. */
+/** Keeps the most recently delivered messages for the report of a failed test. */
 final class MessageLog implements NetworkObserver {
 
   private static final int MAX_ENTRIES = 100;
 
-  /** Something on its way; a packet is decoded only when it is read. */
+  /** A packet or a write to a stream. A packet is decoded only when the report is printed. */
   private record Entry(long at, int from, int to, byte[] bytes, boolean stream) {}
 
   private final SimCluster simulation;
@@ -86,7 +86,7 @@ final class MessageLog implements NetworkObserver {
               : text((Record) message));
     }
 
-    /** As records show themselves, but with the content of arrays instead of their identity. */
+    /** Formats a record like its {@code toString}, but prints the content of arrays. */
     private static String text(Record message) {
       return Arrays.stream(message.getClass().getRecordComponents())
           .map(component -> component.getName() + "=" + value(component, message))

@@ -7,7 +7,7 @@ final class Nodes {
 
   private Nodes() {}
 
-  /** By number, from 1. */
+  /** Returns the node with the given number, starting at 1. */
   static <N extends ClusterNode> N numbered(List<N> nodes, int number) {
     if (number < 1 || number > nodes.size()) {
       throw new IllegalArgumentException(

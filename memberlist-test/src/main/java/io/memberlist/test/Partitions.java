@@ -15,7 +15,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Cuts between real nodes: transports that lose what would cross one. */
+/**
+ * Partitions a cluster of real nodes, by wrapping their transports to drop traffic between two
+ * sides.
+ */
 final class Partitions {
 
   private record Pair(String one, String other) {}
@@ -32,7 +35,7 @@ final class Partitions {
     blocked.clear();
   }
 
-  /** Transports of a node that respect the cuts. */
+  /** Returns a factory whose transports drop what this node sends across a partition. */
   TransportFactory wrap(String node, TransportFactory factory) {
     return context -> {
       var transport = factory.create(context);

@@ -114,7 +114,7 @@ public final class RealCluster implements Cluster {
     }
   }
 
-  /** Looks after each event, and now and then. */
+  /** Checks the condition after each event, and periodically in between. */
   private boolean await(BooleanSupplier condition, Duration limit) {
     long end = System.nanoTime() + limit.toNanos();
     try {

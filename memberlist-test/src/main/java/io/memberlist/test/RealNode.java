@@ -78,7 +78,7 @@ public final class RealNode implements ClusterNode {
     return recorder.failures();
   }
 
-  /** Whether others should see it. */
+  /** Returns whether the other nodes should list this one as a member. */
   boolean isMember() {
     return memberlist.status() == Memberlist.Status.RUNNING;
   }

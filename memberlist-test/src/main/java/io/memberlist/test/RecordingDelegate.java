@@ -16,7 +16,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Stands between a node and its application, and writes down what passes. */
+/**
+ * Records a node's events, messages and delegate failures, and forwards each call to the
+ * application's delegates.
+ */
 final class RecordingDelegate implements EventDelegate {
 
   private final String name;
@@ -29,9 +32,9 @@ final class RecordingDelegate implements EventDelegate {
   private final List<Throwable> failures = new CopyOnWriteArrayList<>();
 
   /**
-   * Sees nothing yet.
+   * Creates a recorder for the delegates of the given configuration.
    *
-   * @param failedAssertion is told of assertions that fail in a delegate, which should fail the
+   * @param failedAssertion receives assertions that fail inside a delegate, so that they fail the
    *     test
    */
   RecordingDelegate(
@@ -47,7 +50,7 @@ final class RecordingDelegate implements EventDelegate {
     this.delegate = config.delegate();
   }
 
-  /** The same configuration, with this in between. */
+  /** Returns a copy of the configuration with this recorder in front of its delegates. */
   Config instrument(Config config) {
     return config.toBuilder().events(this).delegate(new MessageRecorder()).build();
   }
@@ -123,7 +126,7 @@ final class RecordingDelegate implements EventDelegate {
 
   private final class MessageRecorder implements Delegate {
 
-    /** What takes the place of a delegate that there is not: the node knows that it is empty. */
+    /** An empty queue stands in for a missing delegate, so that gossip can idle. */
     private final TransmitLimitedQueue emptyQueue = new TransmitLimitedQueue(1, () -> 1);
 
     @Override

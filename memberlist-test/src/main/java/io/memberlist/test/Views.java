@@ -4,12 +4,12 @@ import io.memberlist.Node;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What nodes see, as text for failures. */
+/** Formats the member list of each node for failure messages. */
 final class Views {
 
   private Views() {}
 
-  /** One line for each node that runs. */
+  /** Returns one line per node. */
   static String of(List<? extends ClusterNode> nodes) {
     return nodes.stream()
         .map(node -> "\n  " + (node.running() ? line(node) : node.name() + " is not running"))

@@ -44,7 +44,7 @@ public final class VirtualCluster implements Cluster {
     log = new MessageLog(simulation);
   }
 
-  /** The node's own configuration, at the place in the network that it was given. */
+  /** Returns the node's configuration with the address that the simulator assigned to it. */
   private Config.Builder withAssignedAddress(int number, Config.Builder assigned) {
     var address = assigned.build();
     return configs.get(number).toBuilder()

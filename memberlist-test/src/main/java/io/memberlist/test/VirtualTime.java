@@ -9,8 +9,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Moves virtual time, from event to event, by whichever thread wants something of the nodes; one
- * thread at a time.
+ * Advances virtual time event by event on the calling thread. A lock admits one thread at a time.
  */
 final class VirtualTime {
 
@@ -23,7 +22,10 @@ final class VirtualTime {
     simulation.world().share(lock);
   }
 
-  /** Is called between any two events of {@link #advance} and {@link #await}, without the lock. */
+  /**
+   * Adds an action that runs, without the lock, between the events of {@link #advance} and {@link
+   * #await}.
+   */
   void between(Runnable action) {
     between.add(action);
   }
@@ -32,7 +34,7 @@ final class VirtualTime {
     return call(() -> simulation.clock().now());
   }
 
-  /** Asks the nodes for something, or tells them something. */
+  /** Runs an action on the simulated nodes while holding the lock. */
   <T> T call(Supplier<T> action) {
     lock.lock();
     try {
@@ -59,7 +61,7 @@ final class VirtualTime {
     }
   }
 
-  /** Lets everything happen that belongs to the next moments. */
+  /** Runs all events that are due within the given time. */
   void advance(Duration time) {
     requireOutsideProtocol("advance");
     if (time.isNegative()) {
@@ -72,7 +74,7 @@ final class VirtualTime {
     }
   }
 
-  /** Lets everything happen until a condition holds; false if it does not by then. */
+  /** Runs events until the condition holds, and returns false if the limit is reached first. */
   boolean await(BooleanSupplier condition, Duration limit) {
     requireOutsideProtocol("waiting");
     long end = now() + limit.toNanos();
@@ -92,7 +94,7 @@ final class VirtualTime {
     }
   }
 
-  /** One event; false if there is none until that moment, which it then is. */
+  /** Runs one event. If none is due by {@code end}, moves the clock there and returns false. */
   private boolean step(long end) {
     return call(
         () -> {
@@ -102,7 +104,7 @@ final class VirtualTime {
         });
   }
 
-  /** True from the second time on. */
+  /** A stop condition that lets the clock run exactly one event. */
   private static final class TrueAfterFirstCall implements BooleanSupplier {
     private boolean called;
 

@@ -27,19 +27,19 @@ import org.springframework.test.context.TestContextAnnotationUtils;
 import org.springframework.util.StringUtils;
 
 /**
- * Keeps the contexts of tests away from the application's cluster, and from a port that somebody
- * may hold: their nodes listen on a free port of the loopback interface and join nobody, whatever
- * the application's own files say. What a test sets itself counts.
+ * Keeps test contexts out of the application's cluster and off its port. Their nodes bind a free
+ * loopback port and have no seeds, regardless of the application's configuration files. Properties
+ * that a test sets itself still apply.
  */
 final class LoopbackContextCustomizerFactory implements ContextCustomizerFactory {
 
-  /** True for a test that wants the addresses, the port and the seeds of the application. */
+  /** A test sets this property to use the application's addresses, port and seeds. */
   private static final String NETWORK = "memberlist.test.network";
 
   private static final Map<String, Object> LOOPBACK =
       Map.of("memberlist.bind-addr", "127.0.0.1", "memberlist.bind-port", 0);
 
-  /** What the application's files set does not count. */
+  /** These values override those in the application's configuration files. */
   private static final Map<String, Object> CLEARED =
       Map.of(
           "memberlist.advertise-addr", "",
@@ -47,9 +47,10 @@ final class LoopbackContextCustomizerFactory implements ContextCustomizerFactory
           "memberlist.advertise-port", "",
           "memberlist.cidrs-allowed", "",
           "memberlist.join.seeds", "",
-          "memberlist.rejoin.peers-file", "false"); // as conditions have it
+          "memberlist.rejoin.peers-file",
+              "false"); // @ConditionalOnProperty treats "false" as unset
 
-  /** Where Maven, Gradle and IDEs put the resources of tests. */
+  /** Maven, Gradle and IDEs put test resources into these folders. */
   private static final List<String> TEST_FOLDERS =
       List.of("/test-classes/", "/resources/test/", "/out/test/", "/bin/test/", "/src/test/");
 
@@ -57,11 +58,11 @@ final class LoopbackContextCustomizerFactory implements ContextCustomizerFactory
   public @Nullable ContextCustomizer createContextCustomizer(
       Class<?> testClass, List<ContextConfigurationAttributes> attributes) {
     return TestContextAnnotationUtils.hasAnnotation(testClass, AutoConfigureMemberlist.class)
-        ? null // its cluster is in memory
+        ? null // such a test has an in-memory cluster
         : new LoopbackCustomizer();
   }
 
-  /** Equal to any other, so that contexts are cached. */
+  /** All instances of this record are equal, so Spring can cache the contexts. */
   private record LoopbackCustomizer() implements ContextCustomizer {
     @Override
     public void customizeContext(
@@ -73,7 +74,7 @@ final class LoopbackContextCustomizerFactory implements ContextCustomizerFactory
       var profiles = List.of(test.getActiveProfiles());
       var files = new ArrayList<PropertySource<?>>();
       environment.getPropertySources().forEach(files::add);
-      // what ranks above them is the test's, or of the machine it runs on
+      // sources down to the system environment come from the test or its machine, and still apply
       var systemEnvironment = PropertySource.named(SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME);
       files.subList(0, 1 + files.indexOf(systemEnvironment)).clear();
 
@@ -104,7 +105,9 @@ final class LoopbackContextCustomizerFactory implements ContextCustomizerFactory
             || source.containsDescendantOf(name) == ConfigurationPropertyState.PRESENT);
   }
 
-  /** A file among the resources of the tests, or what counts only with a profile of the test. */
+  /**
+   * Returns whether the source is a test resource, or is active only under a profile of the test.
+   */
   private static boolean belongsToTest(PropertySource<?> file, List<String> profiles) {
     var path = path(file);
     var name = StringUtils.stripFilenameExtension(path);
@@ -116,7 +119,7 @@ final class LoopbackContextCustomizerFactory implements ContextCustomizerFactory
             && !Profiles.of(condition.toString()).matches(profile -> false);
   }
 
-  /** Empty if it is no file. */
+  /** Returns the URL of the source, or an empty string if the source is not a file. */
   private static String path(PropertySource<?> file) {
     if (!(file instanceof EnumerablePropertySource<?> properties)
         || !(OriginLookup.getOrigin(file, properties.getPropertyNames()[0])

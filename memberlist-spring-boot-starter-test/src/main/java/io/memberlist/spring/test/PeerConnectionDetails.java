@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The peers as seeds; label and keys as the properties say. */
+/** Supplies the simulated peers as seeds, and the label and keys from the properties. */
 final class PeerConnectionDetails implements MemberlistConnectionDetails {
 
   private final MemberlistProperties properties;

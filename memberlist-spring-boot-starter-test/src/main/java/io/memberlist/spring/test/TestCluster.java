@@ -36,7 +36,7 @@ public final class TestCluster {
     cluster.between(this::awaitListeners);
   }
 
-  /** Makes a node a member of this cluster; the peers are like the first one. */
+  /** Adds a node to this cluster. The simulated peers copy the first node's configuration. */
   synchronized Memberlist adopt(Config configured) {
     var config = configured.toBuilder().cidrsAllowed(List.of()).build();
     if (local != null) {
@@ -159,7 +159,7 @@ public final class TestCluster {
     }
   }
 
-  /** Waits for the listeners, who have a thread of their own. */
+  /** Waits until the event listeners, which run on their own thread, have handled all events. */
   void awaitListeners() {
     var present = publisher.getIfAvailable();
     if (present != null && present.isRunning() && !present.awaitDelivered(LISTENER_TIMEOUT)) {

@@ -12,8 +12,8 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
 
 /**
- * Gives tests the cluster of their context, whole and without earlier events, and reports of it
- * when one fails.
+ * Injects the context's cluster, restores it and clears its events before each test, and reports
+ * its state when a test fails.
  */
 final class TestClusterExtension
     implements ParameterResolver, BeforeEachCallback, AfterEachCallback {

@@ -14,7 +14,7 @@ public final class TestPeer {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  /** Announces tags. */
+  /** Supplies the peer's tags as its metadata. */
   static final class Announcement implements Delegate {
     private volatile Map<String, String> tags = Map.of();
 

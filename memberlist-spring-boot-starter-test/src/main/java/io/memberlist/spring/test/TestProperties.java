@@ -12,8 +12,8 @@ import org.springframework.test.context.MergedContextConfiguration;
 import org.springframework.test.context.TestContextAnnotationUtils;
 
 /**
- * Defaults for contexts with {@link AutoConfigureMemberlist}, behind all other properties: the node
- * joins before the context is ready, and nobody waits when it leaves.
+ * Adds lowest-priority defaults to contexts with {@link AutoConfigureMemberlist}: the node joins
+ * before the context is ready, and leaves without a delay.
  */
 final class TestProperties implements ContextCustomizerFactory {
 
@@ -29,7 +29,7 @@ final class TestProperties implements ContextCustomizerFactory {
     return annotation == null ? null : new Defaults(annotation.peers());
   }
 
-  /** Equal for equal annotations, so that contexts are cached. */
+  /** Equal annotations give equal customizers, so Spring can cache the contexts. */
   private record Defaults(int peers) implements ContextCustomizer {
     @Override
     public void customizeContext(

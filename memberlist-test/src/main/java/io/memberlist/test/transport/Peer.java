@@ -16,7 +16,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** A transport under test, and what came to it. */
+/** A transport under test, with the packets and streams that it has received. */
 final class Peer {
 
   /** A packet that was received. */
@@ -59,7 +59,7 @@ final class Peer {
     return transport;
   }
 
-  /** Where others reach it. */
+  /** Returns the advertised address. */
   Address address() throws IOException {
     var announced = transport.finalAdvertiseAddress(null, 0);
     return new Address(

@@ -229,7 +229,7 @@ public abstract class TransportContract {
     assertThat(first.equals("next") ? first : b.nextPacket().text()).isEqualTo("next");
   }
 
-  /** Whether that fails is not the question. */
+  /** Sends a packet and ignores a failure, since the contract allows either outcome. */
   private static void trySending(Peer from, Peer to) {
     try {
       from.send("perhaps", to);
@@ -339,7 +339,7 @@ public abstract class TransportContract {
 
       dialled.close();
 
-      get(reading); // with an exception or as at the end of the stream
+      get(reading); // the read may throw or reach the end of the stream
       assertThat(accepted.remoteAddress()).isNotNull();
     }
   }
@@ -441,13 +441,13 @@ public abstract class TransportContract {
     return cluster.node(1).memberlist().node(name).map(node -> node.state() == state).orElse(false);
   }
 
-  /** Something that may fail. */
+  /** A task that may throw. */
   @FunctionalInterface
   private interface Attempt<T> {
     T run() throws Exception;
   }
 
-  /** On a thread of its own, so that a test that waits in vain can fail. */
+  /** Runs the task on its own thread, so that the test can time out if the task blocks. */
   private static <T> CompletableFuture<T> async(Attempt<T> attempt) {
     var result = new CompletableFuture<T>();
     var thread =
