@@ -10,15 +10,15 @@ final class Convergence {
   private Convergence() {}
 
   static boolean reached(List<SimNode> nodes) {
-    var present = nodes.stream().filter(Convergence::present).toList();
+    var members = nodes.stream().filter(Convergence::isMember).toList();
     // The counts come first: comparing all pairs is quadratic, and callers ask every 10 ms.
-    return present.stream().allMatch(node -> countsMatch(node, present.size()))
-        && present.stream()
-            .allMatch(node -> present.stream().allMatch(other -> knows(node, other)));
+    return members.stream().allMatch(node -> countsMatch(node, members.size()))
+        && members.stream()
+            .allMatch(node -> members.stream().allMatch(other -> seesCorrectly(node, other)));
   }
 
   /** Whether others should see the node. */
-  static boolean present(SimNode node) {
+  static boolean isMember(SimNode node) {
     return node.running() && !node.state().hasLeft();
   }
 
@@ -27,7 +27,7 @@ final class Convergence {
     return state.count(NodeState.ALIVE) == expected && state.count(NodeState.SUSPECT) == 0;
   }
 
-  private static boolean knows(SimNode node, SimNode other) {
+  private static boolean seesCorrectly(SimNode node, SimNode other) {
     var info = node.state().info(other.name());
     return info != null
         && node.sees(other) == NodeState.ALIVE
@@ -42,11 +42,12 @@ final class Convergence {
     for (var node : nodes) {
       for (var other : nodes) {
         boolean differs =
-            present(node) && (present(other) ? !knows(node, other) : seesAsMember(node, other));
+            isMember(node)
+                && (isMember(other) ? !seesCorrectly(node, other) : seesAsMember(node, other));
         if (differs && found++ < 5) {
           text.append(node.name()).append(" sees ").append(other.name()).append(" as ");
           text.append(node.sees(other)).append(' ').append(node.state().incarnation(other.name()));
-          text.append(present(other) ? ", which has " + other.incarnation() : ", which is gone")
+          text.append(isMember(other) ? ", which has " + other.incarnation() : ", which is gone")
               .append("; ");
         }
       }

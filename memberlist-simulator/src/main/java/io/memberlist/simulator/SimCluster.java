@@ -37,7 +37,7 @@ public final class SimCluster {
   private final SimClusterBuilder settings;
   private final SimNetwork network;
   private final World world;
-  private int addresses;
+  private int addressCount;
 
   SimCluster(SimClusterBuilder settings) {
     this.settings = settings;
@@ -75,7 +75,7 @@ public final class SimCluster {
 
   /** An address that nobody has had. */
   public NodeAddress newAddress() {
-    int next = ++addresses;
+    int next = ++addressCount;
     return new NodeAddress(
         new byte[] {10, (byte) (next >> 16), (byte) (next >> 8), (byte) next}, PORT);
   }
@@ -148,10 +148,10 @@ public final class SimCluster {
         infos.add(node.state().info(0));
       }
     }
-    for (int i = 0, place = 0; i < nodes.size(); i++) {
+    for (int i = 0, index = 0; i < nodes.size(); i++) {
       if (nodes.get(i).running()) {
         var others = new ArrayList<>(infos);
-        others.remove(place++);
+        others.remove(index++);
         nodes.get(i).preload(others);
       }
     }

@@ -61,20 +61,20 @@ public final class SimClusterBuilder {
   }
 
   /** What process and machine of each node are like, by number. */
-  public SimClusterBuilder behaviour(IntFunction<Behaviour> of) {
-    behaviour = of;
+  public SimClusterBuilder behaviour(IntFunction<Behaviour> byNodeNumber) {
+    behaviour = byNodeNumber;
     return this;
   }
 
   /** Conditions of all links. */
-  public SimClusterBuilder network(LinkConditions all) {
-    conditions = all;
+  public SimClusterBuilder network(LinkConditions linkConditions) {
+    conditions = linkConditions;
     return this;
   }
 
   /** Switches parts of Lifeguard. */
-  public SimClusterBuilder options(Protocol.Options with) {
-    options = with;
+  public SimClusterBuilder options(Protocol.Options protocolOptions) {
+    options = protocolOptions;
     return this;
   }
 

@@ -1,11 +1,11 @@
 package io.memberlist.cli.decode;
 
 import io.memberlist.internal.codec.Buf;
-import io.memberlist.internal.wire.Body;
+import io.memberlist.internal.wire.BodySchema;
 import io.memberlist.internal.wire.MalformedMessageException;
 import io.memberlist.internal.wire.MsgpackReader;
 import io.memberlist.internal.wire.Refusal;
-import io.memberlist.internal.wire.Texts;
+import io.memberlist.internal.wire.Utf8;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ final class BodyTree {
    *
    * @throws MalformedMessageException for what is no msgpack, or no body
    */
-  Map<String, @Nullable Object> next(Body body) {
+  Map<String, @Nullable Object> next(BodySchema body) {
     try {
       // afterwards its lengths, and how deep it is, are known to be harmless
       checked.reset(rest.array(), rest.offset(), rest.length()).skip();
@@ -108,7 +108,7 @@ final class BodyTree {
       case FLOAT -> shown(in.unpackDouble());
       case STRING, BINARY -> {
         byte[] bytes = in.readPayload(in.unpackRawStringHeader());
-        yield text && Texts.isUtf8(bytes)
+        yield text && Utf8.isValid(bytes)
             ? new String(bytes, StandardCharsets.UTF_8)
             : Map.of("hex", HexFormat.of().formatHex(bytes));
       }

@@ -12,7 +12,7 @@ import io.memberlist.internal.codec.InboundFrame;
 import io.memberlist.internal.codec.LabelLayer;
 import io.memberlist.internal.codec.PacketDecoder;
 import io.memberlist.internal.codec.StreamFrame;
-import io.memberlist.internal.wire.Body;
+import io.memberlist.internal.wire.BodySchema;
 import io.memberlist.internal.wire.CompressBody;
 import io.memberlist.internal.wire.MalformedMessageException;
 import io.memberlist.internal.wire.MessageReader;
@@ -175,7 +175,7 @@ final class Dissection {
 
   /** Plaintext, or null if no key fits. */
   private @Nullable Buf decrypted(Buf whole, Buf sealed, byte[] associated) {
-    CryptoLayer.Opened opened;
+    CryptoLayer.Decrypted opened;
     try {
       opened = new CryptoLayer().open(keyring.snapshot(), sealed, associated);
     } catch (MalformedMessageException e) {
@@ -184,8 +184,8 @@ final class Dissection {
     }
     var content = layer("encrypt", whole);
     content.put("version", sealed.u8(0));
-    content.put("nonce", hex(sealed.slice(1, CryptoLayer.NONCE)));
-    content.put("key", opened.key());
+    content.put("nonce", hex(sealed.slice(1, CryptoLayer.NONCE_LENGTH)));
+    content.put("key", opened.keyIndex());
     content.put("ad", hex(Buf.of(associated)));
     if (stream) {
       content.put("frameLength", sealed.length());
@@ -199,14 +199,14 @@ final class Dissection {
       return packet;
     }
     var content = layer("crc", packet);
-    content.put("crc", hex(packet.slice(1, CrcLayer.HEADER - 1)));
+    content.put("crc", hex(packet.slice(1, CrcLayer.HEADER_LENGTH - 1)));
     content.put("ok", true);
     try {
       return CrcLayer.decode(packet);
     } catch (MalformedMessageException e) {
       content.put("ok", false);
       problem(e);
-      return packet.skip(CrcLayer.HEADER);
+      return packet.skip(CrcLayer.HEADER_LENGTH);
     }
   }
 
@@ -234,24 +234,25 @@ final class Dissection {
   }
 
   private void sealed(Buf frame) {
-    long length = frame.length() < StreamFrame.HEADER ? -1 : Integer.toUnsignedLong(frame.u32(1));
-    if (length > StreamFrame.MAX_SEALED) {
+    long length =
+        frame.length() < StreamFrame.HEADER_LENGTH ? -1 : Integer.toUnsignedLong(frame.u32(1));
+    if (length > StreamFrame.MAX_CIPHERTEXT_LENGTH) {
       problem(
           Refusal.FRAME_TOO_LARGE,
           frame.offset() + 1L,
-          length + " bytes, the limit is " + StreamFrame.MAX_SEALED);
+          length + " bytes, the limit is " + StreamFrame.MAX_CIPHERTEXT_LENGTH);
       return;
     }
-    if (length < 0 || length > frame.length() - StreamFrame.HEADER) {
+    if (length < 0 || length > frame.length() - StreamFrame.HEADER_LENGTH) {
       problem(
           Refusal.END_OF_STREAM,
           frame.offset() + frame.length(),
           "the stream ended inside a frame");
       return;
     }
-    Buf whole = frame.slice(0, StreamFrame.HEADER + (int) length);
-    Buf sealed = whole.skip(StreamFrame.HEADER);
-    Buf plain = decrypted(whole, sealed, StreamFrame.associated((int) length, effectiveLabel));
+    Buf whole = frame.slice(0, StreamFrame.HEADER_LENGTH + (int) length);
+    Buf sealed = whole.skip(StreamFrame.HEADER_LENGTH);
+    Buf plain = decrypted(whole, sealed, StreamFrame.associatedData((int) length, effectiveLabel));
     if (plain != null && plain.isEmpty()) {
       problem(Refusal.PLAINTEXT_EMPTY, sealed.offset(), "the decrypted message is empty");
     } else if (plain != null) {
@@ -310,7 +311,7 @@ final class Dissection {
     int announced = message.u8(1);
     var lengths = new ArrayList<Integer>();
     for (int i = 0; i < announced; i++) {
-      lengths.add(message.u16(CompoundLayer.HEADER + CompoundLayer.LENGTH * i));
+      lengths.add(message.u16(CompoundLayer.HEADER_LENGTH + CompoundLayer.PART_OVERHEAD * i));
     }
     var content = layer("compound", message);
     content.put("parts", announced);
@@ -332,7 +333,7 @@ final class Dissection {
     try {
       wrapper =
           new CompressBody(
-              reader.read(CompressBody.BODY, body.array(), body.offset(), body.length()));
+              reader.read(CompressBody.SCHEMA, body.array(), body.offset(), body.length()));
     } catch (MalformedMessageException e) {
       problem(failed, body.offset() + e.offset(), e.getMessage());
       return;
@@ -362,13 +363,13 @@ final class Dissection {
     var tree = new BodyTree(message.skip(1));
     var content = messagePart(message);
     try {
-      var header = tree.next(Body.PUSH_PULL_HEADER);
+      var header = tree.next(BodySchema.PUSH_PULL_HEADER);
       content.put("header", header);
       var nodes = new ArrayList<Map<String, @Nullable Object>>();
       content.put("nodes", nodes);
       long count = header.get("Nodes") instanceof Long number ? number : 0;
       for (long i = 0; i < count && count <= InboundFrame.MAX_NODES; i++) {
-        nodes.add(tree.next(PushNodeState.BODY));
+        nodes.add(tree.next(PushNodeState.SCHEMA));
       }
       content.put("userState", shown(tree.rest()));
     } catch (MalformedMessageException e) {
@@ -387,7 +388,7 @@ final class Dissection {
     }
     var tree = new BodyTree(payload);
     try {
-      content.put("header", tree.next(Body.USER_HEADER));
+      content.put("header", tree.next(BodySchema.USER_HEADER));
       content.put("payload", shown(tree.rest()));
     } catch (MalformedMessageException e) {
       problem(Refusal.USER_MESSAGE_MALFORMED, payload.offset() + e.offset(), e.getMessage());
@@ -407,7 +408,7 @@ final class Dissection {
           message.offset(),
           "message type " + type + " is not supported " + (stream ? "on a stream" : "in a packet"));
     }
-    Body body = type == MessageType.ERROR ? Body.ERROR : Body.of(type);
+    BodySchema body = type == MessageType.ERROR ? BodySchema.ERROR : BodySchema.of(type);
     if (body == null) {
       return;
     }

@@ -38,16 +38,16 @@ public record CodecSettings(
 
   /** Whether there is a key. */
   public boolean encryptionEnabled() {
-    return keys() != null;
+    return decryptionKeys() != null;
   }
 
   /** What is received with; null while there is no key, and so no encryption. */
-  Keyring.@Nullable Snapshot keys() {
+  Keyring.@Nullable Snapshot decryptionKeys() {
     return keyring == null || keyring.size() == 0 ? null : keyring.snapshot();
   }
 
   /** What is sent with; null for plaintext. */
-  Keyring.@Nullable Snapshot sealingKeys() {
-    return verifyOutgoing ? keys() : null;
+  Keyring.@Nullable Snapshot encryptionKeys() {
+    return verifyOutgoing ? decryptionKeys() : null;
   }
 }

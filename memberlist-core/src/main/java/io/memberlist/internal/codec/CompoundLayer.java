@@ -15,13 +15,13 @@ import java.util.List;
 public final class CompoundLayer {
 
   static final int MAX_PARTS = 255;
-  static final int MAX_PART = 0xffff;
+  static final int MAX_PART_LENGTH = 0xffff;
 
   /** In front of the lengths. */
-  public static final int HEADER = 2;
+  public static final int HEADER_LENGTH = 2;
 
   /** Of each part. */
-  public static final int LENGTH = 2;
+  public static final int PART_OVERHEAD = 2;
 
   /**
    * What a compound holds.
@@ -44,16 +44,16 @@ public final class CompoundLayer {
       throw Refusal.COMPOUND_MALFORMED.at(body.offset(), "a compound without number of parts");
     }
     int announced = body.u8(0);
-    if (body.length() < 1 + LENGTH * announced) {
+    if (body.length() < 1 + PART_OVERHEAD * announced) {
       throw Refusal.COMPOUND_MALFORMED.at(
           body.offset() + body.length(),
           "a compound of " + announced + " parts ends inside their lengths");
     }
     Buf lengths = body.skip(1);
-    Buf rest = lengths.skip(LENGTH * announced);
+    Buf rest = lengths.skip(PART_OVERHEAD * announced);
     var parts = new ArrayList<Buf>(announced);
-    for (int i = 0; i < announced && lengths.u16(LENGTH * i) <= rest.length(); i++) {
-      int length = lengths.u16(LENGTH * i);
+    for (int i = 0; i < announced && lengths.u16(PART_OVERHEAD * i) <= rest.length(); i++) {
+      int length = lengths.u16(PART_OVERHEAD * i);
       parts.add(rest.slice(0, length));
       rest = rest.skip(length);
     }
@@ -61,9 +61,9 @@ public final class CompoundLayer {
   }
 
   static int encodedLength(List<byte[]> messages) {
-    int length = HEADER;
+    int length = HEADER_LENGTH;
     for (byte[] message : messages) {
-      length += LENGTH + message.length;
+      length += PART_OVERHEAD + message.length;
     }
     return length;
   }
@@ -82,7 +82,7 @@ public final class CompoundLayer {
     var out = ByteBuffer.wrap(target).position(offset);
     out.put((byte) MessageType.COMPOUND).put((byte) messages.size());
     for (byte[] message : messages) {
-      if (message.length == 0 || message.length > MAX_PART) {
+      if (message.length == 0 || message.length > MAX_PART_LENGTH) {
         throw new IllegalArgumentException(
             "a part of a compound has 1 to 65535 bytes, not " + message.length);
       }

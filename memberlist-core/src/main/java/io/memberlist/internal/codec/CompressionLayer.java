@@ -17,17 +17,17 @@ public final class CompressionLayer {
   static final int MAX_OUTPUT = 40 * 1024 * 1024;
 
   /** For the header of the wrapper, whose length depends on that of the data. */
-  static final int ROOM = CompressBody.LONGEST_HEADER;
+  static final int HEADER_RESERVE = CompressBody.MAX_HEADER_LENGTH;
 
   /** Every datagram may decompress to this size, even when the budget is used up. */
-  static final int ALWAYS = 128 * 1024;
+  static final int MIN_BUDGET = 128 * 1024;
 
   /** Each received byte adds this many bytes to the decompression budget. */
-  private static final int RATIO = 16;
+  private static final int BUDGET_PER_BYTE = 16;
 
   /** A stranger's message must not take the whole of a small heap. */
-  private static final int MOST =
-      (int) Math.min(MAX_OUTPUT, Math.max(ALWAYS, Runtime.getRuntime().maxMemory() / 8));
+  private static final int MAX_BUDGET =
+      (int) Math.min(MAX_OUTPUT, Math.max(MIN_BUDGET, Runtime.getRuntime().maxMemory() / 8));
 
   /** An idle cluster sends only pings and acks, which are too short to be compressed. */
   private static final int PLAIN_PACKETS_UNTIL_IDLE = 16;
@@ -35,17 +35,17 @@ public final class CompressionLayer {
   private final LzwEncoder encoder = new LzwEncoder();
   private @Nullable LzwDecoder decoder;
   private int plainPackets;
-  private int left = MOST;
+  private int budget = MAX_BUDGET;
 
   /**
    * Wraps a message.
    *
-   * @param target needs {@link #ROOM} more bytes behind the offset than may be written
+   * @param target needs {@link #HEADER_RESERVE} more bytes behind the offset than may be written
    * @param limit most bytes that the wrapped message may have
    * @return its place in {@code target}, somewhere behind the offset; null if it would be longer
    */
   @Nullable Buf encode(Buf message, byte[] target, int offset, int limit) {
-    int dataAt = offset + ROOM;
+    int dataAt = offset + HEADER_RESERVE;
     int end = encoder.encode(message, target, dataAt, Math.min(target.length, dataAt + limit));
     if (end == LzwEncoder.TOO_LONG) {
       return null;
@@ -57,11 +57,11 @@ public final class CompressionLayer {
   }
 
   /** Begins with another datagram, of that length. */
-  void renew(int length) {
+  void beginPacket(int length) {
     if (++plainPackets == PLAIN_PACKETS_UNTIL_IDLE) {
       decoder = null; // an idle node need not keep its tables
     }
-    left = Math.min(MOST, Math.max(ALWAYS, left + RATIO * length));
+    budget = Math.min(MAX_BUDGET, Math.max(MIN_BUDGET, budget + BUDGET_PER_BYTE * length));
   }
 
   /**
@@ -84,9 +84,9 @@ public final class CompressionLayer {
     decoder = lzw;
     plainPackets = 0;
     try {
-      return Buf.of(lzw.decode(Buf.of(data), left));
+      return Buf.of(lzw.decode(Buf.of(data), budget));
     } finally {
-      left -= lzw.produced();
+      budget -= lzw.produced();
     }
   }
 }

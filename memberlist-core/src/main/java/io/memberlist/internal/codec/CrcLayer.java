@@ -13,13 +13,13 @@ import java.util.zip.CRC32;
  */
 public final class CrcLayer {
 
-  public static final int HEADER = 5;
+  public static final int HEADER_LENGTH = 5;
 
   private CrcLayer() {}
 
   /** Whether there is a header; {@code 0c} alone is not one and is refused later as a type. */
   public static boolean isPresent(Buf packet) {
-    return packet.length() >= HEADER && packet.u8(0) == MessageType.CRC;
+    return packet.length() >= HEADER_LENGTH && packet.u8(0) == MessageType.CRC;
   }
 
   /**
@@ -28,7 +28,7 @@ public final class CrcLayer {
    * @throws MalformedMessageException if the checksum is another
    */
   public static Buf decode(Buf packet) {
-    Buf message = packet.skip(HEADER);
+    Buf message = packet.skip(HEADER_LENGTH);
     if (packet.u32(1) != crc(message)) {
       throw Refusal.BAD_CRC.at(packet.offset(), "the checksum does not match");
     }
@@ -37,9 +37,9 @@ public final class CrcLayer {
 
   /** Puts a header right in front of the message, where its array must have room. */
   static Buf encode(Buf message) {
-    int at = message.offset() - HEADER;
+    int at = message.offset() - HEADER_LENGTH;
     ByteBuffer.wrap(message.array()).put(at, (byte) MessageType.CRC).putInt(at + 1, crc(message));
-    return new Buf(message.array(), at, HEADER + message.length());
+    return new Buf(message.array(), at, HEADER_LENGTH + message.length());
   }
 
   private static int crc(Buf bytes) {

@@ -24,45 +24,48 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CryptoLayer {
 
-  public static final int NONCE = 12;
-  static final int PADDED = 0;
+  public static final int NONCE_LENGTH = 12;
+  static final int PADDED_VERSION = 0;
 
-  private static final int VERSION = 1;
-  private static final int TAG = 16;
-  private static final int BLOCK = 16;
+  private static final int VERSION_LENGTH = 1;
+  private static final int TAG_LENGTH = 16;
+  private static final int BLOCK_SIZE = 16;
 
   /** One of the keys with its two ciphers. */
-  private record Slot(SecretKeySpec key, Cipher sealing, Cipher opening) {}
+  private record KeyCiphers(SecretKeySpec key, Cipher encryptor, Cipher decryptor) {}
 
   /**
    * What was inside.
    *
    * @param plain plaintext without padding
-   * @param key index of the key that fitted
+   * @param keyIndex index of the key that fitted
    */
-  public record Opened(Buf plain, int key) {}
+  public record Decrypted(Buf plain, int keyIndex) {}
 
   private Keyring.Snapshot keys = Keyring.empty().snapshot();
-  private List<Slot> slots = List.of();
+  private List<KeyCiphers> ciphers = List.of();
 
   /** Number of bytes that a plaintext becomes. */
   static int sealedLength(int version, int plainLength) {
-    return VERSION + NONCE + plainLength + padding(version, plainLength) + TAG;
+    return VERSION_LENGTH + NONCE_LENGTH + plainLength + padding(version, plainLength) + TAG_LENGTH;
   }
 
   /** What the packet budget sets aside, and the shortest ciphertext there can be. */
   static int overhead(int version) {
-    return VERSION + NONCE + (version == PADDED ? BLOCK : 0) + TAG;
+    return VERSION_LENGTH
+        + NONCE_LENGTH
+        + (version == PADDED_VERSION ? BLOCK_SIZE : 0)
+        + TAG_LENGTH;
   }
 
   private static int padding(int version, int plainLength) {
-    return version == PADDED ? BLOCK - plainLength % BLOCK : 0;
+    return version == PADDED_VERSION ? BLOCK_SIZE - plainLength % BLOCK_SIZE : 0;
   }
 
   /**
    * Encrypts with the primary key.
    *
-   * @param associated authenticated, not sent
+   * @param associatedData authenticated, not sent
    * @param target must not overlap {@code plain}
    * @return number of bytes written, see {@link #sealedLength}
    */
@@ -71,20 +74,21 @@ public final class CryptoLayer {
       int version,
       byte[] nonce,
       Buf plain,
-      byte[] associated,
+      byte[] associatedData,
       byte[] target,
       int offset) {
     byte[] padding = new byte[padding(version, plain.length())];
     Arrays.fill(padding, (byte) padding.length);
     try {
-      Slot slot = slots(ring).get(0);
+      KeyCiphers keyCiphers = ciphers(ring).get(0);
       target[offset] = (byte) version;
-      System.arraycopy(nonce, 0, target, offset + VERSION, NONCE);
-      int at = offset + VERSION + NONCE;
-      slot.sealing.init(Cipher.ENCRYPT_MODE, slot.key, new GCMParameterSpec(8 * TAG, nonce));
-      slot.sealing.updateAAD(associated);
-      at += slot.sealing.update(plain.array(), plain.offset(), plain.length(), target, at);
-      at += slot.sealing.doFinal(padding, 0, padding.length, target, at);
+      System.arraycopy(nonce, 0, target, offset + VERSION_LENGTH, NONCE_LENGTH);
+      int at = offset + VERSION_LENGTH + NONCE_LENGTH;
+      keyCiphers.encryptor.init(
+          Cipher.ENCRYPT_MODE, keyCiphers.key, new GCMParameterSpec(8 * TAG_LENGTH, nonce));
+      keyCiphers.encryptor.updateAAD(associatedData);
+      at += keyCiphers.encryptor.update(plain.array(), plain.offset(), plain.length(), target, at);
+      at += keyCiphers.encryptor.doFinal(padding, 0, padding.length, target, at);
       return at - offset;
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("encryption failed", e);
@@ -97,7 +101,7 @@ public final class CryptoLayer {
    * @throws MalformedMessageException if it is too short, of an unknown version, made with another
    *     key or otherwise forged
    */
-  public Opened open(Keyring.Snapshot ring, Buf sealed, byte[] associated) {
+  public Decrypted open(Keyring.Snapshot ring, Buf sealed, byte[] associatedData) {
     if (sealed.isEmpty()) {
       throw Refusal.CIPHERTEXT_EMPTY.at(sealed.offset(), "no bytes to decrypt");
     }
@@ -106,21 +110,21 @@ public final class CryptoLayer {
       throw Refusal.UNKNOWN_ENCRYPTION_VERSION.at(
           sealed.offset(), "encryption version " + version + " is unknown");
     }
-    int least = overhead(version);
-    if (sealed.length() < least) {
+    int minLength = overhead(version);
+    if (sealed.length() < minLength) {
       throw Refusal.CIPHERTEXT_TOO_SHORT.at(
           sealed.offset(),
           sealed.length()
               + " bytes are too few for a ciphertext, at least "
-              + least
+              + minLength
               + " are needed");
     }
     try {
-      List<Slot> candidates = slots(ring);
+      List<KeyCiphers> candidates = ciphers(ring);
       for (int i = 0; i < candidates.size(); i++) {
-        byte[] plain = tryKey(candidates.get(i), sealed, associated);
+        byte[] plain = tryKey(candidates.get(i), sealed, associatedData);
         if (plain != null) {
-          return new Opened(version == PADDED ? unpadded(plain) : Buf.of(plain), i);
+          return new Decrypted(version == PADDED_VERSION ? unpad(plain) : Buf.of(plain), i);
         }
       }
     } catch (GeneralSecurityException e) {
@@ -130,45 +134,45 @@ public final class CryptoLayer {
         sealed.offset(), "cannot be decrypted with any of " + ring.size() + " keys");
   }
 
-  private static byte @Nullable [] tryKey(Slot slot, Buf sealed, byte[] associated)
+  private static byte @Nullable [] tryKey(KeyCiphers keyCiphers, Buf sealed, byte[] associatedData)
       throws GeneralSecurityException {
-    int nonceAt = sealed.offset() + VERSION;
-    slot.opening.init(
+    int nonceAt = sealed.offset() + VERSION_LENGTH;
+    keyCiphers.decryptor.init(
         Cipher.DECRYPT_MODE,
-        slot.key,
-        new GCMParameterSpec(8 * TAG, sealed.array(), nonceAt, NONCE));
-    slot.opening.updateAAD(associated);
+        keyCiphers.key,
+        new GCMParameterSpec(8 * TAG_LENGTH, sealed.array(), nonceAt, NONCE_LENGTH));
+    keyCiphers.decryptor.updateAAD(associatedData);
     try {
-      return slot.opening.doFinal(
-          sealed.array(), nonceAt + NONCE, sealed.length() - VERSION - NONCE);
-    } catch (AEADBadTagException anotherKey) {
+      return keyCiphers.decryptor.doFinal(
+          sealed.array(), nonceAt + NONCE_LENGTH, sealed.length() - VERSION_LENGTH - NONCE_LENGTH);
+    } catch (AEADBadTagException wrongKey) {
       return null;
     }
   }
 
   /** The last byte says how many to cut; only holders of the key can make it wrong. */
-  private static Buf unpadded(byte[] plain) {
+  private static Buf unpad(byte[] plain) {
     int padding = plain.length == 0 ? 0 : plain[plain.length - 1] & 0xff;
-    if (padding < 1 || padding > BLOCK || padding > plain.length) {
+    if (padding < 1 || padding > BLOCK_SIZE || padding > plain.length) {
       throw Refusal.BAD_PADDING.with(
           "the plaintext of " + plain.length + " bytes claims " + padding + " bytes of padding");
     }
     return new Buf(plain, 0, plain.length - padding);
   }
 
-  private List<Slot> slots(Keyring.Snapshot ring) throws GeneralSecurityException {
+  private List<KeyCiphers> ciphers(Keyring.Snapshot ring) throws GeneralSecurityException {
     if (ring != keys) {
-      var updated = new ArrayList<Slot>(ring.size());
+      var updated = new ArrayList<KeyCiphers>(ring.size());
       for (int i = 0; i < ring.size(); i++) {
         updated.add(
-            new Slot(
+            new KeyCiphers(
                 new SecretKeySpec(ring.key(i), "AES"),
                 Cipher.getInstance("AES/GCM/NoPadding"),
                 Cipher.getInstance("AES/GCM/NoPadding")));
       }
-      slots = updated;
+      ciphers = updated;
       keys = ring;
     }
-    return slots;
+    return ciphers;
   }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ForeignProtocol {
 
-  private static final int BEGINNING = 16;
+  private static final int PREFIX_LENGTH = 16;
 
   /**
    * No message of memberlist begins with a printable character; line ends are types of messages.
@@ -37,26 +37,26 @@ public final class ForeignProtocol {
 
   private ForeignProtocol() {}
 
-  private static void add(String beginning, String protocol) {
-    PROTOCOLS.put(Pattern.compile(beginning, Pattern.DOTALL), protocol);
+  private static void add(String prefixPattern, String protocol) {
+    PROTOCOLS.put(Pattern.compile(prefixPattern, Pattern.DOTALL), protocol);
   }
 
   /** So that {@link #of(InputStream)} can look at the beginning again. */
   public static InputStream remembering(InputStream stream) {
-    var remembering = new BufferedInputStream(stream);
-    remembering.mark(BEGINNING);
-    return remembering;
+    var marked = new BufferedInputStream(stream);
+    marked.mark(PREFIX_LENGTH);
+    return marked;
   }
 
   /**
    * What the peer seems to speak instead of memberlist's protocol; null if it may well be that.
    * Does not wait for more than has arrived.
    */
-  public static @Nullable String of(InputStream remembering) {
+  public static @Nullable String of(InputStream marked) {
     try {
-      remembering.reset();
-      var start = remembering.readNBytes(Math.min(remembering.available(), BEGINNING));
-      return of(start, 0, start.length);
+      marked.reset();
+      var prefix = marked.readNBytes(Math.min(marked.available(), PREFIX_LENGTH));
+      return of(prefix, 0, prefix.length);
     } catch (IOException e) {
       return null; // long enough to be a message
     }
@@ -64,9 +64,10 @@ public final class ForeignProtocol {
 
   /** As {@link #of(InputStream)}, for a packet. */
   public static @Nullable String of(byte[] bytes, int offset, int length) {
-    var start = new String(bytes, offset, Math.min(length, BEGINNING), StandardCharsets.ISO_8859_1);
+    var prefix =
+        new String(bytes, offset, Math.min(length, PREFIX_LENGTH), StandardCharsets.ISO_8859_1);
     for (var protocol : PROTOCOLS.entrySet()) {
-      if (protocol.getKey().matcher(start).matches()) {
+      if (protocol.getKey().matcher(prefix).matches()) {
         return protocol.getValue();
       }
     }

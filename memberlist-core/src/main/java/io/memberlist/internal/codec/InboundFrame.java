@@ -1,7 +1,7 @@
 package io.memberlist.internal.codec;
 
 import io.memberlist.internal.wire.Ack;
-import io.memberlist.internal.wire.Body;
+import io.memberlist.internal.wire.BodySchema;
 import io.memberlist.internal.wire.MalformedMessageException;
 import io.memberlist.internal.wire.MalformedMessageException.Reason;
 import io.memberlist.internal.wire.MsgpackReader;
@@ -26,8 +26,8 @@ public final class InboundFrame {
   /** Longest user state and user message in bytes. */
   static final int MAX_USER_BYTES = 20 * 1024 * 1024;
 
-  private static final int MOST_ERROR_BYTES = 1024;
-  private static final int PLAIN = -1;
+  private static final int MAX_ERROR_BYTES = 1024;
+  private static final int UNKNOWN_LENGTH = -1;
 
   private final int type;
   private final MsgpackReader in;
@@ -46,7 +46,7 @@ public final class InboundFrame {
 
   /** A body that is read from the socket as it is; nobody else may read from there afterwards. */
   public static InboundFrame of(int type, MsgpackReader body) {
-    return new InboundFrame(type, body, PLAIN);
+    return new InboundFrame(type, body, UNKNOWN_LENGTH);
   }
 
   /**
@@ -64,26 +64,26 @@ public final class InboundFrame {
 
   /** Body of type 6. A record whose name is not UTF-8 is left out, the others count. */
   public RemoteState readPushPull() throws IOException {
-    return read(Refusal.PUSH_PULL_MALFORMED, this::pushPull);
+    return read(Refusal.PUSH_PULL_MALFORMED, this::parsePushPull);
   }
 
-  private RemoteState pushPull() throws IOException {
-    var header = in.read(Body.PUSH_PULL_HEADER);
+  private RemoteState parsePushPull() throws IOException {
+    var header = in.read(BodySchema.PUSH_PULL_HEADER);
     long count = header.number(0);
     long stateLength = header.number(1);
     boolean join = header.flag(2);
-    check("node count", Refusal.NODE_COUNT_REFUSED, count, MAX_NODES);
+    checkLimit("node count", Refusal.NODE_COUNT_REFUSED, count, MAX_NODES);
     var nodes = new ArrayList<PushNodeState>();
     for (long i = 0; i < count; i++) {
-      var values = in.read(PushNodeState.BODY);
+      var values = in.read(PushNodeState.SCHEMA);
       try {
         nodes.add(new PushNodeState(values));
       } catch (MalformedMessageException nameIsNotUtf8) {
         // the others count
       }
     }
-    check("user state length", Refusal.USER_STATE_LENGTH_REFUSED, stateLength, MAX_USER_BYTES);
-    byte[] state = in.raw(stateLength);
+    checkLimit("user state length", Refusal.USER_STATE_LENGTH_REFUSED, stateLength, MAX_USER_BYTES);
+    byte[] state = in.readRaw(stateLength);
     return new RemoteState(join, List.copyOf(nodes), state.length == 0 ? null : state);
   }
 
@@ -92,20 +92,21 @@ public final class InboundFrame {
     return read(
         Refusal.USER_MESSAGE_MALFORMED,
         () -> {
-          long length = in.read(Body.USER_HEADER).number(0);
-          check("user message length", Refusal.USER_MESSAGE_LENGTH_REFUSED, length, MAX_USER_BYTES);
-          return in.raw(length);
+          long length = in.read(BodySchema.USER_HEADER).number(0);
+          checkLimit(
+              "user message length", Refusal.USER_MESSAGE_LENGTH_REFUSED, length, MAX_USER_BYTES);
+          return in.readRaw(length);
         });
   }
 
   /** Body of type 0. */
   public Ping readPing() throws IOException {
-    return read(Refusal.BODY_MALFORMED, () -> new Ping(in.read(Ping.BODY)));
+    return read(Refusal.BODY_MALFORMED, () -> new Ping(in.read(Ping.SCHEMA)));
   }
 
   /** Body of type 2. */
   public Ack readAck() throws IOException {
-    return read(Refusal.BODY_MALFORMED, () -> new Ack(in.read(Ack.BODY)));
+    return read(Refusal.BODY_MALFORMED, () -> new Ack(in.read(Ack.SCHEMA)));
   }
 
   /**
@@ -113,8 +114,8 @@ public final class InboundFrame {
    * replaced, control characters escaped.
    */
   public String readError() throws IOException {
-    byte[] bytes = read(Refusal.BODY_MALFORMED, () -> in.read(Body.ERROR).bytesOrEmpty(0));
-    int length = Math.min(bytes.length, MOST_ERROR_BYTES);
+    byte[] bytes = read(Refusal.BODY_MALFORMED, () -> in.read(BodySchema.ERROR).bytesOrEmpty(0));
+    int length = Math.min(bytes.length, MAX_ERROR_BYTES);
     var shown = new StringBuilder(length);
     for (char c : new String(bytes, 0, length, StandardCharsets.UTF_8).toCharArray()) {
       shown.append(Character.isISOControl(c) ? String.format("\\u%04x", (int) c) : c);
@@ -122,12 +123,12 @@ public final class InboundFrame {
     return shown.toString();
   }
 
-  private interface Reading<T> {
+  private interface BodyReader<T> {
     T read() throws IOException;
   }
 
   /** Limits are refused as such, whatever else is wrong as a message of that type. */
-  private <T> T read(Refusal malformed, Reading<T> body) throws IOException {
+  private <T> T read(Refusal malformed, BodyReader<T> body) throws IOException {
     try {
       return body.read();
     } catch (MalformedMessageException e) {
@@ -136,7 +137,7 @@ public final class InboundFrame {
     }
   }
 
-  private static void check(String what, Refusal refusal, long value, long limit) {
+  private static void checkLimit(String what, Refusal refusal, long value, long limit) {
     if (value < 0 || value > limit) {
       throw refusal.with(what + " " + value + " is outside the limit of 0 to " + limit);
     }

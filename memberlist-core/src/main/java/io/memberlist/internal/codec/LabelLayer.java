@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LabelLayer {
 
-  static final int MAX = 255;
+  static final int MAX_LENGTH = 255;
 
-  private static final int HEADER = 2;
+  private static final int HEADER_LENGTH = 2;
   private static final byte[] NONE = {};
 
   /**
@@ -42,7 +42,7 @@ public final class LabelLayer {
     byte[] bytes = bytes(label);
     return bytes.length == 0
         ? NONE
-        : ByteBuffer.allocate(HEADER + bytes.length)
+        : ByteBuffer.allocate(HEADER_LENGTH + bytes.length)
             .put((byte) MessageType.LABEL)
             .put((byte) bytes.length)
             .put(bytes)
@@ -55,7 +55,7 @@ public final class LabelLayer {
       return NONE;
     }
     byte[] bytes = label.getBytes(StandardCharsets.UTF_8);
-    if (bytes.length > MAX) {
+    if (bytes.length > MAX_LENGTH) {
       throw new IllegalArgumentException(
           "label \"%s\" is too long: %s bytes, the limit is 255".formatted(label, bytes.length));
     }
@@ -64,7 +64,7 @@ public final class LabelLayer {
 
   /** Bytes that a label adds to a packet. */
   static int overhead(String label) {
-    return label.isEmpty() ? 0 : HEADER + bytes(label).length;
+    return label.isEmpty() ? 0 : HEADER_LENGTH + bytes(label).length;
   }
 
   /**
@@ -76,14 +76,15 @@ public final class LabelLayer {
     if (packet.isEmpty() || packet.u8(0) != MessageType.LABEL) {
       return new Labelled<>(null, packet);
     }
-    int size = packet.length() < HEADER ? MAX : packet.u8(1);
+    int size = packet.length() < HEADER_LENGTH ? MAX_LENGTH : packet.u8(1);
     if (size == 0) {
       throw empty("packet");
     }
-    if (packet.length() < HEADER + size) {
+    if (packet.length() < HEADER_LENGTH + size) {
       throw truncated("packet");
     }
-    return new Labelled<>(packet.slice(HEADER, size).toArray(), packet.skip(HEADER + size));
+    return new Labelled<>(
+        packet.slice(HEADER_LENGTH, size).toArray(), packet.skip(HEADER_LENGTH + size));
   }
 
   /**
@@ -118,15 +119,15 @@ public final class LabelLayer {
    * Whether a packet or a stream is for this cluster.
    *
    * @param found label of the header, null if there was none
-   * @param own configured label, may be empty
+   * @param expected configured label, may be empty
    * @throws MalformedMessageException if the input belongs to another cluster
    */
-  public static void check(byte @Nullable [] found, byte[] own, boolean skipCheck) {
+  public static void check(byte @Nullable [] found, byte[] expected, boolean skipCheck) {
     if (skipCheck && found != null) {
       throw Refusal.DOUBLE_LABEL.at(
           0, "a label header, although inbound labels are already removed");
     }
-    if (!skipCheck && !Arrays.equals(found == null ? NONE : found, own)) {
+    if (!skipCheck && !Arrays.equals(found == null ? NONE : found, expected)) {
       throw Refusal.LABEL_MISMATCH.at(
           0,
           found == null ? "no label, but one is required" : "the label does not match this node's");

@@ -14,26 +14,26 @@ import java.util.Arrays;
  */
 final class LzwDecoder {
 
-  private static final int FULL_WIDTH = 12;
-  private static final int CODES = 1 << FULL_WIDTH;
-  private static final int SMALLEST_OUTPUT = 512;
-  private static final byte[] NOTHING = {};
+  private static final int MAX_WIDTH = 12;
+  private static final int CODES = 1 << MAX_WIDTH;
+  private static final int MIN_OUTPUT_CAPACITY = 512;
+  private static final byte[] EMPTY = {};
 
-  private int[] start = {};
-  private int[] size = {};
+  private int[] entryOffsets = {};
+  private int[] entryLengths = {};
 
-  private byte[] in = NOTHING;
+  private byte[] in = EMPTY;
   private int inPosition;
   private int inEnd;
   private int bits;
   private int bitCount;
 
-  private byte[] out = NOTHING;
+  private byte[] out = EMPTY;
   private int outLength;
   private int limit;
 
   private int width;
-  private int hi;
+  private int highestCode;
   private int nextWidthAt;
 
   /**
@@ -46,25 +46,25 @@ final class LzwDecoder {
   byte[] decode(Buf compressed, int limit) {
     // a code takes more than a byte and defines one entry, so packets never need the full 32 KB
     int codes = (int) Math.min(CODES, LzwEncoder.EOF + 1L + compressed.length());
-    if (start.length < codes) {
-      size = new int[codes];
-      start = new int[codes];
+    if (entryOffsets.length < codes) {
+      entryLengths = new int[codes];
+      entryOffsets = new int[codes];
     }
     in = compressed.array();
     inPosition = compressed.offset();
     inEnd = compressed.offset() + compressed.length();
     bits = 0;
     bitCount = 0;
-    out = new byte[(int) Math.min(limit, Math.max(SMALLEST_OUTPUT, 2L * compressed.length()))];
+    out = new byte[(int) Math.min(limit, Math.max(MIN_OUTPUT_CAPACITY, 2L * compressed.length()))];
     outLength = 0;
     this.limit = limit;
-    restart();
+    resetDictionary();
     try {
       run();
       return outLength == out.length ? out : Arrays.copyOf(out, outLength);
     } finally {
-      in = NOTHING;
-      out = NOTHING;
+      in = EMPTY;
+      out = EMPTY;
     }
   }
 
@@ -80,20 +80,20 @@ final class LzwDecoder {
         return;
       }
       if (code == LzwEncoder.CLEAR) {
-        restart();
+        resetDictionary();
       } else if (code < LzwEncoder.CLEAR) {
-        literal(code);
-      } else if (code <= hi) {
-        reference(code);
+        writeLiteral(code);
+      } else if (code <= highestCode) {
+        writeEntry(code);
       } else {
         throw failed("LZW code " + code + " is not defined");
       }
     }
   }
 
-  private void restart() {
+  private void resetDictionary() {
     width = LzwEncoder.FIRST_WIDTH;
-    hi = LzwEncoder.EOF;
+    highestCode = LzwEncoder.EOF;
     nextWidthAt = 1 << LzwEncoder.FIRST_WIDTH;
   }
 
@@ -111,40 +111,40 @@ final class LzwDecoder {
     return code;
   }
 
-  private void literal(int value) {
-    ensureRoom(1);
+  private void writeLiteral(int value) {
+    ensureCapacity(1);
     out[outLength++] = (byte) value;
-    written(1);
+    defineNextCode(1);
   }
 
-  private void reference(int code) {
-    int from = start[code];
-    int count = size[code];
-    ensureRoom(count);
+  private void writeEntry(int code) {
+    int from = entryOffsets[code];
+    int count = entryLengths[code];
+    ensureCapacity(count);
     int written = Math.min(count, outLength - from);
     System.arraycopy(out, from, out, outLength, written);
     if (written < count) { // the newest code refers to itself: its last byte is its first
       out[outLength + written] = out[from];
     }
     outLength += count;
-    written(count);
+    defineNextCode(count);
   }
 
   /** Defines the next code: the text just written, and the byte that will come behind it. */
-  private void written(int count) {
-    if (hi == CODES - 1) {
+  private void defineNextCode(int count) {
+    if (highestCode == CODES - 1) {
       return;
     }
-    hi++;
-    start[hi] = outLength - count;
-    size[hi] = count + 1;
-    if (hi == nextWidthAt) {
+    highestCode++;
+    entryOffsets[highestCode] = outLength - count;
+    entryLengths[highestCode] = count + 1;
+    if (highestCode == nextWidthAt) {
       width++;
       nextWidthAt *= 2;
     }
   }
 
-  private void ensureRoom(int count) {
+  private void ensureCapacity(int count) {
     long needed = (long) outLength + count;
     if (needed > limit) {
       throw Refusal.DECOMPRESSED_TOO_LARGE.at(

@@ -20,22 +20,22 @@ final class LzwEncoder {
   static final int TOO_LONG = -1;
 
   private static final int LAST_CODE = 4095;
-  private static final int LARGEST_TABLE = 16384;
+  private static final int MAX_TABLE_SIZE = 16384;
   private static final int WORDS_FOR_ALL_PAIRS = 65_536 / Integer.SIZE;
-  private static final byte[] NOTHING = {};
+  private static final byte[] EMPTY = {};
 
   private int[] table = {};
-  private int used;
+  private int tableSize;
   private int shift;
 
-  private byte[] out = NOTHING;
+  private byte[] out = EMPTY;
   private int position;
   private int limit;
   private int bits;
   private int bitCount;
 
   private int width;
-  private int last;
+  private int highestCode;
   private int nextWidthAt;
 
   /**
@@ -50,14 +50,14 @@ final class LzwEncoder {
     this.limit = limit;
     this.bits = 0;
     this.bitCount = 0;
-    chooseTable(in.length());
+    sizeTable(in.length());
     if (needsMoreCodesThan((int) (8L * (limit - offset) / FIRST_WIDTH), in)) {
       return TOO_LONG;
     }
     this.out = target;
-    restart();
-    boolean fits = emit(CLEAR) && data(in) && emit(EOF) && flush();
-    out = NOTHING;
+    resetDictionary();
+    boolean fits = emit(CLEAR) && emitData(in) && emit(EOF) && flush();
+    out = EMPTY;
     return fits ? position : TOO_LONG;
   }
 
@@ -71,7 +71,7 @@ final class LzwEncoder {
       return false;
     }
     int[] seen = table;
-    int mask = Math.min(used, WORDS_FOR_ALL_PAIRS) - 1;
+    int mask = Math.min(tableSize, WORDS_FOR_ALL_PAIRS) - 1;
     Arrays.fill(seen, 0, mask + 1, 0);
     byte[] bytes = in.array();
     int end = in.offset() + in.length();
@@ -90,7 +90,7 @@ final class LzwEncoder {
     return true;
   }
 
-  private boolean data(Buf in) {
+  private boolean emitData(Buf in) {
     if (in.isEmpty()) {
       return true;
     }
@@ -111,51 +111,51 @@ final class LzwEncoder {
         return false;
       }
       current = next;
-      if (bump()) {
-        entries[slot] = key << 12 | last;
-      } else if (!clear()) {
+      if (advanceCode()) {
+        entries[slot] = key << 12 | highestCode;
+      } else if (!emitClear()) {
         return false;
       }
     }
-    return emit(current) && (bump() || clear());
+    return emit(current) && (advanceCode() || emitClear());
   }
 
   /** Counts one code; false if the code space is used up and a CLEAR is due. */
-  private boolean bump() {
-    last++;
-    if (last == nextWidthAt) {
+  private boolean advanceCode() {
+    highestCode++;
+    if (highestCode == nextWidthAt) {
       width++;
       nextWidthAt *= 2;
     }
-    return last != LAST_CODE;
+    return highestCode != LAST_CODE;
   }
 
-  private boolean clear() {
+  private boolean emitClear() {
     if (!emit(CLEAR)) {
       return false;
     }
-    restart();
+    resetDictionary();
     return true;
   }
 
-  private void restart() {
+  private void resetDictionary() {
     width = FIRST_WIDTH;
-    last = EOF;
+    highestCode = EOF;
     nextWidthAt = 1 << FIRST_WIDTH;
-    Arrays.fill(table, 0, used, 0);
+    Arrays.fill(table, 0, tableSize, 0);
   }
 
   /**
    * Two to four times as many slots as there can be entries; clearing more than needed would cost
    * more than it saves.
    */
-  private void chooseTable(int inputLength) {
-    used = Math.min(LARGEST_TABLE, 4 * Integer.highestOneBit(inputLength | 64));
+  private void sizeTable(int inputLength) {
+    tableSize = Math.min(MAX_TABLE_SIZE, 4 * Integer.highestOneBit(inputLength | 64));
     // also shrinks, so that an idle node does not keep the table of its busiest moment
-    if (used > table.length || used < table.length / 4) {
-      table = new int[used];
+    if (tableSize > table.length || tableSize < table.length / 4) {
+      table = new int[tableSize];
     }
-    shift = Integer.numberOfLeadingZeros(used) + 1;
+    shift = Integer.numberOfLeadingZeros(tableSize) + 1;
   }
 
   /**
@@ -163,7 +163,7 @@ final class LzwEncoder {
    * is (codes start at 258).
    */
   private int find(int[] entries, int key) {
-    int mask = used - 1;
+    int mask = tableSize - 1;
     int slot = (key * 0x9E3779B1) >>> shift;
     while (true) {
       int entry = entries[slot];

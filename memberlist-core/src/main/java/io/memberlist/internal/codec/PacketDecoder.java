@@ -47,7 +47,7 @@ public final class PacketDecoder {
 
   /** Never throws for anything a packet contains. */
   public void decode(byte[] buffer, int offset, int length, Sink sink) {
-    compression.renew(length);
+    compression.beginPacket(length);
     Buf message;
     try {
       message = unwrap(new Buf(buffer, offset, length), settings.get());
@@ -62,12 +62,12 @@ public final class PacketDecoder {
     byte[] ownLabel = LabelLayer.bytes(settings.label());
     var labelled = LabelLayer.decode(packet);
     LabelLayer.check(labelled.label(), ownLabel, settings.skipInboundLabelCheck());
-    Buf plain = decrypted(labelled.rest(), ownLabel, settings);
+    Buf plain = decrypt(labelled.rest(), ownLabel, settings);
     return CrcLayer.isPresent(plain) ? CrcLayer.decode(plain) : plain;
   }
 
-  private Buf decrypted(Buf packet, byte[] label, CodecSettings settings) {
-    var keys = settings.keys();
+  private Buf decrypt(Buf packet, byte[] label, CodecSettings settings) {
+    var keys = settings.decryptionKeys();
     if (keys == null) {
       return packet;
     }
@@ -82,20 +82,20 @@ public final class PacketDecoder {
   }
 
   /** A part that is refused does not keep the others from counting. */
-  private void dispatch(Buf message, int layers, Sink sink) {
+  private void dispatch(Buf message, int depth, Sink sink) {
     try {
       if (message.isEmpty()) {
         throw Refusal.EMPTY_MESSAGE.at(message.offset(), "missing type byte");
       }
       int type = message.u8(0);
       boolean layer = type == MessageType.COMPOUND || type == MessageType.COMPRESS;
-      if (layer && layers == MAX_LAYERS) {
+      if (layer && depth == MAX_LAYERS) {
         throw Refusal.NESTED_TOO_DEEPLY.at(message.offset(), "more than " + MAX_LAYERS + " layers");
       }
       Buf body = message.skip(1);
       switch (type) {
-        case MessageType.COMPOUND -> compound(body, layers + 1, sink);
-        case MessageType.COMPRESS -> dispatch(decompressed(body), layers + 1, sink);
+        case MessageType.COMPOUND -> dispatchCompound(body, depth + 1, sink);
+        case MessageType.COMPRESS -> dispatch(decompress(body), depth + 1, sink);
         default -> sink.message(read(type, body));
       }
     } catch (MalformedMessageException e) {
@@ -103,22 +103,22 @@ public final class PacketDecoder {
     }
   }
 
-  private void compound(Buf body, int layers, Sink sink) {
+  private void dispatchCompound(Buf body, int depth, Sink sink) {
     var compound = CompoundLayer.decode(body);
     for (var part : compound.parts()) {
-      dispatch(part, layers, sink);
+      dispatch(part, depth, sink);
     }
     if (compound.missing() > 0) {
       sink.truncated(compound.missing());
     }
   }
 
-  private Buf decompressed(Buf body) {
+  private Buf decompress(Buf body) {
     CompressBody wrapper;
     try {
       wrapper =
           new CompressBody(
-              reader.read(CompressBody.BODY, body.array(), body.offset(), body.length()));
+              reader.read(CompressBody.SCHEMA, body.array(), body.offset(), body.length()));
     } catch (MalformedMessageException e) {
       throw Refusal.DECOMPRESS_FAILED.at(body.offset() + e.offset(), e.getMessage());
     }

@@ -13,10 +13,10 @@ public final class PacketEncoder {
   private final NonceSource nonces;
   private final CryptoLayer crypto = new CryptoLayer();
   private final CompressionLayer compression = new CompressionLayer();
-  private final byte[] nonce = new byte[CryptoLayer.NONCE];
+  private final byte[] nonce = new byte[CryptoLayer.NONCE_LENGTH];
 
   private byte[] plain = {};
-  private byte[] packed = {};
+  private byte[] compressed = {};
   private byte[] packet = {};
   private int labelLength;
 
@@ -36,10 +36,14 @@ public final class PacketEncoder {
    */
   public int encode(List<byte[]> messages, boolean crc) {
     var current = settings.get();
-    Buf message = joined(messages);
+    Buf message = combine(messages);
     if (current.compress()) {
-      packed = roomFor(CrcLayer.HEADER + CompressionLayer.ROOM + message.length(), packed);
-      var wrapped = compression.encode(message, packed, CrcLayer.HEADER, message.length() - 1);
+      compressed =
+          ensureCapacity(
+              CrcLayer.HEADER_LENGTH + CompressionLayer.HEADER_RESERVE + message.length(),
+              compressed);
+      var wrapped =
+          compression.encode(message, compressed, CrcLayer.HEADER_LENGTH, message.length() - 1);
       message = wrapped == null ? message : wrapped;
     }
     if (crc) {
@@ -47,7 +51,7 @@ public final class PacketEncoder {
     }
     byte[] header = LabelLayer.header(current.label());
     labelLength = header.length;
-    int end = sealedOrPlain(message, current);
+    int end = writePayload(message, current);
     System.arraycopy(header, 0, packet, 0, labelLength);
     return end;
   }
@@ -65,43 +69,46 @@ public final class PacketEncoder {
   /** Bytes that label, encryption and, if so, CRC add to a packet under the present settings. */
   public static int overhead(CodecSettings settings, boolean crc) {
     return LabelLayer.overhead(settings.label())
-        + (settings.sealingKeys() == null ? 0 : CryptoLayer.overhead(settings.encryptionVersion()))
-        + (crc ? CrcLayer.HEADER : 0);
+        + (settings.encryptionKeys() == null
+            ? 0
+            : CryptoLayer.overhead(settings.encryptionVersion()))
+        + (crc ? CrcLayer.HEADER_LENGTH : 0);
   }
 
   /** All messages as one, with room for a CRC header in front. */
-  private Buf joined(List<byte[]> messages) {
+  private Buf combine(List<byte[]> messages) {
     boolean single = messages.size() == 1;
     if (messages.isEmpty() || single && messages.get(0).length == 0) {
       throw new IllegalArgumentException("a packet needs messages, and each of them its type byte");
     }
     int length = single ? messages.get(0).length : CompoundLayer.encodedLength(messages);
-    plain = roomFor(CrcLayer.HEADER + length, plain);
+    plain = ensureCapacity(CrcLayer.HEADER_LENGTH + length, plain);
     if (single) {
-      System.arraycopy(messages.get(0), 0, plain, CrcLayer.HEADER, length);
+      System.arraycopy(messages.get(0), 0, plain, CrcLayer.HEADER_LENGTH, length);
     } else {
-      CompoundLayer.encode(messages, plain, CrcLayer.HEADER);
+      CompoundLayer.encode(messages, plain, CrcLayer.HEADER_LENGTH);
     }
-    return new Buf(plain, CrcLayer.HEADER, length);
+    return new Buf(plain, CrcLayer.HEADER_LENGTH, length);
   }
 
   /** Puts the rest of the packet behind the place of the label and returns its end. */
-  private int sealedOrPlain(Buf message, CodecSettings current) {
-    var keys = current.sealingKeys();
+  private int writePayload(Buf message, CodecSettings current) {
+    var keys = current.encryptionKeys();
     if (keys == null) {
-      packet = roomFor(labelLength + message.length(), packet);
+      packet = ensureCapacity(labelLength + message.length(), packet);
       System.arraycopy(message.array(), message.offset(), packet, labelLength, message.length());
       return labelLength + message.length();
     }
     int version = current.encryptionVersion();
-    packet = roomFor(labelLength + CryptoLayer.sealedLength(version, message.length()), packet);
+    packet =
+        ensureCapacity(labelLength + CryptoLayer.sealedLength(version, message.length()), packet);
     nonces.next(nonce);
     byte[] associated = LabelLayer.bytes(current.label());
     return labelLength
         + crypto.seal(keys, version, nonce, message, associated, packet, labelLength);
   }
 
-  private static byte[] roomFor(int length, byte[] present) {
-    return present.length >= length ? present : new byte[Math.max(length, present.length * 5 / 4)];
+  private static byte[] ensureCapacity(int length, byte[] buffer) {
+    return buffer.length >= length ? buffer : new byte[Math.max(length, buffer.length * 5 / 4)];
   }
 }

@@ -31,7 +31,7 @@ public final class StreamCodec {
   /**
    * Streams decompress one at a time, so that many small messages cannot fill the heap together.
    */
-  private static final Lock ONE_AFTER_THE_OTHER = new ReentrantLock();
+  private static final Lock DECOMPRESSION_LOCK = new ReentrantLock();
 
   /** An encrypted message above 60 % of what is accepted deserves a warning. */
   public static final long LARGE_FRAME = 12_582_912;
@@ -46,19 +46,19 @@ public final class StreamCodec {
 
   private final Supplier<CodecSettings> settings;
   private final NonceSource nonces;
-  private final LongConsumer frameSizes;
+  private final LongConsumer frameSizeListener;
 
   /**
    * Settings are asked anew for each message.
    *
-   * @param frameSizes is told the announced length of each encrypted frame, before the limit check
-   *     (size.remote)
+   * @param frameSizeListener is told the announced length of each encrypted frame, before the limit
+   *     check (size.remote)
    */
   public StreamCodec(
-      Supplier<CodecSettings> settings, NonceSource nonces, LongConsumer frameSizes) {
+      Supplier<CodecSettings> settings, NonceSource nonces, LongConsumer frameSizeListener) {
     this.settings = settings;
     this.nonces = nonces;
-    this.frameSizes = frameSizes;
+    this.frameSizeListener = frameSizeListener;
   }
 
   /** What a dialling side writes first; empty without a label. */
@@ -74,8 +74,8 @@ public final class StreamCodec {
    */
   public byte[] encodePushPull(
       boolean join, List<PushNodeState> nodes, byte @Nullable [] userState) {
-    check("records of a state exchange", nodes.size(), InboundFrame.MAX_NODES);
-    check(
+    checkLimit("records of a state exchange", nodes.size(), InboundFrame.MAX_NODES);
+    checkLimit(
         "bytes of user state",
         userState == null ? 0 : userState.length,
         InboundFrame.MAX_USER_BYTES);
@@ -89,7 +89,7 @@ public final class StreamCodec {
    *     frame
    */
   public byte[] encodeUser(byte[] payload) {
-    check("bytes of a user message", payload.length, InboundFrame.MAX_USER_BYTES);
+    checkLimit("bytes of a user message", payload.length, InboundFrame.MAX_USER_BYTES);
     return encode(new MessageWriter().encodeStreamUser(payload));
   }
 
@@ -105,7 +105,7 @@ public final class StreamCodec {
 
   /** An err message as it goes on the wire; the text is cut to 200 bytes. */
   public byte[] encodeError(String text) {
-    return encode(new MessageWriter().encodeError(cut(text)));
+    return encode(new MessageWriter().encodeError(truncate(text)));
   }
 
   /**
@@ -119,7 +119,7 @@ public final class StreamCodec {
     var labelled = LabelLayer.decode(in);
     LabelLayer.check(
         labelled.label(), LabelLayer.bytes(current.label()), current.skipInboundLabelCheck());
-    return frame(labelled.rest().read(), labelled.rest(), current);
+    return readFrame(labelled.rest().read(), labelled.rest(), current);
   }
 
   /**
@@ -136,40 +136,41 @@ public final class StreamCodec {
    */
   public InboundFrame readAnswer(InputStream in) throws IOException {
     int type = in.read();
-    return type > MessageType.ERROR ? plain(type, in) : frame(type, in, settings.get());
+    return type > MessageType.ERROR ? plainFrame(type, in) : readFrame(type, in, settings.get());
   }
 
-  private static InboundFrame plain(int type, InputStream in) {
-    return InboundFrame.of(type, new MsgpackReader(new BoundedInput(in, MAX_PLAIN - 1L)));
+  private static InboundFrame plainFrame(int type, InputStream in) {
+    return InboundFrame.of(type, new MsgpackReader(new BoundedInputStream(in, MAX_PLAIN - 1L)));
   }
 
   /** Compresses if that makes it shorter, then encrypts if there is a key. */
   private byte[] encode(byte[] message) {
     var current = settings.get();
-    check("bytes of a stream message", message.length, MAX_PLAIN);
+    checkLimit("bytes of a stream message", message.length, MAX_PLAIN);
     Buf content = Buf.of(message);
     if (current.compress()) {
-      byte[] target = new byte[CompressionLayer.ROOM + message.length];
+      byte[] target = new byte[CompressionLayer.HEADER_RESERVE + message.length];
       Buf wrapped = new CompressionLayer().encode(content, target, 0, message.length - 1);
       content = wrapped == null ? content : wrapped;
     }
-    var keys = current.sealingKeys();
+    var keys = current.encryptionKeys();
     if (keys == null) {
       return content.length() == content.array().length ? content.array() : content.toArray();
     }
     int version = current.encryptionVersion();
-    check(
+    checkLimit(
         "bytes of an encrypted stream message",
         CryptoLayer.sealedLength(version, content.length()),
-        StreamFrame.MAX_SEALED);
-    byte[] nonce = new byte[CryptoLayer.NONCE];
+        StreamFrame.MAX_CIPHERTEXT_LENGTH);
+    byte[] nonce = new byte[CryptoLayer.NONCE_LENGTH];
     nonces.next(nonce);
     return StreamFrame.seal(keys, version, nonce, content, LabelLayer.bytes(current.label()));
   }
 
   /** Reads a message, whichever layers it has. */
-  private InboundFrame frame(int type, InputStream in, CodecSettings current) throws IOException {
-    var keys = current.keys();
+  private InboundFrame readFrame(int type, InputStream in, CodecSettings current)
+      throws IOException {
+    var keys = current.decryptionKeys();
     if (type < 0) {
       throw Refusal.END_OF_STREAM.with("the stream ended before a message");
     }
@@ -178,31 +179,31 @@ public final class StreamCodec {
         throw Refusal.ENCRYPTED_BUT_NO_KEY.with(
             "the message is encrypted but no key is configured");
       }
-      Buf plain = StreamFrame.open(keys, in, LabelLayer.bytes(current.label()), frameSizes);
+      Buf plain = StreamFrame.open(keys, in, LabelLayer.bytes(current.label()), frameSizeListener);
       boolean compressed = plain.u8(0) == MessageType.COMPRESS;
-      return InboundFrame.of(compressed ? decompressed(plain.skip(1).reader()) : plain);
+      return InboundFrame.of(compressed ? decompress(plain.skip(1).reader()) : plain);
     }
     if (keys != null && current.verifyIncoming()) {
       throw Refusal.PLAINTEXT_BUT_KEY.with(
           "encryption is configured but the message is not encrypted");
     }
     if (type == MessageType.COMPRESS) {
-      var bounded = new BoundedInput(in, MAX_COMPRESSED);
-      return InboundFrame.of(decompressed(new MsgpackReader(bounded)));
+      var bounded = new BoundedInputStream(in, MAX_COMPRESSED);
+      return InboundFrame.of(decompress(new MsgpackReader(bounded)));
     }
-    return plain(type, in);
+    return plainFrame(type, in);
   }
 
   /** Undoes the compression. That the record is cut short is no more than a peer that went away. */
-  private static Buf decompressed(MsgpackReader source) throws IOException {
+  private static Buf decompress(MsgpackReader source) throws IOException {
     Buf message;
     try {
-      var wrapper = new CompressBody(source.read(CompressBody.BODY));
-      ONE_AFTER_THE_OTHER.lock();
+      var wrapper = new CompressBody(source.read(CompressBody.SCHEMA));
+      DECOMPRESSION_LOCK.lock();
       try {
         message = new CompressionLayer().decode(wrapper);
       } finally {
-        ONE_AFTER_THE_OTHER.unlock();
+        DECOMPRESSION_LOCK.unlock();
       }
     } catch (MalformedMessageException e) {
       throw switch (e.refusal()) {
@@ -218,14 +219,14 @@ public final class StreamCodec {
     return message;
   }
 
-  private static void check(String what, long value, long limit) {
+  private static void checkLimit(String what, long value, long limit) {
     if (value > limit) {
       throw new IllegalArgumentException(
           value + " " + what + " are more than any member accepts; the limit is " + limit);
     }
   }
 
-  private static String cut(String text) {
+  private static String truncate(String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     int end = Math.min(bytes.length, MAX_ERROR_BYTES);
     while (end > 0 && end < bytes.length && (bytes[end] & 0xc0) == 0x80) {

@@ -9,15 +9,15 @@ import org.jspecify.annotations.Nullable;
  * @param payload of the ping delegate; null if absent
  */
 public record Ack(int seqNo, byte @Nullable [] payload) implements Message {
-  public static final Body BODY = Body.of("u32 SeqNo", "bytes Payload");
+  public static final BodySchema SCHEMA = BodySchema.of("u32 SeqNo", "bytes Payload");
 
   /** What was read. */
-  public Ack(RecordValues read) {
-    this(read.u32(0), read.bytes(1));
+  public Ack(FieldValues values) {
+    this(values.u32(0), values.bytes(1));
   }
 
   @Override
-  public void fill(RecordValues values) {
+  public void fill(FieldValues values) {
     values.setU32(0, seqNo).set(1, payload);
   }
 }

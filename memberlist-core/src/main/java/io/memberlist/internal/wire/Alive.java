@@ -15,11 +15,12 @@ public record Alive(
     int incarnation, String node, NodeAddress address, byte @Nullable [] meta, byte[] versions)
     implements Message {
 
-  static final Body BODY =
-      Body.of("u32 Incarnation", "text Node", "bytes Addr", "u16 Port", "bytes Meta", "bytes Vsn");
+  static final BodySchema SCHEMA =
+      BodySchema.of(
+          "u32 Incarnation", "text Node", "bytes Addr", "u16 Port", "bytes Meta", "bytes Vsn");
 
-  Alive(RecordValues read) {
-    this(read.u32(0), read.text(1), read.address(2), read.bytes(4), read.bytesOrEmpty(5));
+  Alive(FieldValues values) {
+    this(values.u32(0), values.text(1), values.address(2), values.bytes(4), values.bytesOrEmpty(5));
   }
 
   /** The same announcement with another address. */
@@ -28,7 +29,7 @@ public record Alive(
   }
 
   @Override
-  public void fill(RecordValues values) {
+  public void fill(FieldValues values) {
     values.setU32(0, incarnation).set(1, node).set(2, address).set(4, meta).setOrNil(5, versions);
   }
 }

@@ -13,13 +13,13 @@ public record CompressBody(int algorithm, byte @Nullable [] data) {
   public static final int LZW = 0;
 
   /** Most bytes of a {@link #header}. */
-  public static final int LONGEST_HEADER = 17;
+  public static final int MAX_HEADER_LENGTH = 17;
 
-  public static final Body BODY = Body.of("u8 Algo", "bytes Buf");
+  public static final BodySchema SCHEMA = BodySchema.of("u8 Algo", "bytes Buf");
 
   /** What was read. */
-  public CompressBody(RecordValues read) {
-    this((int) read.number(0), read.bytes(1));
+  public CompressBody(FieldValues values) {
+    this((int) values.number(0), values.bytes(1));
   }
 
   /** All of a wrapper that is in front of the data, type byte included. */
@@ -27,9 +27,9 @@ public record CompressBody(int algorithm, byte @Nullable [] data) {
     return new MsgpackWriter()
         .type(MessageType.COMPRESS)
         .mapHeader(2)
-        .bytes(BODY.name(0))
+        .bytes(SCHEMA.name(0))
         .unsigned(LZW)
-        .bytes(BODY.name(1))
+        .bytes(SCHEMA.name(1))
         .bytesHeader(dataLength)
         .toByteArray();
   }

@@ -8,14 +8,14 @@ package io.memberlist.internal.wire;
  * @param from accuser; equal to {@code node} for a goodbye
  */
 public record Dead(int incarnation, String node, String from) implements Message {
-  static final Body BODY = Body.of("u32 Incarnation", "text Node", "text From");
+  static final BodySchema SCHEMA = BodySchema.of("u32 Incarnation", "text Node", "text From");
 
-  Dead(RecordValues read) {
-    this(read.u32(0), read.text(1), read.text(2));
+  Dead(FieldValues values) {
+    this(values.u32(0), values.text(1), values.text(2));
   }
 
   @Override
-  public void fill(RecordValues values) {
+  public void fill(FieldValues values) {
     values.setU32(0, incarnation).set(1, node).set(2, from);
   }
 }

@@ -20,8 +20,8 @@ public record IndirectPing(
     @Nullable NodeAddress source,
     String sourceNode)
     implements Message {
-  static final Body BODY =
-      Body.of(
+  static final BodySchema SCHEMA =
+      BodySchema.of(
           "u32 SeqNo",
           "bytes Target",
           "u16 Port",
@@ -31,12 +31,18 @@ public record IndirectPing(
           "u16? SourcePort",
           "text? SourceNode");
 
-  IndirectPing(RecordValues read) {
-    this(read.u32(0), read.address(1), read.text(3), read.flag(4), read.source(5), read.text(7));
+  IndirectPing(FieldValues values) {
+    this(
+        values.u32(0),
+        values.address(1),
+        values.text(3),
+        values.flag(4),
+        values.addressOrNull(5),
+        values.text(7));
   }
 
   @Override
-  public void fill(RecordValues values) {
+  public void fill(FieldValues values) {
     values
         .setU32(0, seqNo)
         .set(1, target)

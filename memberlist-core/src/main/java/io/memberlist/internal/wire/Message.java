@@ -4,5 +4,5 @@ package io.memberlist.internal.wire;
 public sealed interface Message permits Ping, IndirectPing, Ack, Nack, Suspect, Alive, Dead, User {
 
   /** Sets the fields of the body; a user message has none. */
-  default void fill(RecordValues values) {}
+  default void fill(FieldValues values) {}
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class MessageReader {
 
   /** Longer rumours are not remembered, so that nobody can fill the memory with them. */
-  static final int LONGEST = 1024;
+  static final int MAX_CACHED_LENGTH = 1024;
 
   /**
    * What was read.
@@ -27,12 +27,12 @@ public final class MessageReader {
    * @param body bytes behind the type byte
    * @param message that they say
    */
-  private record Reading(int type, byte[] body, Message message) {}
+  private record CacheEntry(int type, byte[] body, Message message) {}
 
   private final MsgpackReader in = new MsgpackReader();
-  private final @Nullable Reading[] recent;
+  private final @Nullable CacheEntry[] cache;
   private final CRC32 hash = new CRC32();
-  private int sinceLastRumour;
+  private int messagesSinceLastRumour;
 
   /** For one node. */
   public MessageReader() {
@@ -42,15 +42,15 @@ public final class MessageReader {
   /**
    * A reader that several nodes on one thread may share.
    *
-   * @param rumours how many it remembers, a power of two
+   * @param cacheSize how many it remembers, a power of two
    */
-  public MessageReader(int rumours) {
-    recent = new Reading[rumours];
+  public MessageReader(int cacheSize) {
+    cache = new CacheEntry[cacheSize];
   }
 
   /** Whether {@link #read} knows the type: those that travel in packets and are no layer. */
   public static boolean isMessage(int type) {
-    return type == MessageType.USER || Body.of(type) != null;
+    return type == MessageType.USER || BodySchema.of(type) != null;
   }
 
   /**
@@ -63,33 +63,33 @@ public final class MessageReader {
     if (type == MessageType.USER) {
       return new User(Arrays.copyOfRange(array, offset, offset + length));
     }
-    if (!isRumour(type) || length > LONGEST) {
-      if (++sinceLastRumour == recent.length / 4) {
-        Arrays.fill(recent, null); // gossip has ended, so none of them will come again
+    if (!isRumour(type) || length > MAX_CACHED_LENGTH) {
+      if (++messagesSinceLastRumour == cache.length / 4) {
+        Arrays.fill(cache, null); // gossip has ended, so none of them will come again
       }
-      return readAnew(type, array, offset, length);
+      return parse(type, array, offset, length);
     }
-    sinceLastRumour = 0;
+    messagesSinceLastRumour = 0;
     hash.reset();
     hash.update(array, offset, length);
-    int place = (int) hash.getValue() & recent.length - 1;
-    var known = recent[place];
-    if (known == null
-        || known.type != type
-        || !Arrays.equals(known.body, 0, known.body.length, array, offset, offset + length)) {
-      var message = readAnew(type, array, offset, length);
-      known = new Reading(type, Arrays.copyOfRange(array, offset, offset + length), message);
-      recent[place] = known;
+    int slot = (int) hash.getValue() & cache.length - 1;
+    var entry = cache[slot];
+    if (entry == null
+        || entry.type != type
+        || !Arrays.equals(entry.body, 0, entry.body.length, array, offset, offset + length)) {
+      var message = parse(type, array, offset, length);
+      entry = new CacheEntry(type, Arrays.copyOfRange(array, offset, offset + length), message);
+      cache[slot] = entry;
     }
-    return known.message;
+    return entry.message;
   }
 
   private static boolean isRumour(int type) {
     return type == MessageType.ALIVE || type == MessageType.SUSPECT || type == MessageType.DEAD;
   }
 
-  private Message readAnew(int type, byte[] array, int offset, int length) {
-    var values = read(requireNonNull(Body.of(type)), array, offset, length);
+  private Message parse(int type, byte[] array, int offset, int length) {
+    var values = read(requireNonNull(BodySchema.of(type)), array, offset, length);
     return switch (type) {
       case MessageType.PING -> new Ping(values);
       case MessageType.INDIRECT_PING -> new IndirectPing(values);
@@ -103,7 +103,7 @@ public final class MessageReader {
   }
 
   /** Reads a body of any kind; what it returns is valid until the next call. */
-  public RecordValues read(Body body, byte[] array, int offset, int length) {
+  public FieldValues read(BodySchema body, byte[] array, int offset, int length) {
     try {
       return in.reset(array, offset, length).read(body);
     } catch (IOException e) {

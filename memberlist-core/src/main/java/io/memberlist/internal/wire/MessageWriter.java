@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public final class MessageWriter {
 
   /** Types of the messages that are a single record. */
-  private static final Map<Class<? extends Message>, Integer> TYPES =
+  private static final Map<Class<? extends Message>, Integer> TYPE_BYTES =
       Map.of(
           Ping.class, MessageType.PING,
           IndirectPing.class, MessageType.INDIRECT_PING,
@@ -21,16 +21,16 @@ public final class MessageWriter {
           Dead.class, MessageType.DEAD);
 
   private final MsgpackWriter out = new MsgpackWriter();
-  private final RecordValues values = new RecordValues();
+  private final FieldValues values = new FieldValues();
 
   /** A packet message with its type byte in front. Ping and ack look the same on a stream. */
   public byte[] encode(Message message) {
     if (message instanceof User user) {
       return out.clear().type(MessageType.USER).raw(user.payload()).toByteArray();
     }
-    int type = requireNonNull(TYPES.get(message.getClass()));
+    int type = requireNonNull(TYPE_BYTES.get(message.getClass()));
     message.fill(values.clear());
-    requireNonNull(Body.of(type)).write(values, out.clear().type(type));
+    requireNonNull(BodySchema.of(type)).write(values, out.clear().type(type));
     return out.toByteArray();
   }
 
@@ -43,9 +43,9 @@ public final class MessageWriter {
       boolean join, List<PushNodeState> nodes, byte @Nullable [] userState) {
     byte[] state = userState == null ? new byte[0] : userState;
     values.clear().set(0, nodes.size()).set(1, state.length).set(2, join ? 1 : 0);
-    Body.PUSH_PULL_HEADER.write(values, out.clear().type(MessageType.PUSH_PULL));
+    BodySchema.PUSH_PULL_HEADER.write(values, out.clear().type(MessageType.PUSH_PULL));
     for (var node : nodes) {
-      PushNodeState.BODY.write(node.fill(values.clear()), out);
+      PushNodeState.SCHEMA.write(node.fill(values.clear()), out);
     }
     return out.raw(state).toByteArray();
   }
@@ -53,13 +53,13 @@ public final class MessageWriter {
   /** A user message as streams carry it: with its length in front. */
   public byte[] encodeStreamUser(byte[] payload) {
     values.clear().set(0, payload.length);
-    Body.USER_HEADER.write(values, out.clear().type(MessageType.USER));
+    BodySchema.USER_HEADER.write(values, out.clear().type(MessageType.USER));
     return out.raw(payload).toByteArray();
   }
 
   /** An err message. */
   public byte[] encodeError(String text) {
-    Body.ERROR.write(values.clear().set(0, text), out.clear().type(MessageType.ERROR));
+    BodySchema.ERROR.write(values.clear().set(0, text), out.clear().type(MessageType.ERROR));
     return out.toByteArray();
   }
 }

@@ -22,7 +22,7 @@ import org.msgpack.value.ValueType;
  * allocation before that many bytes have arrived.
  *
  * <p>From an array or from a stream; of a stream, everything behind an object is read from the same
- * reader with {@link #raw}, so that its read-ahead loses nothing. One thread at a time.
+ * reader with {@link #readRaw}, so that its read-ahead loses nothing. One thread at a time.
  */
 public final class MsgpackReader {
 
@@ -30,8 +30,8 @@ public final class MsgpackReader {
   private static final int MAX_NESTING = 1023;
 
   private static final String UNIVERSAL_BUFFER = "msgpack.universal-buffer";
-  private static final int WARNS_SINCE = 24;
-  private static final int FIRST_STEP = 64 * 1024;
+  private static final int FIRST_JAVA_THAT_WARNS = 24;
+  private static final int INITIAL_CHUNK = 64 * 1024;
   private static final long UNKNOWN_SIZE = Long.MAX_VALUE;
 
   private static final UnpackerConfig UNPACKER;
@@ -39,7 +39,7 @@ public final class MsgpackReader {
   // On Java 24 and newer msgpack-core's use of sun.misc.Unsafe makes the JVM print a warning of
   // four lines. The library reads this property once, when its buffer class is loaded.
   static {
-    if (Runtime.version().feature() >= WARNS_SINCE
+    if (Runtime.version().feature() >= FIRST_JAVA_THAT_WARNS
         && System.getProperty(UNIVERSAL_BUFFER) == null) {
       System.setProperty(UNIVERSAL_BUFFER, "true");
     }
@@ -47,7 +47,7 @@ public final class MsgpackReader {
   }
 
   private final MessageUnpacker in;
-  private final RecordValues values = new RecordValues();
+  private final FieldValues values = new FieldValues();
   private final ArrayBufferInput array = new ArrayBufferInput(new byte[0]);
   private long size = UNKNOWN_SIZE;
 
@@ -85,44 +85,44 @@ public final class MsgpackReader {
    * @throws MalformedMessageException if it is no such body
    * @throws IOException of the stream
    */
-  public RecordValues read(Body body) throws IOException {
+  public FieldValues read(BodySchema body) throws IOException {
     values.clear();
     try {
-      switch (next().getValueType()) {
+      switch (peekFormat().getValueType()) {
         case NIL -> in.unpackNil();
         case MAP -> {
           int entries = in.unpackMapHeader();
           for (int i = 0; i < entries; i++) {
-            field(body, body.find(i, key()));
+            readField(body, body.find(i, readKey()));
           }
         }
         case ARRAY -> {
           int elements = in.unpackArrayHeader();
           for (int i = 0; i < elements; i++) {
-            field(body, i);
+            readField(body, i);
           }
         }
         default -> throw malformed("a record is neither map nor array nor nil");
       }
       return values;
     } catch (MessagePackException e) {
-      throw translated(e);
+      throw translate(e);
     }
   }
 
-  private void field(Body body, int field) throws IOException {
+  private void readField(BodySchema body, int field) throws IOException {
     var kind = body.kind(field);
     if (kind == null) {
       skip(MAX_NESTING - 1);
-    } else if (kind == Body.Kind.TEXT || kind == Body.Kind.BYTES) {
-      values.set(field, blob());
+    } else if (kind == BodySchema.Kind.TEXT || kind == BodySchema.Kind.BYTES) {
+      values.set(field, readBytes());
     } else {
-      values.set(field, number(kind));
+      values.set(field, readNumber(kind));
     }
   }
 
-  private byte[] key() throws IOException {
-    byte[] key = next().getValueType() == ValueType.MAP ? null : blob();
+  private byte[] readKey() throws IOException {
+    byte[] key = peekFormat().getValueType() == ValueType.MAP ? null : readBytes();
     if (key == null || key.length == 0) {
       throw malformed("a key is empty or not a string");
     }
@@ -135,26 +135,26 @@ public final class MsgpackReader {
    *
    * @throws MalformedMessageException if it is something else, or a text is not UTF-8
    */
-  SortedMap<String, String> textMap() throws IOException {
+  SortedMap<String, String> readStringMap() throws IOException {
     var map = new TreeMap<String, String>();
     try {
-      var type = next().getValueType();
+      var type = peekFormat().getValueType();
       if (type != ValueType.MAP && type != ValueType.NIL) {
         throw malformed("expected a map");
       }
       int entries = type == ValueType.NIL ? 0 : in.unpackMapHeader();
       for (int i = 0; i < entries; i++) {
-        map.put(text(), text());
+        map.put(readString(), readString());
       }
       return map;
     } catch (MessagePackException e) {
-      throw translated(e);
+      throw translate(e);
     }
   }
 
-  private String text() throws IOException {
-    byte[] bytes = blob();
-    return bytes == null ? "" : Texts.strict(bytes);
+  private String readString() throws IOException {
+    byte[] bytes = readBytes();
+    return bytes == null ? "" : Utf8.decode(bytes);
   }
 
   /**
@@ -162,11 +162,11 @@ public final class MsgpackReader {
    *
    * @throws MalformedMessageException if the input ends before
    */
-  public byte[] raw(long count) throws IOException {
+  public byte[] readRaw(long count) throws IOException {
     try {
-      return payload(count);
+      return readPayload(count);
     } catch (MessagePackException e) {
-      throw translated(e);
+      throw translate(e);
     }
   }
 
@@ -179,49 +179,49 @@ public final class MsgpackReader {
     try {
       skip(MAX_NESTING);
     } catch (MessagePackException e) {
-      throw translated(e);
+      throw translate(e);
     }
   }
 
   /**
    * Without recursion, since nobody's stack should depend on what others send.
    *
-   * @param levels containers that may be inside one another in the value
+   * @param maxDepth containers that may be inside one another in the value
    */
-  private void skip(int levels) throws IOException {
-    long[] left = {1, 0, 0, 0}; // values in each of the containers around the present one
+  private void skip(int maxDepth) throws IOException {
+    long[] remaining = {1, 0, 0, 0}; // values in each of the containers around the present one
     int depth = 0;
     while (depth >= 0) {
-      if (left[depth]-- == 0) {
+      if (remaining[depth]-- == 0) {
         depth--;
         continue;
       }
       long values = -1;
-      switch (next().getValueType()) {
+      switch (peekFormat().getValueType()) {
         case ARRAY -> values = in.unpackArrayHeader();
         case MAP -> values = 2L * in.unpackMapHeader();
-        case STRING, BINARY -> payload(in.unpackRawStringHeader());
-        case EXTENSION -> payload(in.unpackExtensionTypeHeader().getLength());
+        case STRING, BINARY -> readPayload(in.unpackRawStringHeader());
+        case EXTENSION -> readPayload(in.unpackExtensionTypeHeader().getLength());
         default -> in.skipValue();
       }
-      if (values >= 0 && ++depth > levels) {
+      if (values >= 0 && ++depth > maxDepth) {
         throw malformed("containers are nested too deeply");
       }
       if (values >= 0) {
-        left = depth < left.length ? left : Arrays.copyOf(left, 2 * depth);
-        left[depth] = values;
+        remaining = depth < remaining.length ? remaining : Arrays.copyOf(remaining, 2 * depth);
+        remaining[depth] = values;
       }
     }
   }
 
-  private long number(Body.Kind kind) throws IOException {
-    MessageFormat format = next();
+  private long readNumber(BodySchema.Kind kind) throws IOException {
+    MessageFormat format = peekFormat();
     if (format == MessageFormat.NIL) {
       in.unpackNil();
       return 0;
     }
-    if (kind == Body.Kind.BOOL) {
-      return flag(format);
+    if (kind == BodySchema.Kind.BOOL) {
+      return readBoolean(format);
     }
     if (format.getValueType() != ValueType.INTEGER) {
       throw malformed("expected an integer");
@@ -229,13 +229,13 @@ public final class MsgpackReader {
     // beyond 2^63 it becomes negative, as it does in the reference
     long value =
         format == MessageFormat.UINT64 ? in.unpackBigInteger().longValue() : in.unpackLong();
-    if (kind != Body.Kind.INT && (value < 0 || value > kind.max)) {
+    if (kind != BodySchema.Kind.INT && (value < 0 || value > kind.max)) {
       throw malformed("a number is out of range");
     }
     return value;
   }
 
-  private long flag(MessageFormat format) throws IOException {
+  private long readBoolean(MessageFormat format) throws IOException {
     if (format == MessageFormat.BOOLEAN) {
       return in.unpackBoolean() ? 1 : 0;
     }
@@ -247,14 +247,14 @@ public final class MsgpackReader {
   }
 
   /** Text or bytes in any of their forms, of which the library reads all with the same method. */
-  private byte @Nullable [] blob() throws IOException {
-    switch (next().getValueType()) {
+  private byte @Nullable [] readBytes() throws IOException {
+    switch (peekFormat().getValueType()) {
       case NIL -> {
         in.unpackNil();
         return null;
       }
       case STRING, BINARY -> {
-        return payload(in.unpackRawStringHeader());
+        return readPayload(in.unpackRawStringHeader());
       }
       case ARRAY -> {
         return bytesFromIntegers(in.unpackArrayHeader());
@@ -270,27 +270,27 @@ public final class MsgpackReader {
     require(count);
     var bytes = new ByteArrayOutputStream();
     for (long i = 0; i < count; i++) {
-      bytes.write((int) number(Body.Kind.U8));
+      bytes.write((int) readNumber(BodySchema.Kind.U8));
     }
     return bytes.toByteArray();
   }
 
   /** Copies what is announced, in steps that at most double what has arrived. */
-  private byte[] payload(long count) throws IOException {
+  private byte[] readPayload(long count) throws IOException {
     require(count);
-    int first = size == UNKNOWN_SIZE ? FIRST_STEP : Integer.MAX_VALUE;
+    int first = size == UNKNOWN_SIZE ? INITIAL_CHUNK : Integer.MAX_VALUE;
     byte[] bytes = new byte[(int) Math.min(count, first)];
     in.readPayload(bytes, 0, bytes.length);
     while (bytes.length < count) {
-      int have = bytes.length;
-      bytes = Arrays.copyOf(bytes, (int) Math.min(count, 2L * have));
-      in.readPayload(bytes, have, bytes.length - have);
+      int filled = bytes.length;
+      bytes = Arrays.copyOf(bytes, (int) Math.min(count, 2L * filled));
+      in.readPayload(bytes, filled, bytes.length - filled);
     }
     return bytes;
   }
 
   /** Format of the next value, which is not consumed. */
-  private MessageFormat next() throws IOException {
+  private MessageFormat peekFormat() throws IOException {
     require(1);
     MessageFormat format = in.getNextFormat();
     if (format == MessageFormat.NEVER_USED) {
@@ -302,11 +302,11 @@ public final class MsgpackReader {
   /** Refuses early, and without the library's exception, what an array cannot deliver. */
   private void require(long count) {
     if (count > size - position()) {
-      throw endsEarly();
+      throw truncated();
     }
   }
 
-  private MalformedMessageException endsEarly() {
+  private MalformedMessageException truncated() {
     return Refusal.END_OF_STREAM.at(position(), "the msgpack object ends early");
   }
 
@@ -315,9 +315,9 @@ public final class MsgpackReader {
   }
 
   /** A length above 2^31 is more than ever arrives, hence an end of the input as well. */
-  private MalformedMessageException translated(MessagePackException e) {
+  private MalformedMessageException translate(MessagePackException e) {
     return e instanceof MessageInsufficientBufferException || e instanceof MessageSizeException
-        ? endsEarly()
+        ? truncated()
         : malformed("invalid msgpack: " + e.getMessage());
   }
 }

@@ -20,27 +20,27 @@ final class MsgpackWriter {
   private static final int FIXED_MAP = 0x80;
   private static final int MAP16 = 0xde;
 
-  private static final int LONGEST_FIXED_RAW = 31;
-  private static final int LARGEST_FIXED_MAP = 15;
-  private static final int LOWEST_FIXED = -32;
-  private static final int USUAL_MESSAGE = 256;
-  private static final int LONGEST_KEPT = 64 * 1024;
+  private static final int MAX_FIXED_RAW = 31;
+  private static final int MAX_FIXED_MAP = 15;
+  private static final int MIN_FIXED_INT = -32;
+  private static final int INITIAL_CAPACITY = 256;
+  private static final int MAX_RETAINED_CAPACITY = 64 * 1024;
 
-  private byte[] buffer = new byte[USUAL_MESSAGE];
+  private byte[] buffer = new byte[INITIAL_CAPACITY];
   private int length;
 
   /** Forgets what was written so far, and the room that a whole state took. */
   MsgpackWriter clear() {
     length = 0;
-    if (buffer.length > LONGEST_KEPT) {
-      buffer = new byte[USUAL_MESSAGE];
+    if (buffer.length > MAX_RETAINED_CAPACITY) {
+      buffer = new byte[INITIAL_CAPACITY];
     }
     return this;
   }
 
   /** Bytes that are no msgpack: user state. */
   MsgpackWriter raw(byte[] bytes) {
-    ensureRoom(bytes.length);
+    ensureCapacity(bytes.length);
     System.arraycopy(bytes, 0, buffer, length, bytes.length);
     length += bytes.length;
     return this;
@@ -52,16 +52,16 @@ final class MsgpackWriter {
   }
 
   MsgpackWriter mapHeader(int entries) {
-    return header(entries, LARGEST_FIXED_MAP, FIXED_MAP, MAP16);
+    return header(entries, MAX_FIXED_MAP, FIXED_MAP, MAP16);
   }
 
   /** What is in front of text or bytes, which the wire does not tell apart. */
   MsgpackWriter bytesHeader(int count) {
-    return header(count, LONGEST_FIXED_RAW, FIXED_RAW, RAW16);
+    return header(count, MAX_FIXED_RAW, FIXED_RAW, RAW16);
   }
 
-  private MsgpackWriter header(int count, int mostFixed, int fixed, int wide) {
-    if (count <= mostFixed) {
+  private MsgpackWriter header(int count, int maxFixed, int fixed, int wide) {
+    if (count <= maxFixed) {
       return put(fixed | count, 0, 0);
     }
     return count <= 0xffff ? put(wide, count, Short.BYTES) : put(wide + 1, count, Integer.BYTES);
@@ -87,7 +87,7 @@ final class MsgpackWriter {
 
   /** In the signed types, also what is positive: 128 is {@code d10080}, not {@code cc80}. */
   MsgpackWriter signed(long number) {
-    if (number >= LOWEST_FIXED && number <= Byte.MAX_VALUE) {
+    if (number >= MIN_FIXED_INT && number <= Byte.MAX_VALUE) {
       return put((int) number, 0, 0);
     }
     int size =
@@ -100,16 +100,16 @@ final class MsgpackWriter {
   }
 
   /** A byte that says what follows, and {@code count} bytes of the number. */
-  private MsgpackWriter put(int first, long number, int count) {
-    ensureRoom(1 + count);
-    buffer[length++] = (byte) first;
+  private MsgpackWriter put(int formatByte, long number, int count) {
+    ensureCapacity(1 + count);
+    buffer[length++] = (byte) formatByte;
     for (int shift = Byte.SIZE * (count - 1); shift >= 0; shift -= Byte.SIZE) {
       buffer[length++] = (byte) (number >>> shift);
     }
     return this;
   }
 
-  private void ensureRoom(int more) {
+  private void ensureCapacity(int more) {
     if (more > buffer.length - length) {
       buffer = Arrays.copyOf(buffer, Math.max(Math.addExact(length, more), 2 * buffer.length));
     }

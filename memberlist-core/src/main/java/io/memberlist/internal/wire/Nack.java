@@ -6,14 +6,14 @@ package io.memberlist.internal.wire;
  * @param seqNo u32 of the request
  */
 public record Nack(int seqNo) implements Message {
-  static final Body BODY = Body.of("u32 SeqNo");
+  static final BodySchema SCHEMA = BodySchema.of("u32 SeqNo");
 
-  Nack(RecordValues read) {
-    this(read.u32(0));
+  Nack(FieldValues values) {
+    this(values.u32(0));
   }
 
   @Override
-  public void fill(RecordValues values) {
+  public void fill(FieldValues values) {
     values.setU32(0, seqNo);
   }
 }

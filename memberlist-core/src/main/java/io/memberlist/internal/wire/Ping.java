@@ -18,16 +18,17 @@ public record Ping(int seqNo, String node, @Nullable NodeAddress source, String 
    */
   public static final int KEEP_OPEN_SEQ_NO = 0;
 
-  public static final Body BODY =
-      Body.of("u32 SeqNo", "text Node", "bytes? SourceAddr", "u16? SourcePort", "text? SourceNode");
+  public static final BodySchema SCHEMA =
+      BodySchema.of(
+          "u32 SeqNo", "text Node", "bytes? SourceAddr", "u16? SourcePort", "text? SourceNode");
 
   /** What was read. */
-  public Ping(RecordValues read) {
-    this(read.u32(0), read.text(1), read.source(2), read.text(4));
+  public Ping(FieldValues values) {
+    this(values.u32(0), values.text(1), values.addressOrNull(2), values.text(4));
   }
 
   @Override
-  public void fill(RecordValues values) {
+  public void fill(FieldValues values) {
     values.setU32(0, seqNo).set(1, node).set(2, source).set(4, sourceNode);
   }
 }

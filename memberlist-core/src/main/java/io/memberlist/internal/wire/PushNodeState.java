@@ -20,8 +20,8 @@ public record PushNodeState(
     long state,
     byte[] versions) {
 
-  public static final Body BODY =
-      Body.of(
+  public static final BodySchema SCHEMA =
+      BodySchema.of(
           "text Name",
           "bytes Addr",
           "u16 Port",
@@ -31,17 +31,17 @@ public record PushNodeState(
           "bytes Vsn");
 
   /** What was read. */
-  public PushNodeState(RecordValues read) {
+  public PushNodeState(FieldValues values) {
     this(
-        read.text(0),
-        read.address(1),
-        read.bytes(3),
-        read.u32(4),
-        read.number(5),
-        read.bytesOrEmpty(6));
+        values.text(0),
+        values.address(1),
+        values.bytes(3),
+        values.u32(4),
+        values.number(5),
+        values.bytesOrEmpty(6));
   }
 
-  RecordValues fill(RecordValues values) {
+  FieldValues fill(FieldValues values) {
     return values
         .set(0, name)
         .set(1, address)

@@ -75,7 +75,7 @@ public final class TagCodec {
   private static SortedMap<String, String> read(byte[] meta) {
     try {
       var in = new MsgpackReader().reset(meta, 1, meta.length - 1);
-      return Collections.unmodifiableSortedMap(in.textMap());
+      return Collections.unmodifiableSortedMap(in.readStringMap());
     } catch (IOException e) {
       throw new IllegalStateException("an array cannot fail", e);
     }

@@ -57,7 +57,7 @@ class CompressionLayerTest {
   void onlyWhatBecomesShorterIsWrapped() {
     for (int length = 1; length < 200; length++) {
       byte[] message = new byte[length];
-      byte[] target = new byte[CompressionLayer.ROOM + length];
+      byte[] target = new byte[CompressionLayer.HEADER_RESERVE + length];
       byte[] always = encode(message);
 
       Buf shrunk = layer.encode(Buf.of(message), target, 0, length - 1);
@@ -90,7 +90,7 @@ class CompressionLayerTest {
     return new CompressionLayer()
         .decode(
             new CompressBody(
-                new MessageReader().read(CompressBody.BODY, wrapped, 1, wrapped.length - 1)))
+                new MessageReader().read(CompressBody.SCHEMA, wrapped, 1, wrapped.length - 1)))
         .toArray();
   }
 }

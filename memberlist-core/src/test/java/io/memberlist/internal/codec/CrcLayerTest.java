@@ -13,10 +13,10 @@ class CrcLayerTest {
 
   @Test
   void exampleOfTheSpecification() {
-    byte[] packet = new byte[CrcLayer.HEADER + PING.length];
-    System.arraycopy(PING, 0, packet, CrcLayer.HEADER, PING.length);
+    byte[] packet = new byte[CrcLayer.HEADER_LENGTH + PING.length];
+    System.arraycopy(PING, 0, packet, CrcLayer.HEADER_LENGTH, PING.length);
 
-    CrcLayer.encode(new Buf(packet, CrcLayer.HEADER, PING.length));
+    CrcLayer.encode(new Buf(packet, CrcLayer.HEADER_LENGTH, PING.length));
 
     assertThat(hex(packet)).isEqualTo("0c04c039bb" + hex(PING));
     assertThat(CrcLayer.decode(Buf.of(packet)).toArray()).isEqualTo(PING);

@@ -108,8 +108,9 @@ class CryptoLayerTest {
     byte[] byPrimary = seal(Keyring.of(KEY_A), 1, nonce(), TEXT, ASSOCIATED);
     byte[] bySecondary = seal(Keyring.of(KEY_C), 1, nonce(), TEXT, ASSOCIATED);
 
-    assertThat(layer.open(ring.snapshot(), Buf.of(byPrimary), ASSOCIATED).key()).isZero();
-    assertThat(layer.open(ring.snapshot(), Buf.of(bySecondary), ASSOCIATED).key()).isEqualTo(2);
+    assertThat(layer.open(ring.snapshot(), Buf.of(byPrimary), ASSOCIATED).keyIndex()).isZero();
+    assertThat(layer.open(ring.snapshot(), Buf.of(bySecondary), ASSOCIATED).keyIndex())
+        .isEqualTo(2);
     ring.remove(KEY_C);
 
     assertRefused(
@@ -182,7 +183,7 @@ class CryptoLayerTest {
   }
 
   private byte[] nonce() {
-    byte[] nonce = new byte[CryptoLayer.NONCE];
+    byte[] nonce = new byte[CryptoLayer.NONCE_LENGTH];
     random.nextBytes(nonce);
     return nonce;
   }

@@ -132,7 +132,7 @@ class PacketCodecTest {
     var decoder = new PacketDecoder(() -> PLAIN);
     var sink = new RecordingSink();
     byte[] bomb = compressed(new byte[CompressionLayer.MAX_OUTPUT]);
-    byte[] usual = compressed(new byte[CompressionLayer.ALWAYS]);
+    byte[] usual = compressed(new byte[CompressionLayer.MIN_BUDGET]);
 
     for (byte[] packet : List.of(bomb, bomb, usual)) {
       decoder.decode(packet, 0, packet.length, sink);

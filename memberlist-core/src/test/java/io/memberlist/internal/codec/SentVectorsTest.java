@@ -89,7 +89,7 @@ class SentVectorsTest {
     if (!VectorConfig.hasLayer(vector, "encrypt")) {
       return content.toArray();
     }
-    byte[] nonce = new byte[CryptoLayer.NONCE];
+    byte[] nonce = new byte[CryptoLayer.NONCE_LENGTH];
     VectorConfig.nonce(vector).next(nonce);
     return StreamFrame.seal(
         config.keyring().snapshot(),

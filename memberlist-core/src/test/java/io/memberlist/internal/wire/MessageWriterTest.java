@@ -177,9 +177,9 @@ class MessageWriterTest {
       byte[] header = CompressBody.header(length);
 
       var expected = new MsgpackWriter().type(9);
-      CompressBody.BODY.write(new RecordValues().set(1, new byte[length]), expected);
+      CompressBody.SCHEMA.write(new FieldValues().set(1, new byte[length]), expected);
       assertThat(expected.toByteArray()).startsWith(header).hasSize(header.length + length);
-      assertThat(header.length).isLessThanOrEqualTo(CompressBody.LONGEST_HEADER);
+      assertThat(header.length).isLessThanOrEqualTo(CompressBody.MAX_HEADER_LENGTH);
     }
   }
 

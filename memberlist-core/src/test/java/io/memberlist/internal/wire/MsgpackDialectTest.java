@@ -185,7 +185,8 @@ class MsgpackDialectTest {
         .isInstanceOfSatisfying(
             MalformedMessageException.class,
             e -> assertThat(e.refusal()).isEqualTo(Refusal.END_OF_STREAM));
-    assertThatThrownBy(() -> new MsgpackReader(new ByteArrayInputStream(hex(body))).read(Ping.BODY))
+    assertThatThrownBy(
+            () -> new MsgpackReader(new ByteArrayInputStream(hex(body))).read(Ping.SCHEMA))
         .isInstanceOfSatisfying(
             MalformedMessageException.class,
             e -> assertThat(e.refusal()).isEqualTo(Refusal.END_OF_STREAM));

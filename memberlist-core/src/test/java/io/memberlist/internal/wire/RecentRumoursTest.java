@@ -67,7 +67,7 @@ class RecentRumoursTest {
 
   @Test
   void longOnesAreNotKept() {
-    var message = writer.encode(alive(3, MessageReader.LONGEST));
+    var message = writer.encode(alive(3, MessageReader.MAX_CACHED_LENGTH));
 
     assertThat(read(message)).isNotSameAs(read(message));
   }

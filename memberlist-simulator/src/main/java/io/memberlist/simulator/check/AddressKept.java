@@ -12,7 +12,7 @@ public final class AddressKept implements Invariant {
     }
     for (var row : after.rows().values()) {
       var old = before.rows().get(row.info().name());
-      if (old != null && old.member() && !old.info().address().equals(row.info().address())) {
+      if (old != null && old.isMember() && !old.info().address().equals(row.info().address())) {
         return after.name()
             + " moves the live "
             + row.info().name()

@@ -12,20 +12,20 @@ public final class Bounds implements Invariant {
    * Probe tick, direct timeout, probe made up for, gossip, push/pull, rejoin, pruning, and one to
    * spare.
    */
-  private static final int STANDING_TIMERS = 8;
+  private static final int PERIODIC_TIMERS = 8;
 
-  private final Set<String> introduced = new HashSet<>();
+  private final Set<String> startedNodes = new HashSet<>();
 
   @Override
   public @Nullable String check(@Nullable NodeSnapshot before, NodeSnapshot after) {
-    introduced.add(after.name());
+    startedNodes.add(after.name());
     int size = after.rows().size();
-    if (size > introduced.size()) {
+    if (size > startedNodes.size()) {
       return after.name()
           + " has "
           + size
           + " records, but only "
-          + introduced.size()
+          + startedNodes.size()
           + " nodes ever were";
     }
     if (after.queued() > size) {
@@ -43,9 +43,14 @@ public final class Bounds implements Invariant {
             + " suspects";
       }
     }
-    int owners = STANDING_TIMERS + size + after.suspicions() + 2 * after.awaitedAcks();
-    return after.timers() <= owners
+    int maxTimers = PERIODIC_TIMERS + size + after.suspicions() + 2 * after.awaitedAcks();
+    return after.timers() <= maxTimers
         ? null
-        : after.name() + " has " + after.timers() + " timers, at most " + owners + " have an owner";
+        : after.name()
+            + " has "
+            + after.timers()
+            + " timers, at most "
+            + maxTimers
+            + " have an owner";
   }
 }

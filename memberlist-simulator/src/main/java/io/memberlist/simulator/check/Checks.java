@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Checks implements StepObserver {
 
-  private static final class Last {
+  private static final class LastSeen {
     private long version = -1;
     private @Nullable NodeSnapshot snapshot;
   }
 
   private final SimCluster cluster;
   private final List<Invariant> invariants;
-  private final Map<SimNode, Last> last = new HashMap<>();
+  private final Map<SimNode, LastSeen> lastSeen = new HashMap<>();
   private long steps;
 
   private Checks(SimCluster cluster, List<Invariant> invariants) {
@@ -72,18 +72,20 @@ public final class Checks implements StepObserver {
       return;
     }
     steps++;
-    var known = last.computeIfAbsent(node, any -> new Last());
+    var previous = lastSeen.computeIfAbsent(node, any -> new LastSeen());
     var before =
-        known.snapshot != null && known.snapshot.life() == node.lives() ? known.snapshot : null;
+        previous.snapshot != null && previous.snapshot.life() == node.lives()
+            ? previous.snapshot
+            : null;
     var after =
-        before != null && known.version == node.version()
-            ? NodeSnapshot.counting(node, before.rows())
+        before != null && previous.version == node.version()
+            ? NodeSnapshot.withRows(node, before.rows())
             : NodeSnapshot.of(node);
     for (var invariant : invariants) {
       require(invariant.check(before, after));
     }
-    known.version = node.version();
-    known.snapshot = after;
+    previous.version = node.version();
+    previous.snapshot = after;
   }
 
   private void require(@Nullable String violation) {

@@ -13,25 +13,25 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EventsTellTheTable implements Invariant {
 
-  private final Map<String, Set<String>> folded = new HashMap<>();
-  private final Map<String, Integer> lives = new HashMap<>();
+  private final Map<String, Set<String>> membersByEvents = new HashMap<>();
+  private final Map<String, Integer> sessions = new HashMap<>();
 
   @Override
   public @Nullable String event(String node, int life, MemberEvent.Change event) {
-    Integer before = lives.put(node, life);
+    Integer before = sessions.put(node, life);
     if (before != null && before != life) {
-      folded.remove(node);
+      membersByEvents.remove(node);
     }
-    var members = folded.computeIfAbsent(node, name -> new TreeSet<>());
+    var members = membersByEvents.computeIfAbsent(node, name -> new TreeSet<>());
     var subject = event.node().name();
-    boolean fits =
+    boolean inOrder =
         switch (event.kind()) {
           case JOIN -> members.add(subject);
           case LEAVE -> members.remove(subject);
           case UPDATE, SUSPECT, RECOVER -> members.contains(subject);
           case REAP -> !members.contains(subject);
         };
-    return fits
+    return inOrder
         ? null
         : node + " is told " + event.kind() + " of " + subject + " at the wrong time";
   }
@@ -41,18 +41,18 @@ public final class EventsTellTheTable implements Invariant {
     if (before != null && before.rows() == after.rows()) {
       return null;
     }
-    var told = folded.getOrDefault(after.name(), Set.of());
+    var notified = membersByEvents.getOrDefault(after.name(), Set.of());
     int members = 0;
     for (var row : after.rows().values()) {
-      if (row.member()) {
+      if (row.isMember()) {
         members++;
-        if (!told.contains(row.info().name())) {
+        if (!notified.contains(row.info().name())) {
           return after.name() + " was never told of " + row.info().name();
         }
       }
     }
-    return members == told.size()
+    return members == notified.size()
         ? null
-        : after.name() + " was told of " + told + ", more than it has";
+        : after.name() + " was told of " + notified + ", more than it has";
   }
 }

@@ -16,7 +16,7 @@ public final class IncarnationNeverFalls implements Invariant {
     for (var row : after.rows().values()) {
       var old = before.rows().get(row.info().name());
       if (old != null
-          && Row.newer(old.incarnation(), row.incarnation())
+          && Row.isNewer(old.incarnation(), row.incarnation())
           && old.info().address().equals(row.info().address())) {
         return after.name()
             + " lowers the incarnation of "

@@ -31,11 +31,11 @@ public record NodeSnapshot(
 
   /** A running node as it is now. */
   static NodeSnapshot of(SimNode node) {
-    return counting(node, rows(node));
+    return withRows(node, rows(node));
   }
 
   /** As {@link #of}, with a table that is known not to have changed. */
-  static NodeSnapshot counting(SimNode node, Map<String, Row> rows) {
+  static NodeSnapshot withRows(SimNode node, Map<String, Row> rows) {
     var state = node.state();
     return new NodeSnapshot(
         node.name(),
@@ -52,8 +52,8 @@ public record NodeSnapshot(
   private static Map<String, Row> rows(SimNode node) {
     var state = node.state();
     var rows = new LinkedHashMap<String, Row>();
-    for (int place = 0; place < state.size(); place++) {
-      var row = new Row(state.info(place), state.state(place), state.incarnation(place));
+    for (int index = 0; index < state.size(); index++) {
+      var row = new Row(state.info(index), state.state(index), state.incarnation(index));
       rows.put(row.info().name(), row);
     }
     return rows;

@@ -28,12 +28,12 @@ public final class NothingInvented implements Invariant {
     if (before != null && before.rows() == after.rows()) {
       return null;
     }
-    var own = announce(after);
-    if (own != null) {
-      return own;
+    var violation = recordOwnAnnouncement(after);
+    if (violation != null) {
+      return violation;
     }
     for (var row : after.rows().values()) {
-      if (row.state() == NodeState.ALIVE && changed(before, row) && !known(row)) {
+      if (row.state() == NodeState.ALIVE && changed(before, row) && !wasAnnounced(row)) {
         return after.name()
             + " knows "
             + row.info().name()
@@ -46,7 +46,7 @@ public final class NothingInvented implements Invariant {
     return null;
   }
 
-  private @Nullable String announce(NodeSnapshot after) {
+  private @Nullable String recordOwnAnnouncement(NodeSnapshot after) {
     var self = after.rows().get(after.name());
     if (self == null || self.state() != NodeState.ALIVE) {
       return null;
@@ -71,7 +71,7 @@ public final class NothingInvented implements Invariant {
     return before == null || !row.equals(before.rows().get(row.info().name()));
   }
 
-  private boolean known(Row row) {
+  private boolean wasAnnounced(Row row) {
     for (var each :
         announced.getOrDefault(new Key(row.info().name(), row.incarnation()), List.of())) {
       if (same(each.info, row.info())) {

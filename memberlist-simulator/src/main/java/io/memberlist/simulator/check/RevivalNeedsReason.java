@@ -16,7 +16,7 @@ public final class RevivalNeedsReason implements Invariant {
     }
     for (var row : after.rows().values()) {
       var old = before.rows().get(row.info().name());
-      if (old != null && !old.member() && row.member() && !allowed(old, row, after)) {
+      if (old != null && !old.isMember() && row.isMember() && !allowed(old, row, after)) {
         return after.name()
             + " revives "
             + row.info().name()
@@ -35,7 +35,7 @@ public final class RevivalNeedsReason implements Invariant {
     if (row.state() != NodeState.ALIVE) {
       return false;
     }
-    boolean newer = Row.newer(row.incarnation(), old.incarnation());
+    boolean newer = Row.isNewer(row.incarnation(), old.incarnation());
     if (old.info().address().equals(row.info().address())) {
       return newer;
     }

@@ -11,12 +11,12 @@ import io.memberlist.internal.table.NodeInfo;
  */
 public record Row(NodeInfo info, NodeState state, int incarnation) {
 
-  boolean member() {
+  boolean isMember() {
     return !state.deadOrLeft();
   }
 
   /** Compares two incarnations, as u32. */
-  static boolean newer(int incarnation, int than) {
+  static boolean isNewer(int incarnation, int than) {
     return Integer.compareUnsigned(incarnation, than) > 0;
   }
 }

@@ -19,7 +19,7 @@ public final class SelfIsAlive implements Invariant {
           + (after.left() ? " after it left" : "");
     }
     var old = before == null ? null : before.rows().get(after.name());
-    if (old != null && Row.newer(old.incarnation(), self.incarnation())) {
+    if (old != null && Row.isNewer(old.incarnation(), self.incarnation())) {
       return after.name()
           + " lowers its own incarnation from "
           + old.incarnation()

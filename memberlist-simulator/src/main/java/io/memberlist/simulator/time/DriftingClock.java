@@ -33,15 +33,15 @@ public final class DriftingClock {
 
   /** The first moment of true time at which it reads at least {@code local}. */
   public long global(long local) {
-    long wanted = local - localStart;
+    long localElapsed = local - localStart;
     if (partsPerBillion == 0) {
-      return globalStart + wanted;
+      return globalStart + localElapsed;
     }
-    long guess = (long) (wanted / (1 + (double) partsPerBillion / BILLION));
-    while (elapsed(guess) >= wanted) {
+    long guess = (long) (localElapsed / (1 + (double) partsPerBillion / BILLION));
+    while (elapsed(guess) >= localElapsed) {
       guess -= 64;
     }
-    while (elapsed(guess) < wanted) {
+    while (elapsed(guess) < localElapsed) {
       guess++;
     }
     return globalStart + guess;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SimClock {
 
-  private final TimedEvents events = new TimedEvents();
+  private final EventHeap events = new EventHeap();
   private long now;
   private long steps;
   private @Nullable Throwable failure;
@@ -77,17 +77,17 @@ public final class SimClock {
    * Ends the run: the event that is under way throws this, even if somebody on the way catches
    * everything, as futures do.
    */
-  public void fail(Throwable why) {
+  public void fail(Throwable cause) {
     if (failure == null) {
-      failure = why;
+      failure = cause;
     }
   }
 
-  private static void rethrow(Throwable why) {
-    if (why instanceof Error error) {
+  private static void rethrow(Throwable cause) {
+    if (cause instanceof Error error) {
       throw error;
     }
-    throw why instanceof RuntimeException run ? run : new IllegalStateException(why);
+    throw cause instanceof RuntimeException run ? run : new IllegalStateException(cause);
   }
 
   /** Lets everything happen that belongs to the next moments, and moves on to their end. */

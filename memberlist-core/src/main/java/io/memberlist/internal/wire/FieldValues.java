@@ -5,49 +5,49 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values of one {@link Body}, by position of the field. Reused from body to body; what is not
- * set is 0, false, empty or nil.
+ * The values of one {@link BodySchema}, by position of the field. Reused from body to body; what is
+ * not set is 0, false, empty or nil.
  */
-public final class RecordValues {
+public final class FieldValues {
 
-  private static final int MOST_FIELDS = 8;
-  private static final byte[] NOTHING = {};
+  private static final int MAX_FIELDS = 8;
+  private static final byte[] EMPTY = {};
 
-  private final long[] numbers = new long[MOST_FIELDS];
-  private final byte[] @Nullable [] blobs = new byte[MOST_FIELDS][];
+  private final long[] numbers = new long[MAX_FIELDS];
+  private final byte[] @Nullable [] blobs = new byte[MAX_FIELDS][];
 
-  RecordValues clear() {
+  FieldValues clear() {
     Arrays.fill(numbers, 0);
     Arrays.fill(blobs, null);
     return this;
   }
 
-  RecordValues set(int field, long number) {
+  FieldValues set(int field, long number) {
     numbers[field] = number;
     return this;
   }
 
   /** A u32 held in an int. */
-  RecordValues setU32(int field, int number) {
+  FieldValues setU32(int field, int number) {
     return set(field, Integer.toUnsignedLong(number));
   }
 
-  RecordValues set(int field, byte @Nullable [] bytes) {
+  FieldValues set(int field, byte @Nullable [] bytes) {
     blobs[field] = bytes;
     return this;
   }
 
-  RecordValues set(int field, String text) {
+  FieldValues set(int field, String text) {
     return set(field, text.getBytes(StandardCharsets.UTF_8));
   }
 
   /** What is missing is nil in what the reference writes, not empty. */
-  RecordValues setOrNil(int field, byte[] bytes) {
+  FieldValues setOrNil(int field, byte[] bytes) {
     return set(field, bytes.length == 0 ? null : bytes);
   }
 
   /** Address bytes, and the port in the field behind them. */
-  RecordValues set(int field, @Nullable NodeAddress address) {
+  FieldValues set(int field, @Nullable NodeAddress address) {
     return address == null ? this : setOrNil(field, address.ip()).set(field + 1, address.port());
   }
 
@@ -69,7 +69,7 @@ public final class RecordValues {
 
   public byte[] bytesOrEmpty(int field) {
     byte[] bytes = blobs[field];
-    return bytes == null ? NOTHING : bytes;
+    return bytes == null ? EMPTY : bytes;
   }
 
   boolean isEmpty(int field) {
@@ -81,7 +81,7 @@ public final class RecordValues {
   }
 
   /** As {@link #address}. A port without an address says nothing: the ack goes to the sender. */
-  @Nullable NodeAddress source(int field) {
+  @Nullable NodeAddress addressOrNull(int field) {
     return bytesOrEmpty(field).length == 0 ? null : address(field);
   }
 
@@ -91,6 +91,6 @@ public final class RecordValues {
    * @throws MalformedMessageException if the bytes are not UTF-8
    */
   String text(int field) {
-    return Texts.strict(bytesOrEmpty(field));
+    return Utf8.decode(bytesOrEmpty(field));
   }
 }

@@ -6,15 +6,15 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /** Fails as soon as a peer sends more bytes than a message may have. */
-final class BoundedInput extends FilterInputStream {
+final class BoundedInputStream extends FilterInputStream {
 
   private final long limit;
-  private long left;
+  private long remaining;
 
-  BoundedInput(InputStream in, long limit) {
+  BoundedInputStream(InputStream in, long limit) {
     super(in);
     this.limit = limit;
-    left = limit;
+    remaining = limit;
   }
 
   @Override
@@ -29,7 +29,7 @@ final class BoundedInput extends FilterInputStream {
   @Override
   public int read(byte[] target, int offset, int length) throws IOException {
     // one byte more than allowed shows that there is one
-    int count = super.read(target, offset, (int) Math.min(length, left + 1));
+    int count = super.read(target, offset, (int) Math.min(length, remaining + 1));
     if (count > 0) {
       count(count);
     }
@@ -37,8 +37,8 @@ final class BoundedInput extends FilterInputStream {
   }
 
   private void count(int bytes) {
-    left -= bytes;
-    if (left < 0) {
+    remaining -= bytes;
+    if (remaining < 0) {
       throw Refusal.STREAM_TOO_LARGE.with("a stream message of more than " + limit + " bytes");
     }
   }

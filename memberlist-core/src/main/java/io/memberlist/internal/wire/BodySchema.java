@@ -9,18 +9,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The fields of one kind of body, in the order of the reference's declaration, which is what a body
- * written as an array goes by. A field's position here is its position in {@link RecordValues}.
+ * written as an array goes by. A field's position here is its position in {@link FieldValues}.
  */
-public final class Body {
+public final class BodySchema {
 
   /** What is in front of the records of a push/pull. */
-  public static final Body PUSH_PULL_HEADER = of("int Nodes", "int UserStateLen", "bool Join");
+  public static final BodySchema PUSH_PULL_HEADER =
+      of("int Nodes", "int UserStateLen", "bool Join");
 
   /** What is in front of a user message on a stream. */
-  public static final Body USER_HEADER = of("int UserMsgLen");
+  public static final BodySchema USER_HEADER = of("int UserMsgLen");
 
   /** Bytes, not text: it is only shown to people, so bytes that are not UTF-8 do no harm. */
-  public static final Body ERROR = of("bytes Error");
+  public static final BodySchema ERROR = of("bytes Error");
 
   /** What a field holds; decides what is accepted for it and how it is written. */
   enum Kind {
@@ -42,25 +43,25 @@ public final class Body {
 
   private final byte[][] names;
   private final Kind[] kinds;
-  private final boolean[] optional;
-  private final int[] written;
+  private final boolean[] omitEmpty;
+  private final int[] writeOrder;
 
-  private Body(String... declarations) {
+  private BodySchema(String... declarations) {
     int size = declarations.length;
     names = new byte[size][];
     kinds = new Kind[size];
-    optional = new boolean[size];
-    written = new int[size];
+    omitEmpty = new boolean[size];
+    writeOrder = new int[size];
     for (int i = 0; i < size; i++) {
       var parts = declarations[i].split(" ", -1);
-      optional[i] = parts[0].endsWith("?");
+      omitEmpty[i] = parts[0].endsWith("?");
       kinds[i] = Kind.valueOf(parts[0].replace("?", "").toUpperCase(Locale.ROOT));
       names[i] = parts[1].getBytes(StandardCharsets.US_ASCII);
       int at = i; // sorted by insertion, since every node does this before its first packet
-      while (at > 0 && Arrays.compareUnsigned(names[written[at - 1]], names[i]) > 0) {
-        written[at] = written[--at];
+      while (at > 0 && Arrays.compareUnsigned(names[writeOrder[at - 1]], names[i]) > 0) {
+        writeOrder[at] = writeOrder[--at];
       }
-      written[at] = i;
+      writeOrder[at] = i;
     }
   }
 
@@ -70,20 +71,20 @@ public final class Body {
    * @param declarations a kind and a name each, as in {@code u32 SeqNo}; a question mark behind the
    *     kind means that the field is left out if it is 0, empty or nil
    */
-  static Body of(String... declarations) {
-    return new Body(declarations);
+  static BodySchema of(String... declarations) {
+    return new BodySchema(declarations);
   }
 
   /** That of a packet message which is a single record; null for any other type. */
-  public static @Nullable Body of(int type) {
+  public static @Nullable BodySchema of(int type) {
     return switch (type) {
-      case MessageType.PING -> Ping.BODY;
-      case MessageType.INDIRECT_PING -> IndirectPing.BODY;
-      case MessageType.ACK -> Ack.BODY;
-      case MessageType.NACK -> Nack.BODY;
-      case MessageType.SUSPECT -> Suspect.BODY;
-      case MessageType.ALIVE -> Alive.BODY;
-      case MessageType.DEAD -> Dead.BODY;
+      case MessageType.PING -> Ping.SCHEMA;
+      case MessageType.INDIRECT_PING -> IndirectPing.SCHEMA;
+      case MessageType.ACK -> Ack.SCHEMA;
+      case MessageType.NACK -> Nack.SCHEMA;
+      case MessageType.SUSPECT -> Suspect.SCHEMA;
+      case MessageType.ALIVE -> Alive.SCHEMA;
+      case MessageType.DEAD -> Dead.SCHEMA;
       default -> null;
     };
   }
@@ -112,8 +113,8 @@ public final class Body {
    * @param position where in the body it is; peers write the fields in the order that we do
    */
   int find(int position, byte[] name) {
-    if (position < written.length && Arrays.equals(names[written[position]], name)) {
-      return written[position];
+    if (position < writeOrder.length && Arrays.equals(names[writeOrder[position]], name)) {
+      return writeOrder[position];
     }
     for (int i = 0; i < names.length; i++) {
       if (Arrays.equals(names[i], name)) {
@@ -124,14 +125,14 @@ public final class Body {
   }
 
   /** Writes the fields ascending by name, as peers do. */
-  void write(RecordValues values, MsgpackWriter out) {
+  void write(FieldValues values, MsgpackWriter out) {
     int count = 0;
     for (int i = 0; i < names.length; i++) {
-      count += optional[i] && values.isEmpty(i) ? 0 : 1;
+      count += omitEmpty[i] && values.isEmpty(i) ? 0 : 1;
     }
     out.mapHeader(count);
-    for (int i : written) {
-      if (!optional[i] || !values.isEmpty(i)) {
+    for (int i : writeOrder) {
+      if (!omitEmpty[i] || !values.isEmpty(i)) {
         out.bytes(names[i]);
         switch (kinds[i]) {
           case U8, U16, U32 -> out.unsigned(values.number(i));

@@ -8,31 +8,31 @@ import org.jspecify.annotations.Nullable;
  * each. It holds numbers only, which are cheaper to move than references; the events stay where
  * they are until they are taken out.
  */
-final class TimedEvents {
+final class EventHeap {
 
-  private static final int CAPACITY = 1024;
+  private static final int INITIAL_CAPACITY = 1024;
   private static final int SLOT_BITS = 24;
   private static final int SLOT_MASK = (1 << SLOT_BITS) - 1;
 
-  private @Nullable SimEvent[] slots = new SimEvent[CAPACITY];
-  private int[] free = new int[CAPACITY];
-  private int freed;
+  private @Nullable SimEvent[] slots = new SimEvent[INITIAL_CAPACITY];
+  private int[] freeSlots = new int[INITIAL_CAPACITY];
+  private int freeCount;
 
   /** Heap: when, and order of creation with the slot in the low bits. */
-  private long[] times = new long[CAPACITY];
+  private long[] times = new long[INITIAL_CAPACITY];
 
-  private long[] keys = new long[CAPACITY];
+  private long[] keys = new long[INITIAL_CAPACITY];
   private int size;
-  private long created;
+  private long nextSequence;
 
   void add(SimEvent event, long at) {
     event.at = at;
-    int slot = freed > 0 ? free[--freed] : size;
+    int slot = freeCount > 0 ? freeSlots[--freeCount] : size;
     if (slot == slots.length) {
       grow();
     }
     slots[slot] = event;
-    siftUp(at, created++ << SLOT_BITS | slot, size++);
+    siftUp(at, nextSequence++ << SLOT_BITS | slot, size++);
   }
 
   private void grow() {
@@ -40,7 +40,7 @@ final class TimedEvents {
       throw new IllegalStateException(size + " events are waiting, more than can be numbered");
     }
     slots = Arrays.copyOf(slots, 2 * size);
-    free = Arrays.copyOf(free, 2 * size);
+    freeSlots = Arrays.copyOf(freeSlots, 2 * size);
     times = Arrays.copyOf(times, 2 * size);
     keys = Arrays.copyOf(keys, 2 * size);
   }
@@ -65,7 +65,7 @@ final class TimedEvents {
       throw new IllegalStateException("no event in " + slot);
     }
     slots[slot] = null;
-    free[freed++] = slot;
+    freeSlots[freeCount++] = slot;
     int last = --size;
     if (last > 0) {
       siftDown(times[last], keys[last]);
@@ -74,23 +74,23 @@ final class TimedEvents {
   }
 
   private void siftUp(long at, long key, int from) {
-    int place = from;
-    while (place > 0) {
-      int parent = (place - 1) >>> 2;
+    int index = from;
+    while (index > 0) {
+      int parent = (index - 1) >>> 2;
       if (!before(at, key, parent)) {
         break;
       }
-      times[place] = times[parent];
-      keys[place] = keys[parent];
-      place = parent;
+      times[index] = times[parent];
+      keys[index] = keys[parent];
+      index = parent;
     }
-    times[place] = at;
-    keys[place] = key;
+    times[index] = at;
+    keys[index] = key;
   }
 
   private void siftDown(long at, long key) {
-    int place = 0;
-    for (int child = 1; child < size; child = 4 * place + 1) {
+    int index = 0;
+    for (int child = 1; child < size; child = 4 * index + 1) {
       int least = child;
       int end = Math.min(child + 4, size);
       for (int other = child + 1; other < end; other++) {
@@ -101,15 +101,15 @@ final class TimedEvents {
       if (before(at, key, least)) {
         break;
       }
-      times[place] = times[least];
-      keys[place] = keys[least];
-      place = least;
+      times[index] = times[least];
+      keys[index] = keys[least];
+      index = least;
     }
-    times[place] = at;
-    keys[place] = key;
+    times[index] = at;
+    keys[index] = key;
   }
 
-  private boolean before(long at, long key, int place) {
-    return at != times[place] ? at < times[place] : key < keys[place];
+  private boolean before(long at, long key, int index) {
+    return at != times[index] ? at < times[index] : key < keys[index];
   }
 }

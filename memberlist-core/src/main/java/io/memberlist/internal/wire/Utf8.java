@@ -5,27 +5,27 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.Arrays;
 
 /** UTF-8 without surprises: what cannot be represented is refused, never replaced. */
-public final class Texts {
+public final class Utf8 {
 
   private static final char REPLACEMENT = '\ufffd';
 
-  private Texts() {}
+  private Utf8() {}
 
   /**
    * Decodes UTF-8.
    *
    * @throws MalformedMessageException if the bytes are not UTF-8
    */
-  static String strict(byte[] bytes) {
+  static String decode(byte[] bytes) {
     String text = new String(bytes, UTF_8);
-    if (text.indexOf(REPLACEMENT) >= 0 && !isUtf8(bytes)) {
+    if (text.indexOf(REPLACEMENT) >= 0 && !isValid(bytes)) {
       throw Refusal.BODY_MALFORMED.at(0, "a string is not valid UTF-8");
     }
     return text;
   }
 
   /** Whether the bytes survive being a text. */
-  public static boolean isUtf8(byte[] bytes) {
+  public static boolean isValid(byte[] bytes) {
     return Arrays.equals(new String(bytes, UTF_8).getBytes(UTF_8), bytes);
   }
 }
