@@ -4,7 +4,7 @@ import io.memberlist.NodeState;
 import io.memberlist.simulator.node.SimNode;
 import java.util.List;
 
-/** Whether all running nodes see the same, and that is the truth. */
+/** Checks whether the member table of every running node matches the real state of the cluster. */
 final class Convergence {
 
   private Convergence() {}
@@ -17,7 +17,7 @@ final class Convergence {
             .allMatch(node -> members.stream().allMatch(other -> seesCorrectly(node, other)));
   }
 
-  /** Whether others should see the node. */
+  /** Returns whether the other nodes should list this node as a member. */
   static boolean isMember(SimNode node) {
     return node.running() && !node.state().hasLeft();
   }
@@ -35,7 +35,7 @@ final class Convergence {
         && node.state().incarnation(other.name()) == other.incarnation();
   }
 
-  /** The first differences found. */
+  /** Describes the first few differences, for a failure message. */
   static String explain(List<SimNode> nodes) {
     var text = new StringBuilder();
     int found = 0;

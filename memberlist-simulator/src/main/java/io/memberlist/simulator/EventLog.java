@@ -14,19 +14,19 @@ import java.util.HexFormat;
 import java.util.Locale;
 
 /**
- * Writes everything that happens in a run as JSON lines: {@code t} in seconds of virtual time,
- * {@code ev}, and what belongs to it.
+ * Writes everything that happens in a run as JSON lines. Each line has the virtual time in seconds
+ * as {@code t}, the kind of event as {@code ev}, and that event's fields.
  */
 public final class EventLog implements NetworkObserver, NodeObserver {
 
   private final Writer out;
 
-  /** The caller closes the writer. */
+  /** Creates a log. The caller remains responsible for closing the writer. */
   public EventLog(Writer out) {
     this.out = out;
   }
 
-  /** Logs a cluster from now on. */
+  /** Starts logging a cluster. */
   public static void of(SimCluster cluster, Writer out) {
     var log = new EventLog(out);
     cluster.network().observe(log);

@@ -9,8 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32C;
 
 /**
- * 64 bits over everything that happened: all delivered packets with their time, all data of
- * streams, all membership events. Equal for the same seed on every machine and version of Java.
+ * A 64-bit hash of a run: every delivered packet with its time, all stream data and all membership
+ * events. The same seed gives the same hash on every machine and Java version.
  */
 final class RunHash implements NetworkObserver, NodeObserver {
 

@@ -19,7 +19,7 @@ import java.util.Locale;
 import java.util.function.BooleanSupplier;
 
 /**
- * A cluster in virtual time. For one thread.
+ * A cluster that runs in virtual time. Not thread-safe.
  *
  * <pre>{@code
  * var cluster = SimCluster.of(42).nodes(5).joined();
@@ -49,12 +49,12 @@ public final class SimCluster {
     }
   }
 
-  /** Describes a cluster whose every chance follows from a seed. */
+  /** Returns a builder for a cluster whose random choices all derive from the seed. */
   public static SimClusterBuilder of(long seed) {
     return new SimClusterBuilder(seed);
   }
 
-  /** Adds a machine on which nothing runs yet. */
+  /** Adds a node that has not been started. */
   public SimNode addNode() {
     int number = nodes.size();
     var address = newAddress();
@@ -73,74 +73,77 @@ public final class SimCluster {
     return node;
   }
 
-  /** An address that nobody has had. */
+  /** Returns an address that no node has used. */
   public NodeAddress newAddress() {
     int next = ++addressCount;
     return new NodeAddress(
         new byte[] {10, (byte) (next >> 16), (byte) (next >> 8), (byte) next}, PORT);
   }
 
-  /** The node of that number. */
+  /** Returns the node with the given number, counting from 0. */
   public SimNode node(int number) {
     return nodes.get(number);
   }
 
-  /** All machines, by number. */
+  /** Returns all nodes, running or not, ordered by number. */
   public List<SimNode> nodes() {
     return Collections.unmodifiableList(nodes);
   }
 
-  /** The nodes whose process runs, by number. */
+  /** Returns the running nodes, ordered by number. */
   public List<SimNode> running() {
     return nodes.stream().filter(SimNode::running).toList();
   }
 
-  /** Number of machines. */
+  /** Returns the number of nodes, running or not. */
   public int size() {
     return nodes.size();
   }
 
-  /** Virtual time. */
+  /** Returns the virtual clock. */
   public SimClock clock() {
     return clock;
   }
 
-  /** The network, where faults are set. */
+  /** Returns the virtual network, through which faults are injected. */
   public SimNetwork network() {
     return network;
   }
 
-  /** What the nodes have in common. */
+  /** Returns the environment that the nodes share. */
   public World world() {
     return world;
   }
 
-  /** Root seed. */
+  /** Returns the seed of the run. */
   public long seed() {
     return settings.seed();
   }
 
-  /** 64 bits over all packets and events so far. */
+  /** Returns a hash of all packets, stream data and membership events so far. */
   public long hash() {
     return hash.value();
   }
 
-  /** Tells somebody of all traffic from now on. */
+  /** Registers an observer of all network traffic. */
   public void observe(NetworkObserver observer) {
     network.observe(observer);
   }
 
-  /** Tells somebody what all nodes do from now on. */
+  /** Registers an observer of all nodes. */
   public void observe(NodeObserver observer) {
     world.observe(observer);
   }
 
-  /** Starts all nodes; they know nobody. */
+  /** Starts all nodes, without joining them. */
   public void startAll() {
     nodes.forEach(SimNode::start);
   }
 
-  /** Makes every running node known to every other, as after a long calm: Alive, incarnation 1. */
+  /**
+   * Adds every running node to the table of every other, as alive with incarnation 1. This gives a
+   * settled cluster without any traffic.
+   */
   public void warm() {
     var infos = new ArrayList<NodeInfo>(nodes.size());
     for (var node : nodes) {
@@ -157,16 +160,16 @@ public final class SimCluster {
     }
   }
 
-  /** Lets virtual time pass. */
+  /** Advances virtual time. */
   public void run(Duration time) {
     clock.run(time);
   }
 
   /**
-   * Lets virtual time pass until a condition holds.
+   * Advances virtual time until a condition holds.
    *
-   * @return how long that took
-   * @throws SimulationFailure if it does not hold within the limit
+   * @return the virtual time that this took
+   * @throws SimulationFailure if the condition does not hold within the limit
    */
   public Duration runUntil(BooleanSupplier condition, Duration limit) {
     long start = clock.now();
@@ -176,15 +179,14 @@ public final class SimCluster {
     return Duration.ofNanos(clock.now() - start);
   }
 
-  /**
-   * Whether every running node has exactly the running nodes that have not left as members, all
-   * Alive.
-   */
+  /** Returns whether the running nodes that have not left all list exactly each other, as alive. */
   public boolean converged() {
     return Convergence.reached(nodes);
   }
 
-  /** As {@link #runUntil} for {@link #converged}; looks every 10 ms. */
+  /**
+   * Runs until the cluster has {@link #converged}, checking every 10 ms, like {@link #runUntil}.
+   */
   public Duration awaitConverged(Duration limit) {
     long start = clock.now();
     long end = start + limit.toNanos();
@@ -197,7 +199,7 @@ public final class SimCluster {
     return Duration.ofNanos(clock.now() - start);
   }
 
-  /** A failure of this run at this moment. */
+  /** Creates a failure that names the seed and the current virtual time. */
   public SimulationFailure failure(String what) {
     return new SimulationFailure(what, seed(), clock.now());
   }

@@ -10,12 +10,15 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** Describes a cluster in virtual time; the last call says in which condition it begins. */
+/**
+ * Builds a {@link SimCluster}. The final call chooses the initial state: {@link #off}, {@link
+ * #started}, {@link #joined} or {@link #warm}.
+ */
 public final class SimClusterBuilder {
 
   private static final Duration JOINED_LIMIT = Duration.ofMinutes(5);
 
-  /** Its name is replaced; {@link Config#lan()} asks for that of this machine each time. */
+  /** The preset is cached, because {@link Config#lan()} looks up the host name on every call. */
   private static final Config LAN = Config.lan().name("node").build();
 
   private final long seed;
@@ -31,60 +34,62 @@ public final class SimClusterBuilder {
     this.seed = seed;
   }
 
-  /** Number of nodes; 2 if not said. */
+  /** Sets the number of nodes. The default is 2. */
   public SimClusterBuilder nodes(int number) {
     nodes = number;
     return this;
   }
 
-  /** Base configuration; {@link Config#lan()} if not said. */
+  /** Sets the base configuration. The default is {@link Config#lan()}. */
   public SimClusterBuilder preset(Supplier<Config.Builder> base) {
     preset = base;
     return this;
   }
 
-  /** Changes the configuration of all nodes. Compression is off if not said otherwise here. */
+  /** Changes the configuration of all nodes. Compression is off unless it is enabled here. */
   public SimClusterBuilder config(UnaryOperator<Config.Builder> change) {
     return config((number, builder) -> change.apply(builder));
   }
 
-  /** Changes the configuration of each node, by number; after earlier changes. */
+  /**
+   * Changes the configuration of each node by its number. Changes apply in the order of the calls.
+   */
   public SimClusterBuilder config(BiFunction<Integer, Config.Builder, Config.Builder> change) {
     var before = config;
     config = (number, builder) -> change.apply(number, before.apply(number, builder));
     return this;
   }
 
-  /** Switches on all additions to the protocol. */
+  /** Enables all additions to the protocol. */
   public SimClusterBuilder improved() {
     return config(Config.Builder::withImprovements);
   }
 
-  /** What process and machine of each node are like, by number. */
+  /** Sets the speed and the clock of each node, by its number. */
   public SimClusterBuilder behaviour(IntFunction<Behaviour> byNodeNumber) {
     behaviour = byNodeNumber;
     return this;
   }
 
-  /** Conditions of all links. */
+  /** Sets the delay, loss and other conditions of all links. */
   public SimClusterBuilder network(LinkConditions linkConditions) {
     conditions = linkConditions;
     return this;
   }
 
-  /** Switches parts of Lifeguard. */
+  /** Enables or disables parts of Lifeguard. */
   public SimClusterBuilder options(Protocol.Options protocolOptions) {
     options = protocolOptions;
     return this;
   }
 
-  /** Leaves the hash out, which costs a few percent of the speed. */
+  /** Disables the run hash, which makes a run a few percent faster. */
   public SimClusterBuilder withoutHash() {
     hashed = false;
     return this;
   }
 
-  /** Machines on which nothing runs. */
+  /** Builds a cluster whose nodes have not been started. */
   public SimCluster off() {
     var cluster = new SimCluster(this);
     cluster.network().conditions(conditions);
@@ -94,7 +99,7 @@ public final class SimClusterBuilder {
     return cluster;
   }
 
-  /** Nodes that run and know nobody. */
+  /** Builds a cluster whose nodes are running but have not joined each other. */
   public SimCluster started() {
     var cluster = off();
     cluster.startAll();
@@ -102,8 +107,8 @@ public final class SimClusterBuilder {
   }
 
   /**
-   * Nodes that have joined through the first one and know each other; whom it turns away, since it
-   * serves 127 at a time, tries again.
+   * Builds a cluster whose nodes have joined through the first node and converged. That node serves
+   * 127 joins at a time, so the nodes that it turns away retry.
    */
   public SimCluster joined() {
     var cluster = started();
@@ -114,7 +119,7 @@ public final class SimClusterBuilder {
     return cluster;
   }
 
-  /** Nodes that know each other as after a long calm; nothing has been sent yet. */
+  /** Builds a settled cluster by filling the member tables directly, without any traffic. */
   public SimCluster warm() {
     var cluster = started();
     cluster.warm();

@@ -2,7 +2,7 @@ package io.memberlist.simulator;
 
 import java.util.Locale;
 
-/** A run went wrong. The message says what, when, and by which seed. */
+/** Signals a failed run. The message names the failure, the virtual time and the seed. */
 public final class SimulationFailure extends AssertionError {
   private static final long serialVersionUID = 1L;
 
@@ -10,9 +10,9 @@ public final class SimulationFailure extends AssertionError {
   private final long atNanos;
 
   /**
-   * Something went wrong.
+   * Creates a failure.
    *
-   * @param atNanos virtual time
+   * @param atNanos the virtual time of the failure
    */
   public SimulationFailure(String what, long seed, long atNanos) {
     super(
@@ -23,12 +23,12 @@ public final class SimulationFailure extends AssertionError {
     this.atNanos = atNanos;
   }
 
-  /** Seed of the run. */
+  /** Returns the seed that reproduces the run. */
   public long seed() {
     return seed;
   }
 
-  /** Virtual time. */
+  /** Returns the virtual time of the failure, in nanoseconds. */
   public long atNanos() {
     return atNanos;
   }

@@ -3,14 +3,14 @@ package io.memberlist.simulator;
 import io.memberlist.Config;
 import java.util.Locale;
 
-/** Which behaviour is examined. */
+/** The variant of the protocol that a simulation runs. */
 public enum Variant {
-  /** Exactly the specified one. */
+  /** The protocol of Go's memberlist, without additions. */
   COMPAT,
-  /** With all additions to the protocol. */
+  /** The protocol with all additions of this library. */
   IMPROVED;
 
-  /** Changes a configuration accordingly. */
+  /** Applies this variant to a configuration. */
   public Config.Builder configure(Config.Builder config) {
     return this == IMPROVED ? config.withImprovements() : config;
   }

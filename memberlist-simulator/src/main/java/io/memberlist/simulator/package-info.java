@@ -1,6 +1,6 @@
 /**
- * Whole clusters in one thread of virtual time: the same core, codec and delegates as on real
- * machines, on a virtual network. A seed decides everything that chance has a part in.
+ * Runs whole clusters on one thread, in virtual time and on a virtual network, with the same
+ * protocol, codec and delegates as in production. A seed determines every random choice.
  *
  * <p>Start at {@link io.memberlist.simulator.SimCluster}.
  */

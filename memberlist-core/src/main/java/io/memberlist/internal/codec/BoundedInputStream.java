@@ -5,7 +5,7 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Fails as soon as a peer sends more bytes than a message may have. */
+/** A stream that fails as soon as the peer sends more bytes than a message may have. */
 final class BoundedInputStream extends FilterInputStream {
 
   private final long limit;
@@ -28,7 +28,7 @@ final class BoundedInputStream extends FilterInputStream {
 
   @Override
   public int read(byte[] target, int offset, int length) throws IOException {
-    // one byte more than allowed shows that there is one
+    // Reading one byte past the limit reveals an oversized message.
     int count = super.read(target, offset, (int) Math.min(length, remaining + 1));
     if (count > 0) {
       count(count);

@@ -4,16 +4,12 @@ import io.memberlist.internal.wire.MsgpackReader;
 import java.util.Arrays;
 
 /**
- * A range of somebody's array. It does not own the bytes: what must outlive the call is copied with
- * {@link #toArray()}.
- *
- * @param array bytes, not copied
- * @param offset first byte of the range
- * @param length bytes in the range, 0 or more
+ * A slice of a byte array that the slice does not own. Use {@link #toArray()} for bytes that must
+ * outlive the current call.
  */
 public record Buf(byte[] array, int offset, int length) {
 
-  /** Checks the range once, so that layers need not. */
+  /** Checks the bounds once, so that the layers need not. */
   public Buf {
     if (offset < 0 || length < 0 || length > array.length - offset) {
       throw new IndexOutOfBoundsException(
@@ -29,7 +25,7 @@ public record Buf(byte[] array, int offset, int length) {
     return length == 0;
   }
 
-  /** Unsigned value of byte {@code index} of the range. */
+  /** Returns the unsigned byte at an index relative to the slice. */
   public int u8(int index) {
     return array[offset + index] & 0xff;
   }
@@ -42,7 +38,7 @@ public record Buf(byte[] array, int offset, int length) {
     return u16(index) << 16 | u16(index + 2);
   }
 
-  /** Everything behind the first {@code count} bytes. */
+  /** Returns the slice without its first {@code count} bytes. */
   public Buf skip(int count) {
     return new Buf(array, offset + count, length - count);
   }
@@ -51,12 +47,10 @@ public record Buf(byte[] array, int offset, int length) {
     return new Buf(array, offset + from, count);
   }
 
-  /** Reads msgpack in the range. */
   MsgpackReader reader() {
     return new MsgpackReader().reset(array, offset, length);
   }
 
-  /** A copy of the range. */
   public byte[] toArray() {
     return Arrays.copyOfRange(array, offset, offset + length);
   }

@@ -13,7 +13,6 @@ public final class CodecPool<T> {
   private final AtomicReferenceArray<@Nullable T> idle = new AtomicReferenceArray<>(8);
   private final Supplier<T> factory;
 
-  /** Creates an empty pool. */
   public CodecPool(Supplier<T> factory) {
     this.factory = factory;
   }
@@ -29,7 +28,7 @@ public final class CodecPool<T> {
     return factory.get();
   }
 
-  /** If two threads pick the same slot, one codec is dropped, which only costs a new one. */
+  /** Returns a codec to the pool. A race for a slot drops one codec, which only costs a new one. */
   public void release(T codec) {
     for (int i = 0; i < idle.length(); i++) {
       if (idle.get(i) == null) {

@@ -5,15 +5,15 @@ import io.memberlist.Keyring;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything variable about packets and streams of one node, as one value.
+ * The settings that decide how a node encodes and decodes packets and streams.
  *
- * @param label empty for none
- * @param skipInboundLabelCheck something in front of the node has removed and checked the label
- * @param keyring encryption is on while it holds a key; null for never
- * @param verifyIncoming refuse plaintext
- * @param verifyOutgoing encrypt
- * @param compress compress where it pays
- * @param encryptionVersion 0 (padded) or 1, for sending
+ * @param label the cluster's label, or empty for none
+ * @param skipInboundLabelCheck whether something in front of the node checks and removes the label
+ * @param keyring the keys, or null; encryption is enabled while the keyring holds a key
+ * @param verifyIncoming whether plaintext is refused while encryption is enabled
+ * @param verifyOutgoing whether output is encrypted while encryption is enabled
+ * @param compress whether messages are compressed if that makes them shorter
+ * @param encryptionVersion the version to send: 0 (padded) or 1
  */
 public record CodecSettings(
     String label,
@@ -24,7 +24,6 @@ public record CodecSettings(
     boolean compress,
     int encryptionVersion) {
 
-  /** What a configuration says. */
   public static CodecSettings of(Config config) {
     return new CodecSettings(
         config.label(),
@@ -36,17 +35,16 @@ public record CodecSettings(
         config.protocolVersion() < 2 ? 0 : 1);
   }
 
-  /** Whether there is a key. */
   public boolean encryptionEnabled() {
     return decryptionKeys() != null;
   }
 
-  /** What is received with; null while there is no key, and so no encryption. */
+  /** Returns the keys for incoming messages, or null while encryption is disabled. */
   Keyring.@Nullable Snapshot decryptionKeys() {
     return keyring == null || keyring.size() == 0 ? null : keyring.snapshot();
   }
 
-  /** What is sent with; null for plaintext. */
+  /** Returns the keys for outgoing messages, or null if they are sent as plaintext. */
   Keyring.@Nullable Snapshot encryptionKeys() {
     return verifyOutgoing ? decryptionKeys() : null;
   }

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Several messages in one.
+ * Packs several messages into one compound message.
  *
  * <pre> 07 | n | n lengths, u16 | parts </pre>
  */
@@ -17,27 +17,27 @@ public final class CompoundLayer {
   static final int MAX_PARTS = 255;
   static final int MAX_PART_LENGTH = 0xffff;
 
-  /** In front of the lengths. */
+  /** The header consists of the type byte and the number of parts. */
   public static final int HEADER_LENGTH = 2;
 
-  /** Of each part. */
+  /** Each part adds its 16-bit length. */
   public static final int PART_OVERHEAD = 2;
 
   /**
-   * What a compound holds.
+   * The contents of a compound message.
    *
-   * @param parts that are complete
-   * @param missing how many more were announced
+   * @param parts the complete parts
+   * @param missing the number of announced parts that were cut off
    */
   public record Parts(List<Buf> parts, int missing) {}
 
   private CompoundLayer() {}
 
   /**
-   * Splits a compound.
+   * Splits a compound message.
    *
-   * @param body bytes behind the type byte
-   * @throws MalformedMessageException if not even the lengths are there
+   * @param body the bytes after the type byte
+   * @throws MalformedMessageException if the table of lengths is truncated
    */
   public static Parts decode(Buf body) {
     if (body.isEmpty()) {
@@ -69,10 +69,9 @@ public final class CompoundLayer {
   }
 
   /**
-   * Writes a compound.
+   * Writes a compound message.
    *
-   * @param messages at most 255, each of 1 to 65535 bytes: a length that does not fit, or an empty
-   *     part, must never be sent
+   * @param messages at most 255 messages of 1 to 65535 bytes each
    */
   static void encode(List<byte[]> messages, byte[] target, int offset) {
     if (messages.size() > MAX_PARTS) {

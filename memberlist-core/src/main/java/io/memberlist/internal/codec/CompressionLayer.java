@@ -6,17 +6,21 @@ import io.memberlist.internal.wire.Refusal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compression wrapper: a record with the compressed bytes of a whole message, its type byte
- * included.
+ * Wraps a whole message, including its type byte, in an LZW-compressed message. Not thread-safe, as
+ * it reuses its tables.
  *
- * <p>Keeps its tables, so it belongs to one thread; the decoder's are made when first needed.
+ * <p>A small packet can decompress to megabytes, so decompression draws on a budget that works like
+ * a token bucket: received bytes refill it, and decompressed bytes drain it. This bounds the CPU
+ * time and memory that a sender can cause per byte sent.
  */
 public final class CompressionLayer {
 
-  /** Most output of one layer, and of all layers of a datagram together. */
+  /**
+   * The limit for the decompressed size of one message, and of all messages in a packet together.
+   */
   static final int MAX_OUTPUT = 40 * 1024 * 1024;
 
-  /** For the header of the wrapper, whose length depends on that of the data. */
+  /** The space reserved for the wrapper's header, whose length depends on that of the data. */
   static final int HEADER_RESERVE = CompressBody.MAX_HEADER_LENGTH;
 
   /** Every datagram may decompress to this size, even when the budget is used up. */
@@ -25,7 +29,7 @@ public final class CompressionLayer {
   /** Each received byte adds this many bytes to the decompression budget. */
   private static final int BUDGET_PER_BYTE = 16;
 
-  /** A stranger's message must not take the whole of a small heap. */
+  /** The budget is capped, so that an untrusted message cannot exhaust a small heap. */
   private static final int MAX_BUDGET =
       (int) Math.min(MAX_OUTPUT, Math.max(MIN_BUDGET, Runtime.getRuntime().maxMemory() / 8));
 
@@ -38,11 +42,11 @@ public final class CompressionLayer {
   private int budget = MAX_BUDGET;
 
   /**
-   * Wraps a message.
+   * Compresses a message into {@code target}.
    *
-   * @param target needs {@link #HEADER_RESERVE} more bytes behind the offset than may be written
-   * @param limit most bytes that the wrapped message may have
-   * @return its place in {@code target}, somewhere behind the offset; null if it would be longer
+   * @param target needs {@link #HEADER_RESERVE} bytes after the offset in addition to the limit
+   * @param limit the maximum length of the result
+   * @return the slice of {@code target} that holds the result, or null if it exceeds the limit
    */
   @Nullable Buf encode(Buf message, byte[] target, int offset, int limit) {
     int dataAt = offset + HEADER_RESERVE;
@@ -56,20 +60,20 @@ public final class CompressionLayer {
     return end - start > limit ? null : new Buf(target, start, end - start);
   }
 
-  /** Begins with another datagram, of that length. */
+  /** Refills the budget for a newly received packet of the given length. */
   void beginPacket(int length) {
     if (++plainPackets == PLAIN_PACKETS_UNTIL_IDLE) {
-      decoder = null; // an idle node need not keep its tables
+      decoder = null; // An idle node does not need the decoder's tables.
     }
     budget = Math.min(MAX_BUDGET, Math.max(MIN_BUDGET, budget + BUDGET_PER_BYTE * length));
   }
 
   /**
-   * Undoes the compression. What was produced counts even if it is of no use, else failing parts of
-   * a datagram would cost nothing but our time.
+   * Decompresses a message. The output is charged to the budget even on failure, or else a sender
+   * could burn CPU time for free with parts that fail at their end.
    *
-   * @throws MalformedMessageException if the algorithm is unknown, the data are no LZW, or too much
-   *     comes out
+   * @throws MalformedMessageException if the algorithm is unknown, the data is not valid LZW, or
+   *     the output exceeds the budget
    */
   public Buf decode(CompressBody body) {
     if (body.algorithm() != CompressBody.LZW) {

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32;
 
 /**
- * Checksum of a packet, outermost layer of the plaintext.
+ * The checksum of a packet, which is the outermost layer of the plaintext.
  *
  * <pre> 0c | crc32, 4 bytes | message </pre>
  */
@@ -17,15 +17,17 @@ public final class CrcLayer {
 
   private CrcLayer() {}
 
-  /** Whether there is a header; {@code 0c} alone is not one and is refused later as a type. */
+  /**
+   * Returns whether the packet has a whole header. A truncated one fails later as an unknown type.
+   */
   public static boolean isPresent(Buf packet) {
     return packet.length() >= HEADER_LENGTH && packet.u8(0) == MessageType.CRC;
   }
 
   /**
-   * Checks and removes a header that {@link #isPresent}.
+   * Verifies and removes the header of a packet for which {@link #isPresent} is true.
    *
-   * @throws MalformedMessageException if the checksum is another
+   * @throws MalformedMessageException if the checksum does not match
    */
   public static Buf decode(Buf packet) {
     Buf message = packet.skip(HEADER_LENGTH);
@@ -35,7 +37,7 @@ public final class CrcLayer {
     return message;
   }
 
-  /** Puts a header right in front of the message, where its array must have room. */
+  /** Prepends the header in place. The message's array must have room for it before the offset. */
   static Buf encode(Buf message) {
     int at = message.offset() - HEADER_LENGTH;
     ByteBuffer.wrap(message.array()).put(at, (byte) MessageType.CRC).putInt(at + 1, crc(message));

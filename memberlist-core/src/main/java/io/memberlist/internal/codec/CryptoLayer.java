@@ -14,13 +14,12 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encryption: AES-GCM with a nonce of 12 and a tag of 16 bytes.
+ * Encrypts and decrypts with AES-GCM, using a 12-byte nonce and a 16-byte tag.
  *
  * <pre> version, 0 or 1 | nonce | ciphertext | tag </pre>
  *
- * <p>Version 0 pads the plaintext to a multiple of 16 with 1 to 16 bytes that hold their number.
- * One cipher object per key and direction is kept, because making one costs twenty times as much as
- * using it; so an object belongs to one thread.
+ * <p>Version 0 pads the plaintext as PKCS #7 does. Creating a {@link Cipher} costs twenty times as
+ * much as using it, so one is cached per key and direction. The class is therefore not thread-safe.
  */
 public final class CryptoLayer {
 
@@ -31,26 +30,25 @@ public final class CryptoLayer {
   private static final int TAG_LENGTH = 16;
   private static final int BLOCK_SIZE = 16;
 
-  /** One of the keys with its two ciphers. */
   private record KeyCiphers(SecretKeySpec key, Cipher encryptor, Cipher decryptor) {}
 
   /**
-   * What was inside.
+   * The result of a decryption.
    *
-   * @param plain plaintext without padding
-   * @param keyIndex index of the key that fitted
+   * @param plain the plaintext without padding
+   * @param keyIndex the position in the keyring of the key that decrypted it
    */
   public record Decrypted(Buf plain, int keyIndex) {}
 
   private Keyring.Snapshot keys = Keyring.empty().snapshot();
   private List<KeyCiphers> ciphers = List.of();
 
-  /** Number of bytes that a plaintext becomes. */
+  /** Returns the length of the encrypted form of a plaintext. */
   static int sealedLength(int version, int plainLength) {
     return VERSION_LENGTH + NONCE_LENGTH + plainLength + padding(version, plainLength) + TAG_LENGTH;
   }
 
-  /** What the packet budget sets aside, and the shortest ciphertext there can be. */
+  /** Returns the most that encryption adds to a packet, which is also the shortest valid input. */
   static int overhead(int version) {
     return VERSION_LENGTH
         + NONCE_LENGTH
@@ -65,9 +63,9 @@ public final class CryptoLayer {
   /**
    * Encrypts with the primary key.
    *
-   * @param associatedData authenticated, not sent
+   * @param associatedData bytes that are authenticated but not sent
    * @param target must not overlap {@code plain}
-   * @return number of bytes written, see {@link #sealedLength}
+   * @return the number of bytes written, as predicted by {@link #sealedLength}
    */
   int seal(
       Keyring.Snapshot ring,
@@ -96,10 +94,10 @@ public final class CryptoLayer {
   }
 
   /**
-   * Decrypts with whichever key fits.
+   * Decrypts by trying each key of the keyring in turn.
    *
-   * @throws MalformedMessageException if it is too short, of an unknown version, made with another
-   *     key or otherwise forged
+   * @throws MalformedMessageException if the input is too short, has an unknown version, or fails
+   *     authentication with every key
    */
   public Decrypted open(Keyring.Snapshot ring, Buf sealed, byte[] associatedData) {
     if (sealed.isEmpty()) {
@@ -150,7 +148,7 @@ public final class CryptoLayer {
     }
   }
 
-  /** The last byte says how many to cut; only holders of the key can make it wrong. */
+  /** Removes the padding. It is authenticated, so only a holder of the key can make it invalid. */
   private static Buf unpad(byte[] plain) {
     int padding = plain.length == 0 ? 0 : plain[plain.length - 1] & 0xff;
     if (padding < 1 || padding > BLOCK_SIZE || padding > plain.length) {

@@ -10,15 +10,16 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells by how a stream or packet begins who has come to the wrong port: health checks, scrapers
- * and scanners are no fault of the cluster.
+ * Recognises other protocols by their first bytes, so that health checks, scrapers and port
+ * scanners are not reported as faults of the cluster.
  */
 public final class ForeignProtocol {
 
   private static final int PREFIX_LENGTH = 16;
 
   /**
-   * No message of memberlist begins with a printable character; line ends are types of messages.
+   * The patterns cannot match a memberlist message, which never starts with a printable character.
+   * A lone line feed or carriage return is not matched, because both are type bytes.
    */
   private static final Map<Pattern, String> PROTOCOLS = new LinkedHashMap<>();
 
@@ -41,7 +42,7 @@ public final class ForeignProtocol {
     PROTOCOLS.put(Pattern.compile(prefixPattern, Pattern.DOTALL), protocol);
   }
 
-  /** So that {@link #of(InputStream)} can look at the beginning again. */
+  /** Wraps a stream so that {@link #of(InputStream)} can read its first bytes again. */
   public static InputStream remembering(InputStream stream) {
     var marked = new BufferedInputStream(stream);
     marked.mark(PREFIX_LENGTH);
@@ -49,8 +50,8 @@ public final class ForeignProtocol {
   }
 
   /**
-   * What the peer seems to speak instead of memberlist's protocol; null if it may well be that.
-   * Does not wait for more than has arrived.
+   * Describes the protocol that the peer seems to speak, or returns null if it could be
+   * memberlist's. This method reads only bytes that have already arrived.
    */
   public static @Nullable String of(InputStream marked) {
     try {
@@ -58,11 +59,11 @@ public final class ForeignProtocol {
       var prefix = marked.readNBytes(Math.min(marked.available(), PREFIX_LENGTH));
       return of(prefix, 0, prefix.length);
     } catch (IOException e) {
-      return null; // long enough to be a message
+      return null; // Input that has outrun the mark was being read as a message.
     }
   }
 
-  /** As {@link #of(InputStream)}, for a packet. */
+  /** Like {@link #of(InputStream)}, but for a packet. */
   public static @Nullable String of(byte[] bytes, int offset, int length) {
     var prefix =
         new String(bytes, offset, Math.min(length, PREFIX_LENGTH), StandardCharsets.ISO_8859_1);

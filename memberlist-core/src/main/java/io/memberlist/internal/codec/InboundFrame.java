@@ -15,15 +15,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A stream message whose type is known and whose body is still to be read; the one read method of
- * its type is called once.
+ * A stream message whose type is known and whose body is still unread. The caller invokes the read
+ * method for that type once.
  */
 public final class InboundFrame {
 
-  /** Most node records of a push/pull. */
+  /** The maximum number of node records in a push/pull. */
   public static final int MAX_NODES = 1024 * 1024;
 
-  /** Longest user state and user message in bytes. */
+  /** The maximum length of user state and of a user message. */
   static final int MAX_USER_BYTES = 20 * 1024 * 1024;
 
   private static final int MAX_ERROR_BYTES = 1024;
@@ -39,30 +39,29 @@ public final class InboundFrame {
     this.plainLength = plainLength;
   }
 
-  /** What was inside a frame or wrapper: not empty, the type byte first. */
+  /** Wraps a decrypted or decompressed message, which must start with its type byte. */
   public static InboundFrame of(Buf message) {
     return new InboundFrame(message.u8(0), message.skip(1).reader(), message.length());
   }
 
-  /** A body that is read from the socket as it is; nobody else may read from there afterwards. */
+  /**
+   * Wraps a body that is read straight from the socket. Only the frame may read from it afterwards.
+   */
   public static InboundFrame of(int type, MsgpackReader body) {
     return new InboundFrame(type, body, UNKNOWN_LENGTH);
   }
 
-  /**
-   * Type byte of the innermost message: 0 ping, 2 ack, 6 pushPull, 8 user, 13 err, or anything
-   * else.
-   */
+  /** Returns the type byte of the innermost message, which may be a value that no message has. */
   public int type() {
     return type;
   }
 
-  /** Number of plaintext bytes if the message was framed or compressed, else -1. */
+  /** Returns the plaintext length if the message was encrypted or compressed, and otherwise -1. */
   public long plainLength() {
     return plainLength;
   }
 
-  /** Body of type 6. A record whose name is not UTF-8 is left out, the others count. */
+  /** Reads a push/pull, skipping any record whose name is not UTF-8. */
   public RemoteState readPushPull() throws IOException {
     return read(Refusal.PUSH_PULL_MALFORMED, this::parsePushPull);
   }
@@ -79,7 +78,7 @@ public final class InboundFrame {
       try {
         nodes.add(new PushNodeState(values));
       } catch (MalformedMessageException nameIsNotUtf8) {
-        // the others count
+        // One bad name must not discard the other records.
       }
     }
     checkLimit("user state length", Refusal.USER_STATE_LENGTH_REFUSED, stateLength, MAX_USER_BYTES);
@@ -87,7 +86,7 @@ public final class InboundFrame {
     return new RemoteState(join, List.copyOf(nodes), state.length == 0 ? null : state);
   }
 
-  /** Payload of type 8, empty if the length is 0. */
+  /** Reads the payload of a user message, which may be empty. */
   public byte[] readUser() throws IOException {
     return read(
         Refusal.USER_MESSAGE_MALFORMED,
@@ -99,19 +98,17 @@ public final class InboundFrame {
         });
   }
 
-  /** Body of type 0. */
   public Ping readPing() throws IOException {
     return read(Refusal.BODY_MALFORMED, () -> new Ping(in.read(Ping.SCHEMA)));
   }
 
-  /** Body of type 2. */
   public Ack readAck() throws IOException {
     return read(Refusal.BODY_MALFORMED, () -> new Ack(in.read(Ack.SCHEMA)));
   }
 
   /**
-   * Text of type 13 as it may be shown: at most 1024 bytes of it, bytes that are not UTF-8
-   * replaced, control characters escaped.
+   * Reads an error message and makes it safe to display: the text is cut to 1024 bytes, invalid
+   * UTF-8 is replaced, and control characters are escaped.
    */
   public String readError() throws IOException {
     byte[] bytes = read(Refusal.BODY_MALFORMED, () -> in.read(BodySchema.ERROR).bytesOrEmpty(0));
@@ -127,7 +124,7 @@ public final class InboundFrame {
     T read() throws IOException;
   }
 
-  /** Limits are refused as such, whatever else is wrong as a message of that type. */
+  /** Reads a body, and reports any error other than an exceeded limit as {@code malformed}. */
   private <T> T read(Refusal malformed, BodyReader<T> body) throws IOException {
     try {
       return body.read();

@@ -12,7 +12,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Label header, outermost layer of packets and of the dialling side of streams.
+ * The label header, which is the outermost layer of a packet and of the dialler's side of a stream.
  *
  * <pre> f4 | n | n bytes of label | rest          n = 1..255 </pre>
  */
@@ -24,17 +24,17 @@ public final class LabelLayer {
   private static final byte[] NONE = {};
 
   /**
-   * A packet or stream behind its header.
+   * A packet or stream with its label header removed.
    *
-   * @param label null if there was no header
-   * @param rest everything that is still to be read
+   * @param label the label, or null if there was no header
+   * @param rest the input that follows the header
    */
   record Labelled<T>(byte @Nullable [] label, T rest) {}
 
   private LabelLayer() {}
 
   /**
-   * The header for a label; empty for the empty label.
+   * Encodes the header of a label. The empty label has no header.
    *
    * @throws IllegalArgumentException if the label has more than 255 bytes
    */
@@ -49,7 +49,7 @@ public final class LabelLayer {
             .array();
   }
 
-  /** The label as it travels and as it is authenticated. */
+  /** Returns the label's bytes, as they are sent and as encryption authenticates them. */
   public static byte[] bytes(String label) {
     if (label.isEmpty()) {
       return NONE;
@@ -62,7 +62,7 @@ public final class LabelLayer {
     return bytes;
   }
 
-  /** Bytes that a label adds to a packet. */
+  /** Returns the number of bytes that a label adds to a packet. */
   static int overhead(String label) {
     return label.isEmpty() ? 0 : HEADER_LENGTH + bytes(label).length;
   }
@@ -88,11 +88,10 @@ public final class LabelLayer {
   }
 
   /**
-   * Removes the header of a stream, if there is one. Reads one byte more than needed only if it can
-   * be put back.
+   * Removes the header of a stream, if there is one, without consuming any byte after it.
    *
-   * @throws MalformedMessageException if the header is truncated or empty, or nothing comes at all:
-   *     a check whether the port is open does not lack a label
+   * @throws MalformedMessageException if the header is truncated or empty. A stream without any
+   *     byte is reported as ended, so that a port check does not look like a missing label.
    */
   static Labelled<InputStream> decode(InputStream stream) throws IOException {
     var in = new PushbackInputStream(stream, 1);
@@ -116,10 +115,10 @@ public final class LabelLayer {
   }
 
   /**
-   * Whether a packet or a stream is for this cluster.
+   * Checks that a packet or stream is meant for this cluster.
    *
-   * @param found label of the header, null if there was none
-   * @param expected configured label, may be empty
+   * @param found the label in the header, or null if there was none
+   * @param expected the configured label, which may be empty
    * @throws MalformedMessageException if the input belongs to another cluster
    */
   public static void check(byte @Nullable [] found, byte[] expected, boolean skipCheck) {

@@ -5,12 +5,11 @@ import io.memberlist.internal.wire.Refusal;
 import java.util.Arrays;
 
 /**
- * Decompressor for LZW. Every dictionary entry is a piece of the output already written (the text
- * of a code plus the byte behind it), so the table holds position and length and nothing is
- * chained.
+ * Decompresses LZW. Not thread-safe.
  *
- * <p>The table is reused and never cleared: a code is only looked up after it was defined. One
- * thread at a time.
+ * <p>Every dictionary entry is a run of the output already written: the text of a code plus the
+ * byte after it. The table therefore holds an offset and a length per code instead of chains of
+ * prefixes. It is reused without clearing, because a code is looked up only after it was defined.
  */
 final class LzwDecoder {
 
@@ -37,14 +36,13 @@ final class LzwDecoder {
   private int nextWidthAt;
 
   /**
-   * Decompresses a range. The output grows as data arrive; no number from the input sizes it.
+   * Decompresses a slice. The output grows with the data and is never sized by a claimed length.
    *
-   * @param limit largest output in bytes that is accepted
-   * @throws MalformedMessageException if the data are truncated, not LZW, or decompress to more
-   *     than {@code limit} bytes
+   * @param limit the maximum length of the output
+   * @throws MalformedMessageException if the data is truncated, is not LZW, or exceeds the limit
    */
   byte[] decode(Buf compressed, int limit) {
-    // a code takes more than a byte and defines one entry, so packets never need the full 32 KB
+    // Each code takes over a byte and defines one entry, so a packet never needs the full 32 KB.
     int codes = (int) Math.min(CODES, LzwEncoder.EOF + 1L + compressed.length());
     if (entryOffsets.length < codes) {
       entryLengths = new int[codes];
@@ -68,7 +66,9 @@ final class LzwDecoder {
     }
   }
 
-  /** Bytes that the last call wrote, also if it failed: work that an attacker caused. */
+  /**
+   * Returns how many bytes the last call wrote, even if it failed, so that the work can be charged.
+   */
   int produced() {
     return outLength;
   }
@@ -123,14 +123,14 @@ final class LzwDecoder {
     ensureCapacity(count);
     int written = Math.min(count, outLength - from);
     System.arraycopy(out, from, out, outLength, written);
-    if (written < count) { // the newest code refers to itself: its last byte is its first
+    if (written < count) { // The newest entry ends with its own first byte.
       out[outLength + written] = out[from];
     }
     outLength += count;
     defineNextCode(count);
   }
 
-  /** Defines the next code: the text just written, and the byte that will come behind it. */
+  /** Defines the next code as the text just written plus the byte that will follow it. */
   private void defineNextCode(int count) {
     if (highestCode == CODES - 1) {
       return;

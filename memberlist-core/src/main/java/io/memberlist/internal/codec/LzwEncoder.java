@@ -3,12 +3,12 @@ package io.memberlist.internal.codec;
 import java.util.Arrays;
 
 /**
- * Compressor for LZW, least significant bit first, literals of 8 bits. Byte-exact, because the
- * greedy longest match makes the code sequence unique.
+ * Compresses with LZW, least significant bit first and with 8-bit literals. The greedy longest
+ * match makes the code sequence unique, so the output equals Go's byte for byte.
  *
- * <p>The dictionary is a hash table of {@code int}, each holding key (prefix code and next byte, 20
- * bits) and code (12 bits). It is reused from message to message, so an encoder belongs to one
- * thread.
+ * <p>The dictionary is an open-addressing hash table of {@code int}. Each entry packs a 20-bit key
+ * (prefix code and next byte) and a 12-bit code. The table is reused, so the class is not
+ * thread-safe.
  */
 final class LzwEncoder {
 
@@ -16,7 +16,7 @@ final class LzwEncoder {
   static final int EOF = 257;
   static final int FIRST_WIDTH = 9;
 
-  /** Does not fit: what {@link #encode} returns when the limit is reached. */
+  /** The result of {@link #encode} when the output exceeds the limit. */
   static final int TOO_LONG = -1;
 
   private static final int LAST_CODE = 4095;
@@ -39,11 +39,10 @@ final class LzwEncoder {
   private int nextWidthAt;
 
   /**
-   * Compresses a range into {@code target}.
+   * Compresses a slice into {@code target}.
    *
-   * @param limit end of the room in {@code target}, exclusive
-   * @return position behind the last byte written, or {@link #TOO_LONG} as soon as the room does
-   *     not suffice
+   * @param limit the end of the available space in {@code target}, exclusive
+   * @return the position after the last byte written, or {@link #TOO_LONG} if space runs out
    */
   int encode(Buf in, byte[] target, int offset, int limit) {
     this.position = offset;
@@ -62,9 +61,10 @@ final class LzwEncoder {
   }
 
   /**
-   * Recognises encrypted or already compressed payloads for a fraction of what compressing them
-   * costs. A pair of bytes that has not occurred before is in no dictionary entry, so a code ends
-   * between the two. Pairs that share a bit of the table count as repeated, so true is certain.
+   * Detects incompressible input, such as encrypted payloads, for a fraction of the cost of
+   * compressing it. A pair of bytes that has not occurred before is in no dictionary entry, so a
+   * code ends between the two. Pairs whose bits collide count as repeated, so there are no false
+   * positives.
    */
   private boolean needsMoreCodesThan(int codes, Buf in) {
     if (in.length() <= codes) {
@@ -81,7 +81,7 @@ final class LzwEncoder {
       pair = pair << 8 | bytes[i] & 0xff;
       int word = pair >>> 5 & mask;
       int before = seen[word];
-      int after = before | 1 << pair; // a shift takes the lowest five bits
+      int after = before | 1 << pair; // A shift uses only the lowest five bits.
       if (after == before && --repeatsToFit == 0) {
         return false;
       }
@@ -120,7 +120,7 @@ final class LzwEncoder {
     return emit(current) && (advanceCode() || emitClear());
   }
 
-  /** Counts one code; false if the code space is used up and a CLEAR is due. */
+  /** Allocates the next code. Returns false if the codes are exhausted and a CLEAR is due. */
   private boolean advanceCode() {
     highestCode++;
     if (highestCode == nextWidthAt) {
@@ -146,12 +146,12 @@ final class LzwEncoder {
   }
 
   /**
-   * Two to four times as many slots as there can be entries; clearing more than needed would cost
-   * more than it saves.
+   * Sizes the table at two to four slots per possible entry. Clearing a larger table would cost
+   * more than its fewer collisions save.
    */
   private void sizeTable(int inputLength) {
     tableSize = Math.min(MAX_TABLE_SIZE, 4 * Integer.highestOneBit(inputLength | 64));
-    // also shrinks, so that an idle node does not keep the table of its busiest moment
+    // The table also shrinks, so that an idle node does not keep the one from its busiest moment.
     if (tableSize > table.length || tableSize < table.length / 4) {
       table = new int[tableSize];
     }
@@ -159,8 +159,8 @@ final class LzwEncoder {
   }
 
   /**
-   * Slot that holds {@code key}, or the free one where it belongs. A free slot is 0, which no entry
-   * is (codes start at 258).
+   * Returns the slot that holds {@code key}, or the free slot where it belongs. A free slot is 0,
+   * which no entry can be because codes start at 258.
    */
   private int find(int[] entries, int key) {
     int mask = tableSize - 1;

@@ -3,17 +3,17 @@ package io.memberlist.internal.codec;
 import java.security.SecureRandom;
 
 /**
- * Where nonces come from: a cryptographic generator, or a sequence in tests and simulations.
- * Thread-safe; no nonce may come twice with the same key, and the platform's cipher refuses to use
- * one twice in a row.
+ * Supplies AES-GCM nonces: from a secure generator in production, from a seed in simulations.
+ * Implementations must be thread-safe and must never repeat a nonce for the same key. The JDK's
+ * cipher rejects the same nonce twice in a row.
  */
 @FunctionalInterface
 public interface NonceSource {
 
-  /** Fills the array. */
+  /** Fills the array with a new nonce. */
   void next(byte[] nonce);
 
-  /** The one for real nodes. */
+  /** Returns the source for production. */
   static NonceSource secure() {
     return new SecureRandom()::nextBytes;
   }

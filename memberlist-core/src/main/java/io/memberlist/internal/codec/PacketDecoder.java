@@ -9,23 +9,23 @@ import io.memberlist.internal.wire.Refusal;
 import java.util.function.Supplier;
 
 /**
- * One packet to messages, within the limits for what peers may send. Not thread-safe: reuses its
- * buffers and tables.
+ * Decodes a packet into messages by removing its layers in order: label, encryption, checksum, then
+ * any nesting of compression and compound. Not thread-safe, as it reuses buffers and tables.
  */
 public final class PacketDecoder {
 
-  /** Compound and compression wrappers inside one another. */
+  /** The maximum nesting depth of compound and compress messages. */
   public static final int MAX_LAYERS = 16;
 
-  /** Takes what is in a packet, in order. */
+  /** Receives the contents of a packet, in order. */
   public interface Sink {
-    /** One message; it owns its arrays, which nobody may change. */
+    /** Receives a message. Its arrays are independent of the packet, and must not be modified. */
     void message(Message message);
 
-    /** The packet, or a part of it, was refused. */
+    /** Reports that the packet, or one part of it, was refused. */
     void refused(MalformedMessageException reason);
 
-    /** A compound had fewer parts than announced; the others count. */
+    /** Reports a truncated compound message, whose complete parts were still delivered. */
     void truncated(int missingParts);
   }
 
@@ -34,18 +34,18 @@ public final class PacketDecoder {
   private final CompressionLayer compression = new CompressionLayer();
   private final MessageReader reader;
 
-  /** Settings are asked anew for each packet. */
+  /** Creates a decoder that fetches the settings for each packet, so that changes apply at once. */
   public PacketDecoder(Supplier<CodecSettings> settings) {
     this(settings, new MessageReader());
   }
 
-  /** As {@link #PacketDecoder(Supplier)}, with a reader that others on the same thread may use. */
+  /** Creates a decoder that shares its reader with other decoders on the same thread. */
   public PacketDecoder(Supplier<CodecSettings> settings, MessageReader reader) {
     this.settings = settings;
     this.reader = reader;
   }
 
-  /** Never throws for anything a packet contains. */
+  /** Decodes a packet. Invalid input is reported to the sink and never causes an exception. */
   public void decode(byte[] buffer, int offset, int length, Sink sink) {
     compression.beginPacket(length);
     Buf message;
@@ -81,7 +81,7 @@ public final class PacketDecoder {
     }
   }
 
-  /** A part that is refused does not keep the others from counting. */
+  /** Catches errors per part, so that one bad part does not discard the others. */
   private void dispatch(Buf message, int depth, Sink sink) {
     try {
       if (message.isEmpty()) {

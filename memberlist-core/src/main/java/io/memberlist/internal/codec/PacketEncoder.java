@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Messages to one packet: compound, compression, CRC, encryption, label. Not thread-safe: reuses
- * its buffers.
+ * Encodes messages into a packet by applying the layers in order: compound, compression, checksum,
+ * encryption, label. Not thread-safe, as it reuses its buffers.
  */
 public final class PacketEncoder {
 
@@ -20,19 +20,21 @@ public final class PacketEncoder {
   private byte[] packet = {};
   private int labelLength;
 
-  /** Settings are asked anew for each packet. */
+  /**
+   * Creates an encoder that fetches the settings for each packet, so that changes apply at once.
+   */
   public PacketEncoder(Supplier<CodecSettings> settings, NonceSource nonces) {
     this.settings = settings;
     this.nonces = nonces;
   }
 
   /**
-   * Encodes one packet; more than one message become a compound. The result is in {@link #buffer()}
-   * from 0 until the next call.
+   * Encodes one packet, as a compound if there are several messages. The result starts at index 0
+   * of {@link #buffer()} and is valid until the next call.
    *
-   * @param messages complete messages with type byte, at most 255, none empty
+   * @param messages at most 255 encoded messages, each starting with its type byte
    * @param crc whether the receiver is known to understand the checksum
-   * @return number of bytes, label included
+   * @return the length of the packet, including the label
    */
   public int encode(List<byte[]> messages, boolean crc) {
     var current = settings.get();
@@ -56,17 +58,17 @@ public final class PacketEncoder {
     return end;
   }
 
-  /** Holds the packet last encoded. */
+  /** Returns the array that holds the last packet. */
   public byte[] buffer() {
     return packet;
   }
 
-  /** Bytes of the packet last encoded that are label header. */
+  /** Returns the length of the last packet's label header. */
   public int labelLength() {
     return labelLength;
   }
 
-  /** Bytes that label, encryption and, if so, CRC add to a packet under the present settings. */
+  /** Returns the number of bytes that label, encryption and checksum add to a packet. */
   public static int overhead(CodecSettings settings, boolean crc) {
     return LabelLayer.overhead(settings.label())
         + (settings.encryptionKeys() == null
@@ -75,7 +77,7 @@ public final class PacketEncoder {
         + (crc ? CrcLayer.HEADER_LENGTH : 0);
   }
 
-  /** All messages as one, with room for a CRC header in front. */
+  /** Combines the messages into one, leaving space before it for a checksum header. */
   private Buf combine(List<byte[]> messages) {
     boolean single = messages.size() == 1;
     if (messages.isEmpty() || single && messages.get(0).length == 0) {
@@ -91,7 +93,7 @@ public final class PacketEncoder {
     return new Buf(plain, CrcLayer.HEADER_LENGTH, length);
   }
 
-  /** Puts the rest of the packet behind the place of the label and returns its end. */
+  /** Writes the message, encrypted if configured, after the label's space, and returns its end. */
   private int writePayload(Buf message, CodecSettings current) {
     var keys = current.encryptionKeys();
     if (keys == null) {

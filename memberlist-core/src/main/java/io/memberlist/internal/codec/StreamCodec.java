@@ -21,10 +21,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stream messages to bytes and back: type, body, compression, encryption frame, label. Thread-safe.
+ * Encodes and decodes stream messages, with their compression, encryption and label. Thread-safe.
  *
- * <p>What no peer would accept is not encoded: an {@link IllegalArgumentException} names the size
- * and the limit.
+ * <p>A message that exceeds the limits of every receiver is not encoded. Instead, an {@link
+ * IllegalArgumentException} names its size and the limit.
  */
 public final class StreamCodec {
 
@@ -36,10 +36,10 @@ public final class StreamCodec {
   /** An encrypted message above 60 % of what is accepted deserves a warning. */
   public static final long LARGE_FRAME = 12_582_912;
 
-  /** Plaintext of a stream message. */
+  /** The maximum plaintext length of a stream message. */
   static final int MAX_PLAIN = 40 * 1024 * 1024;
 
-  /** {@code compress.Buf} of a stream message, and room for what is around it. */
+  /** The maximum length of a compressed stream message: the data plus its wrapper. */
   private static final int MAX_COMPRESSED = 64 * 1024 * 1024 + 1024;
 
   private static final int MAX_ERROR_BYTES = 200;
@@ -49,10 +49,10 @@ public final class StreamCodec {
   private final LongConsumer frameSizeListener;
 
   /**
-   * Settings are asked anew for each message.
+   * Creates a codec that fetches the settings for each message, so that changes apply at once.
    *
-   * @param frameSizeListener is told the announced length of each encrypted frame, before the limit
-   *     check (size.remote)
+   * @param frameSizeListener receives the announced length of each encrypted frame, before the
+   *     limit is checked
    */
   public StreamCodec(
       Supplier<CodecSettings> settings, NonceSource nonces, LongConsumer frameSizeListener) {
@@ -61,16 +61,16 @@ public final class StreamCodec {
     this.frameSizeListener = frameSizeListener;
   }
 
-  /** What a dialling side writes first; empty without a label. */
+  /** Returns the header that the dialler writes first, which is empty if there is no label. */
   public byte[] labelHeader() {
     return LabelLayer.header(settings.get().label());
   }
 
   /**
-   * A push/pull message as it goes on the wire (compressed, encrypted).
+   * Encodes a push/pull message.
    *
-   * @throws IllegalArgumentException if no peer would accept that many records, that much user
-   *     state or so large a message
+   * @throws IllegalArgumentException if the records, the user state or the whole message exceed
+   *     their limit
    */
   public byte[] encodePushPull(
       boolean join, List<PushNodeState> nodes, byte @Nullable [] userState) {
@@ -83,36 +83,33 @@ public final class StreamCodec {
   }
 
   /**
-   * A user message as it goes on the wire.
+   * Encodes a user message.
    *
-   * @throws IllegalArgumentException above 20 MiB, or if too much remains of it for an encrypted
-   *     frame
+   * @throws IllegalArgumentException if the payload, or its encrypted frame, exceeds 20 MiB
    */
   public byte[] encodeUser(byte[] payload) {
     checkLimit("bytes of a user message", payload.length, InboundFrame.MAX_USER_BYTES);
     return encode(new MessageWriter().encodeStreamUser(payload));
   }
 
-  /** A stream ping as it goes on the wire. */
   public byte[] encodePing(Ping ping) {
     return encode(new MessageWriter().encode(ping));
   }
 
-  /** The answer to a stream ping as it goes on the wire. */
   public byte[] encodeAck(Ack ack) {
     return encode(new MessageWriter().encode(ack));
   }
 
-  /** An err message as it goes on the wire; the text is cut to 200 bytes. */
+  /** Encodes an error message, truncating the text to 200 bytes. */
   public byte[] encodeError(String text) {
     return encode(new MessageWriter().encodeError(truncate(text)));
   }
 
   /**
-   * Accepting side: removes and checks the label, then reads the frame.
+   * Reads a request on an accepted stream, after checking and removing the label.
    *
-   * @throws MalformedMessageException see {@link #isAnswered}
-   * @throws IOException of the stream itself, time-outs included
+   * @throws MalformedMessageException if the request is invalid; see {@link #isAnswered}
+   * @throws IOException if the stream fails or times out
    */
   public InboundFrame accept(InputStream in) throws IOException {
     var current = settings.get();
@@ -123,16 +120,16 @@ public final class StreamCodec {
   }
 
   /**
-   * Whether a peer is told why its message was not accepted: not one that is gone, or that has
-   * another label and would not understand the answer.
+   * Returns whether a refused request gets an error reply. A peer that has closed the stream gets
+   * none, nor does one with another label, which could not read it.
    */
   public static boolean isAnswered(MalformedMessageException refused) {
     return refused.refusal() != Refusal.END_OF_STREAM && refused.reason() != Reason.LABEL;
   }
 
   /**
-   * Dialling side: reads the answer's frame; there is no label. A type that no message has comes
-   * from another program, and has nothing to do with encryption.
+   * Reads the reply on a dialled stream, which has no label. An unknown type byte comes from some
+   * other program, so it is passed to the caller instead of being reported as missing encryption.
    */
   public InboundFrame readAnswer(InputStream in) throws IOException {
     int type = in.read();
@@ -143,7 +140,7 @@ public final class StreamCodec {
     return InboundFrame.of(type, new MsgpackReader(new BoundedInputStream(in, MAX_PLAIN - 1L)));
   }
 
-  /** Compresses if that makes it shorter, then encrypts if there is a key. */
+  /** Compresses the message if that makes it shorter, then encrypts it if configured. */
   private byte[] encode(byte[] message) {
     var current = settings.get();
     checkLimit("bytes of a stream message", message.length, MAX_PLAIN);
@@ -167,7 +164,7 @@ public final class StreamCodec {
     return StreamFrame.seal(keys, version, nonce, content, LabelLayer.bytes(current.label()));
   }
 
-  /** Reads a message, whichever layers it has. */
+  /** Reads a message, and removes its encryption and compression. */
   private InboundFrame readFrame(int type, InputStream in, CodecSettings current)
       throws IOException {
     var keys = current.decryptionKeys();
@@ -194,7 +191,7 @@ public final class StreamCodec {
     return plainFrame(type, in);
   }
 
-  /** Undoes the compression. That the record is cut short is no more than a peer that went away. */
+  /** Decompresses a message. A truncated wrapper only means that the peer has closed the stream. */
   private static Buf decompress(MsgpackReader source) throws IOException {
     Buf message;
     try {

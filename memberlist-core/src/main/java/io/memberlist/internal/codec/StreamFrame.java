@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.function.LongConsumer;
 
 /**
- * An encrypted message on a stream. The first five bytes and the label are authenticated with it.
+ * An encrypted stream message. Its five header bytes and the label are authenticated with it.
  *
  * <pre> 0a | length, u32 | version | nonce | ciphertext | tag </pre>
  */
@@ -19,12 +19,12 @@ public final class StreamFrame {
 
   public static final int HEADER_LENGTH = 5;
 
-  /** Longest ciphertext that anybody accepts. */
+  /** The longest ciphertext that any implementation accepts. */
   public static final int MAX_CIPHERTEXT_LENGTH = 20 * 1024 * 1024;
 
   private StreamFrame() {}
 
-  /** A whole frame. */
+  /** Encrypts a message and returns the whole frame. */
   static byte[] seal(Keyring.Snapshot keys, int version, byte[] nonce, Buf plain, byte[] label) {
     int length = CryptoLayer.sealedLength(version, plain.length());
     byte[] associated = associatedData(length, label);
@@ -34,12 +34,12 @@ public final class StreamFrame {
   }
 
   /**
-   * Reads a frame whose type byte has been read, and decrypts it.
+   * Reads and decrypts a frame whose type byte has been consumed.
    *
-   * @param sizeListener is told the announced length, whatever it is
-   * @return at least the type byte
-   * @throws MalformedMessageException if the stream ends before; if the announced length is too
-   *     large, and nothing further has been read then; if no key fits, or nothing is inside
+   * @param sizeListener receives the announced length, even if it is over the limit
+   * @return the plaintext, which has at least a type byte
+   * @throws MalformedMessageException if the stream ends early, no key fits, the plaintext is
+   *     empty, or the announced length is too large, in which case nothing more is read
    */
   static Buf open(Keyring.Snapshot keys, InputStream in, byte[] label, LongConsumer sizeListener)
       throws IOException {
@@ -61,7 +61,7 @@ public final class StreamFrame {
     return plain;
   }
 
-  /** Grows as data arrive; it is not sized by the number announced. */
+  /** Reads into a buffer that grows as data arrives, so a false length allocates nothing. */
   private static byte[] readFully(InputStream in, int length) throws IOException {
     byte[] bytes = in.readNBytes(length);
     if (bytes.length < length) {
@@ -70,7 +70,7 @@ public final class StreamFrame {
     return bytes;
   }
 
-  /** The first bytes of a frame, and the label. */
+  /** Returns the bytes that are authenticated with a frame: its header, then the label. */
   public static byte[] associatedData(int length, byte[] label) {
     return ByteBuffer.allocate(HEADER_LENGTH + label.length)
         .put((byte) MessageType.ENCRYPT)

@@ -8,31 +8,34 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this node knows of one member, or of itself. Only {@link MemberTable} changes what a view
- * shows; the public fields are bookkeeping of the protocol.
+ * The local node's record of one member, or of itself.
+ *
+ * <p>Fields that appear in a {@link MembershipView} change only through {@link MemberTable}, which
+ * keeps its counts and version in step. The public fields are protocol bookkeeping that no view
+ * shows.
  */
 public final class MemberRecord {
 
   /**
-   * What probes of a member have shown.
+   * The results of probing a member.
    *
-   * @param rttNanos round-trip time of the last direct ack, 0 if there was none
-   * @param lastAckAt when that came
-   * @param failedProbes in a row
-   * @param streamOnly whether it answered the last one over the stream only
+   * @param rttNanos the round-trip time of the last direct ack, or 0 if there was none
+   * @param lastAckAt when the last direct ack arrived
+   * @param failedProbes the number of consecutive failed probes
+   * @param streamOnly whether the last probe was answered only by the TCP fallback ping
    */
   public record ProbeStats(long rttNanos, long lastAckAt, int failedProbes, boolean streamOnly) {
 
     public static final ProbeStats NONE = new ProbeStats(0, 0, 0, false);
 
-    /** An ack came late, or by way of another member. */
+    /** Returns the stats after a late or relayed ack, which gives no round-trip time. */
     public ProbeStats withLateAck() {
       return failedProbes == 0 && !streamOnly
           ? this
           : new ProbeStats(rttNanos, lastAckAt, 0, false);
     }
 
-    /** No ack came at all, but perhaps an answer over the stream. */
+    /** Returns the stats after a probe that got no UDP ack, but perhaps one over TCP. */
     public ProbeStats withoutAck(boolean streamAnswered) {
       return new ProbeStats(
           rttNanos, lastAckAt, streamAnswered ? 0 : failedProbes + 1, streamAnswered);
@@ -43,18 +46,17 @@ public final class MemberRecord {
   NodeState state = NodeState.DEAD;
   int incarnation;
 
-  /** When the state last changed. */
   long stateChangedAt;
 
-  /** When the member was last told that it counts as dead or left here. */
+  /** When the member was last told that it is considered dead or left. Rate-limits the notice. */
   public long lastDeathNoticeAt;
 
   ProbeStats probeStats = ProbeStats.NONE;
 
-  /** The burst of new members with which it may be dropped as forged; 0 for none. */
+  /** The burst of joins that added this record, or 0. A forged burst is dropped as a whole. */
   public int burst;
 
-  /** Another one with the same address, if there is an index of addresses. */
+  /** Chains the records that share an address in the table's address index. */
   @Nullable MemberRecord nextWithSameAddress;
 
   MemberRecord(NodeInfo info, long stateChangedAt) {
@@ -62,7 +64,7 @@ public final class MemberRecord {
     this.stateChangedAt = stateChangedAt;
   }
 
-  /** The record as it is now, for a view. */
+  /** Copies the fields that a view shows. */
   MemberRecord copy() {
     var copy = new MemberRecord(info, stateChangedAt);
     copy.state = state;
@@ -95,22 +97,21 @@ public final class MemberRecord {
     return info.name();
   }
 
-  /** Where to talk to it. */
   public PeerAddress peer() {
     return new PeerAddress(info.name(), info.address());
   }
 
-  /** Whether it is Alive or Suspect. */
+  /** Returns whether the node is alive or suspect. */
   public boolean isMember() {
     return !state.deadOrLeft();
   }
 
-  /** Whether an incarnation is newer than the record's. */
+  /** Compares the record's incarnation with another one, both as unsigned numbers. */
   public boolean isOlderThan(int other) {
     return Integer.compareUnsigned(incarnation, other) < 0;
   }
 
-  /** The public record. */
+  /** Converts the record to the public type, with {@code clock} mapping nano time to wall time. */
   public Node toNode(LongFunction<Instant> clock) {
     long rtt = probeStats.rttNanos;
     return info.toNode(

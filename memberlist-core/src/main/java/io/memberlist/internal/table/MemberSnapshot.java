@@ -8,9 +8,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members of a view. Every probe yields a new view that usually differs only in a round-trip
- * time, which the equality of nodes ignores. Two such lists compare as equal without creating their
- * nodes, so a caller can ask on every request whether anything has changed.
+ * The member list of a {@link MembershipView}, built on first access.
+ *
+ * <p>Every probe yields a new view that usually differs only in a round-trip time, which {@link
+ * Node#equals} ignores. Two such lists share a token and compare as equal without creating their
+ * nodes, so a caller can afford to check for changes on every request.
  */
 final class MemberSnapshot extends AbstractList<Node> implements RandomAccess {
 
@@ -18,7 +20,7 @@ final class MemberSnapshot extends AbstractList<Node> implements RandomAccess {
   private final Supplier<List<Node>> source;
   private volatile @Nullable List<Node> nodes;
 
-  /** Lists with the same edition must have equal nodes in the same order. */
+  /** Lists with the same token must have equal nodes in the same order. */
   MemberSnapshot(Object membershipToken, Supplier<List<Node>> source) {
     this.membershipToken = membershipToken;
     this.source = source;

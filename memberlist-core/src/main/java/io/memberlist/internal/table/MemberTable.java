@@ -13,7 +13,16 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** All records, in the order in which members are probed. */
+/**
+ * The records of all known nodes, in probe order. Only the protocol thread uses the table.
+ *
+ * <p>As in SWIM, probing walks the list round-robin and reshuffles it after each round, which
+ * bounds the time until a failed member is probed. A new record is inserted at a random position.
+ *
+ * <p>Every change that other threads could see increments {@link #version()}, so that a new {@link
+ * MembershipView} is published only when needed. The index by address is built on first use and
+ * discarded when an address changes or a record is removed, both of which are rare.
+ */
 public final class MemberTable {
 
   private static final long LONG_AGO = Long.MAX_VALUE / 4;
@@ -23,7 +32,7 @@ public final class MemberTable {
   private final List<MemberRecord> probeOrder = new ArrayList<>();
   private final int[] counts = new int[NodeState.values().length];
 
-  /** Others with the same address follow the record; null until somebody asks. */
+  /** Maps an address to the head of its chain of records. Null until the next lookup. */
   private @Nullable Map<NodeAddress, MemberRecord> byAddress;
 
   private int nextToProbe;
@@ -36,37 +45,35 @@ public final class MemberTable {
     this.random = random;
   }
 
-  /** Number of records. */
+  /** Returns the number of records, including dead and left nodes. */
   public int size() {
     return probeOrder.size();
   }
 
-  /** Number of records in a state. */
   public int count(NodeState state) {
     return counts[state.ordinal()];
   }
 
-  /** Number of Alive and Suspect records. */
+  /** Returns the number of alive and suspect nodes. */
   public int numMembers() {
     return count(NodeState.ALIVE) + count(NodeState.SUSPECT);
   }
 
-  /** Number of members whose last probe only the stream answered. */
+  /** Returns the number of members that answered their last probe only over TCP. */
   public int numStreamOnly() {
     return numStreamOnly;
   }
 
-  /** The record of that name, null if it is unknown. */
   public @Nullable MemberRecord find(String name) {
     return byName.get(name);
   }
 
-  /** All records; not to be changed. */
+  /** Returns the table's own list, which the caller must not modify. */
   public List<MemberRecord> records() {
     return probeOrder;
   }
 
-  /** Adds a Dead record with incarnation 0 at a random position. */
+  /** Adds a dead record with incarnation 0 at a random position in the probe order. */
   public MemberRecord add(NodeInfo info, long now) {
     markChanged();
     var record = new MemberRecord(info, now - LONG_AGO);
@@ -97,7 +104,7 @@ public final class MemberTable {
     byAddress = null;
   }
 
-  /** Replaces what the node announces; of another address nothing was observed yet. */
+  /** Replaces the announced data. A new address resets the probe stats of the old one. */
   public void setInfo(MemberRecord record, NodeInfo info) {
     markChanged();
     boolean moved = !record.info.address().equals(info.address());
@@ -113,7 +120,6 @@ public final class MemberTable {
     record.incarnation = incarnation;
   }
 
-  /** Sets the state and the instant of its change. */
   public void setState(MemberRecord record, NodeState state, long now) {
     markChanged();
     counts[record.state.ordinal()]--;
@@ -126,7 +132,6 @@ public final class MemberTable {
     }
   }
 
-  /** Replaces what probes have shown. */
   public void setProbeStats(MemberRecord record, ProbeStats stats) {
     if (stats != record.probeStats) {
       version++;
@@ -135,7 +140,7 @@ public final class MemberTable {
     }
   }
 
-  /** An Alive or Suspect record with this address under another name; null if there is none. */
+  /** Returns an alive or suspect node that has this address but another name, or null. */
   public @Nullable MemberRecord otherMemberAt(NodeAddress address, String name) {
     for (var record = firstAt(address); record != null; record = record.nextWithSameAddress) {
       if (record.isMember() && !record.name().equals(name)) {
@@ -146,8 +151,9 @@ public final class MemberTable {
   }
 
   /**
-   * Who sends from there, in whichever form it announced an IPv4 address. Of several at one address
-   * the one whose state is best; null if there is none.
+   * Returns the record of a packet's sender, or null. An IPv4 source matches both its 4-byte and
+   * its 16-byte form. If several records share the address, alive is preferred to suspect, suspect
+   * to dead, and dead to left.
    */
   public @Nullable MemberRecord senderAt(NodeAddress source) {
     var best = mostAlive(firstAt(source), null);
@@ -181,7 +187,7 @@ public final class MemberTable {
     record.nextWithSameAddress = index.put(record.info.address(), record);
   }
 
-  /** The next of this round that is wanted; null at its end. */
+  /** Returns the round's next record that passes the filter, or null at the end of the round. */
   public @Nullable MemberRecord nextToProbe(Predicate<MemberRecord> filter) {
     while (nextToProbe < probeOrder.size()) {
       var record = probeOrder.get(nextToProbe++);
@@ -192,7 +198,7 @@ public final class MemberTable {
     return null;
   }
 
-  /** A new round, in another order. */
+  /** Starts a new probe round in a new random order. */
   public void beginRound() {
     if (probeOrder.size() > 2) {
       shuffle();
@@ -200,7 +206,10 @@ public final class MemberTable {
     nextToProbe = 0;
   }
 
-  /** Shuffles uniformly. */
+  /**
+   * Shuffles with Fisher-Yates, because {@link Collections#shuffle} takes no {@code
+   * RandomGenerator} on Java 17.
+   */
   void shuffle() {
     markChanged();
     for (int i = probeOrder.size() - 1; i > 0; i--) {
@@ -208,7 +217,7 @@ public final class MemberTable {
     }
   }
 
-  /** Lets a member be probed next, and nobody else be left out or probed twice. */
+  /** Moves a record to the front of the round, without skipping or repeating any other. */
   public void probeNext(MemberRecord record) {
     markChanged();
     nextToProbe = Math.min(nextToProbe, probeOrder.size());
@@ -220,7 +229,10 @@ public final class MemberTable {
     probeOrder.add(nextToProbe, record);
   }
 
-  /** Up to {@code k} distinct records that are wanted, at random. */
+  /**
+   * Picks up to {@code k} distinct random records that pass the filter. A small table is searched
+   * exhaustively. A large one is sampled a bounded number of times, so a match can be missed.
+   */
   public List<MemberRecord> random(int k, Predicate<MemberRecord> filter) {
     var found = new ArrayList<MemberRecord>();
     if (probeOrder.size() < 3L * k) {
@@ -243,7 +255,7 @@ public final class MemberTable {
     return found;
   }
 
-  /** A view would show something else from now on. */
+  /** Marks published views as outdated. Callers use it for state that the table does not hold. */
   public void markChanged() {
     version++;
     membershipVersion++;
@@ -255,7 +267,7 @@ public final class MemberTable {
     return membershipVersion;
   }
 
-  /** The same object for as long as only the results of probes change. */
+  /** Returns a token that stays identical while nothing but probe stats changes. */
   Object membershipToken() {
     if (membershipToken == null) {
       membershipToken = new Object();
@@ -263,7 +275,7 @@ public final class MemberTable {
     return membershipToken;
   }
 
-  /** Grows with every change that a view would show. */
+  /** Returns a number that grows with every change that a view would show. */
   public long version() {
     return version;
   }

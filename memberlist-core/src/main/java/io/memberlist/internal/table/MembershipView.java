@@ -16,16 +16,16 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The member table at one moment: immutable, safe to share; public records are made when first
- * asked for.
+ * An immutable snapshot of the member table that any thread may read. The public {@link Node}
+ * objects are created on demand, because most views are replaced before anybody reads them.
  */
 public final class MembershipView {
 
   /**
-   * What a view shows of a suspicion.
+   * A running suspicion.
    *
-   * @param accusers in order of their accusations
-   * @param deadline when the accused will be declared dead
+   * @param accusers the members that suspect the node, in the order of their suspect messages
+   * @param deadline when the suspect will be declared dead
    */
   public record SuspicionView(List<String> accusers, long deadline) {}
 
@@ -47,8 +47,9 @@ public final class MembershipView {
   /**
    * Copies the records of a table.
    *
-   * @param missing members that are remembered beyond their records; null if none can be
-   * @param localRecordExpired whether the own record is not to be sent any more
+   * @param missing the failed members that are remembered even after their records are pruned, or
+   *     null to report the dead records instead
+   * @param localRecordExpired whether the local node left so long ago that push/pulls omit it
    */
   public MembershipView(
       MemberTable table,
@@ -72,13 +73,13 @@ public final class MembershipView {
     this.members = new MemberSnapshot(table.membershipToken(), () -> nodes(MemberRecord::isMember));
   }
 
-  /** A view of nothing. */
+  /** Returns a view without any record, not even the local node's. */
   public static MembershipView empty() {
     return new MembershipView(
         new MemberTable(() -> 0), Map.of(), null, "", false, 0, Instant::ofEpochMilli);
   }
 
-  /** Alive and suspect nodes, the own one included, in table order. */
+  /** Returns the alive and suspect nodes, including the local one, in table order. */
   public List<Node> members() {
     return members;
   }
@@ -88,7 +89,7 @@ public final class MembershipView {
     return membershipVersion;
   }
 
-  /** All records, in table order. */
+  /** Returns the nodes in any state, in table order. */
   public List<Node> allNodes() {
     var list = allNodes;
     if (list == null) {
@@ -105,22 +106,20 @@ public final class MembershipView {
         .collect(toUnmodifiableList());
   }
 
-  /** Members that failed and are missed since, the longest missing first. */
+  /** Returns the members that failed and have not come back, the longest missing first. */
   public List<Node> missing() {
     return missing != null ? missing : nodes(record -> record.state == NodeState.DEAD);
   }
 
-  /** Number of {@link #members()}. */
   public int numMembers() {
     return numMembers;
   }
 
-  /** Number of alive and suspect members other than the own node. */
+  /** Returns the number of alive and suspect members other than the local node. */
   public int othersAlive() {
     return othersAlive;
   }
 
-  /** The record of that name. */
   public Optional<Node> node(String name) {
     return find(name).map(record -> record.toNode(clock));
   }
@@ -129,7 +128,7 @@ public final class MembershipView {
     return records.stream().filter(record -> record.name().equals(name)).findFirst();
   }
 
-  /** What was observed of the node of that name. */
+  /** Returns the probe stats and the suspicion of the named node. */
   public Optional<NodeDetails> details(String name) {
     return find(name).map(this::details);
   }
@@ -147,20 +146,20 @@ public final class MembershipView {
   }
 
   /**
-   * The own node, also when its record is too old to be sent.
+   * Returns the local node, even after its record has expired.
    *
-   * @throws IllegalStateException in a view of nothing
+   * @throws IllegalStateException if the view is empty
    */
   public Node local() {
     return node(localName).orElseThrow(() -> new IllegalStateException("there is no own node"));
   }
 
-  /** Local health, 0 is healthy. */
+  /** Returns Lifeguard's local health score, where 0 is healthy. */
   public int healthScore() {
     return healthScore;
   }
 
-  /** Records for a push/pull. */
+  /** Returns the records to send in a push/pull. */
   public List<PushNodeState> records() {
     return records.stream()
         .filter(record -> !localRecordExpired || !record.name().equals(localName))
@@ -176,7 +175,7 @@ public final class MembershipView {
         info.name(), info.address(), info.meta(), record.incarnation, state, versions);
   }
 
-  /** Whether an alive or suspect record has the address. */
+  /** Returns whether an alive or suspect node has the address. */
   public boolean hasMemberAt(NodeAddress address) {
     return records.stream()
         .anyMatch(record -> record.isMember() && record.info.address().sameEndpoint(address));

@@ -10,12 +10,12 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node announces of itself, apart from its incarnation: immutable, shared between tables.
+ * The data that a node announces about itself, except its incarnation. Instances are immutable, so
+ * the tables of a simulation can share them.
  *
- * @param name of the node
- * @param address as announced
- * @param meta null if absent
- * @param versions 6 bytes, or none if the node announced none
+ * @param address the address exactly as announced
+ * @param meta the metadata, or null if absent
+ * @param versions the 6-byte version vector, or an empty array if the node announced none
  */
 public record NodeInfo(String name, NodeAddress address, byte @Nullable [] meta, byte[] versions) {
 
@@ -24,7 +24,7 @@ public record NodeInfo(String name, NodeAddress address, byte @Nullable [] meta,
   private static final byte[] NO_VERSIONS = new byte[0];
   private static final byte[] NO_META = new byte[0];
 
-  /** What an alive message says; a version vector that is too short counts as none. */
+  /** Extracts the data of an alive message. A version vector that is too short counts as absent. */
   public static NodeInfo of(Alive message) {
     return new NodeInfo(
         message.node(),
@@ -33,14 +33,14 @@ public record NodeInfo(String name, NodeAddress address, byte @Nullable [] meta,
         versions(message.versions(), NO_VERSIONS));
   }
 
-  /** Whether an alive message says nothing else, apart from versions that it may leave out. */
+  /** Returns whether an alive message repeats this data. Absent versions match any. */
   public boolean matches(Alive message) {
     return address.equals(message.address())
         && Arrays.equals(meta, message.meta())
         && Arrays.equals(versions, versions(message.versions(), versions));
   }
 
-  /** What is known after an alive message; what stays the same is kept, so that it stays shared. */
+  /** Applies an alive message. Unchanged values keep their identity, so they stay shared. */
   public NodeInfo updated(Alive message) {
     var newVersions = versions(message.versions(), versions);
     return new NodeInfo(
@@ -59,17 +59,15 @@ public record NodeInfo(String name, NodeAddress address, byte @Nullable [] meta,
         : Arrays.copyOf(announced, VERSIONS_LENGTH);
   }
 
-  /** Whether the application would see the same: absent and empty metadata are equal. */
+  /** Compares metadata as the application sees it, where absent and empty are equal. */
   public boolean sameMeta(byte @Nullable [] other) {
     return Arrays.equals(meta == null ? NO_META : meta, other == null ? NO_META : other);
   }
 
-  /** The announcement with an incarnation. */
   public Alive toAlive(int incarnation) {
     return new Alive(incarnation, name, address, meta, versions);
   }
 
-  /** The public record. */
   public Node toNode(
       NodeState state, int incarnation, Instant stateChange, @Nullable Duration lastRtt) {
     return new Node(
@@ -84,7 +82,7 @@ public record NodeInfo(String name, NodeAddress address, byte @Nullable [] meta,
         lastRtt);
   }
 
-  /** Versions as applications see them: all 0 if there are fewer than 6 bytes. */
+  /** Converts a version vector to the public type. A short vector yields all zeros. */
   static Node.Versions publicVersions(byte[] versions) {
     return versions.length < VERSIONS_LENGTH
         ? Node.Versions.NONE
@@ -97,7 +95,7 @@ public record NodeInfo(String name, NodeAddress address, byte @Nullable [] meta,
             versions[5] & 255);
   }
 
-  /** Highest protocol version that it understands; 0 if that is unknown. */
+  /** Returns the highest protocol version that the node understands, or 0 if unknown. */
   public int pMax() {
     return versions.length < VERSIONS_LENGTH ? 0 : versions[1] & 255;
   }

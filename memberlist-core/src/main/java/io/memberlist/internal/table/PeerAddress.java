@@ -2,10 +2,5 @@ package io.memberlist.internal.table;
 
 import io.memberlist.internal.wire.NodeAddress;
 
-/**
- * A member to talk to.
- *
- * @param name of the node
- * @param address as announced
- */
+/** The name of a member and the address that it announced. */
 public record PeerAddress(String name, NodeAddress address) {}

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Rules of the push/pull that need no table of their own: stateless, for any thread. */
+/** Validates and inspects the state received in a push/pull. Any thread may call these methods. */
 public final class PushPullChecks {
 
   private static final int FIRST_VERSION_WITH_PORT = 2;
@@ -22,7 +22,7 @@ public final class PushPullChecks {
 
   private PushPullChecks() {}
 
-  /** Port fix-up, and drops records whose address cannot be used where it would be needed. */
+  /** Fills in missing ports, and drops alive records whose address is unusable. */
   public static RemoteState sanitize(RemoteState remote, Config config) {
     int version = config.protocolVersion();
     int port = config.bindPort();
@@ -43,19 +43,25 @@ public final class PushPullChecks {
     return new RemoteState(remote.join(), usable, remote.userState());
   }
 
-  /** Port fix-up: no port, or a protocol version without ports, means the own one. */
+  /**
+   * Substitutes the local bind port if the address has none, or the protocol version has no ports.
+   */
   public static NodeAddress withPort(NodeAddress address, int ownProtocolVersion, int bindPort) {
     boolean missing = ownProtocolVersion < FIRST_VERSION_WITH_PORT || address.port() == 0;
     return missing ? address.withPort(bindPort) : address;
   }
 
-  /** The state a record claims; null if there is none of that number. */
+  /** Returns the state of a received record, or null if its number is unknown. */
   public static @Nullable NodeState state(PushNodeState node) {
     boolean known = node.state() >= 0 && node.state() < STATES.length;
     return known ? STATES[(int) node.state()] : null;
   }
 
-  /** Compatibility check of both sides' records; null if compatible, else what does not fit. */
+  /**
+   * Checks that every local and remote node speaks a version that all alive nodes understand.
+   *
+   * @return the first mismatch, or null if there is none
+   */
   public static @Nullable ProtocolMismatchException verifyVersions(
       MembershipView view, RemoteState remote) {
     List<PushNodeState> local = view.records();
@@ -91,15 +97,14 @@ public final class PushPullChecks {
   }
 
   /**
-   * What a peer's records show of it, beside those that this node has.
+   * How a peer's member list relates to the local one.
    *
-   * @param knowsOthers whether it knows anybody but this node; if not, this node has answered
-   *     itself, by way of an address that leads back to it
-   * @param membersDiffer whether the two do not agree about who is alive
+   * @param knowsOthers false if both lists hold just the same single node, which means that the
+   *     local node has reached itself through an address that leads back to it
+   * @param membersDiffer whether the lists disagree about who is alive or suspect
    */
   public record StateComparison(boolean knowsOthers, boolean membersDiffer) {}
 
-  /** Compares a peer's records with the own ones. */
   public static StateComparison compare(MembershipView view, RemoteState remote) {
     Set<String> theirs = memberNames(remote.nodes());
     Set<String> ours = memberNames(view.records());
@@ -118,7 +123,7 @@ public final class PushPullChecks {
     return names;
   }
 
-  /** All remote records as the merge delegate sees them; those of an unknown state are left out. */
+  /** Converts the remote records for the merge delegate, skipping those with an unknown state. */
   public static List<Node> toNodes(RemoteState remote, Instant now) {
     List<Node> nodes = new ArrayList<>(remote.nodes().size());
     for (PushNodeState node : remote.nodes()) {
@@ -132,8 +137,8 @@ public final class PushPullChecks {
   }
 
   /**
-   * Versions that all of some nodes understand; of a vector, three bytes from an offset on are
-   * looked at.
+   * The intersection of the version ranges of several nodes. A version vector holds minimum,
+   * maximum and current version twice: for the protocol at offset 0, for the delegate at offset 3.
    */
   private static final class VersionRange {
     private final int offset;

@@ -1,7 +1,7 @@
 /**
- * The member table, its immutable view, and how it compares with the table of a peer.
+ * The member table, its immutable view, and the checks of a peer's table in a push/pull.
  *
- * <p>Like the core, it does no I/O. May use the API package and {@code wire}.
+ * <p>This package does no I/O. It may use the API package and {@code wire}.
  */
 @NullMarked
 package io.memberlist.internal.table;

@@ -2,7 +2,7 @@ package io.memberlist.internal.timing;
 
 import java.util.random.RandomGenerator;
 
-/** How times and repetitions grow with the cluster; durations in nanoseconds. */
+/** The formulas that scale timeouts and intervals with the cluster size. Times are nanoseconds. */
 public final class Formulas {
 
   /** Above this size, push/pulls become less frequent. */
@@ -11,10 +11,10 @@ public final class Formulas {
   private Formulas() {}
 
   /**
-   * Minimum suspicion time: {@code mult * max(1, log10(nodes)) * interval}, the logarithm cut to
-   * thousandths.
+   * Returns the minimum suspicion timeout, {@code mult * max(1, log10(nodes)) * interval}. The
+   * logarithm is truncated to thousandths, as in Go's memberlist.
    *
-   * @param nodes estimated cluster size
+   * @param nodes the estimated cluster size
    */
   public static long suspicionTimeout(int mult, int nodes, long intervalNanos) {
     double scale = Math.max(1.0, Math.log10(Math.max(1.0, nodes)));
@@ -22,11 +22,11 @@ public final class Formulas {
   }
 
   /**
-   * When a suspicion ends, counted from its start: shrinks from {@code max} to {@code min} with
-   * every confirmation, in whole milliseconds.
+   * Returns Lifeguard's suspicion timeout, which shrinks logarithmically from the maximum to the
+   * minimum as other members confirm the suspicion. The result is truncated to milliseconds.
    *
-   * @param confirmations 0 up
-   * @param expected confirmations for the minimum; below 1 the minimum applies at once
+   * @param confirmations the confirmations received so far
+   * @param expected the confirmations needed to reach the minimum; below 1 it applies at once
    */
   public static long confirmedSuspicionTimeout(
       int confirmations, int expected, long minNanos, long maxNanos) {
@@ -43,20 +43,24 @@ public final class Formulas {
   }
 
   /**
-   * Where in its first interval a periodic task starts, so that nodes are not in step: at random, 0
-   * if there is no interval.
+   * Returns a random start delay within one interval, so that nodes do not run a periodic task in
+   * lockstep. The delay is 0 if there is no interval.
    */
   public static long randomOffset(RandomGenerator random, long intervalNanos) {
     return intervalNanos <= 0 ? 0 : random.nextLong(intervalNanos);
   }
 
-  /** The first instant after {@code now} that is a whole number of intervals after the origin. */
+  /**
+   * Returns the first time after {@code now} that is a whole number of intervals after the origin.
+   */
   public static long nextTick(long origin, long intervalNanos, long now) {
     long elapsed = now - origin;
     return elapsed < 0 ? origin : origin + (elapsed / intervalNanos + 1) * intervalNanos;
   }
 
-  /** Interval between periodic push/pulls: stretched by one for each doubling beyond 32 nodes. */
+  /**
+   * Returns the push/pull interval, which grows by its base value for each doubling above 32 nodes.
+   */
   public static long pushPullInterval(long intervalNanos, int nodes) {
     if (nodes <= PUSH_PULL_SCALE_THRESHOLD) {
       return intervalNanos;

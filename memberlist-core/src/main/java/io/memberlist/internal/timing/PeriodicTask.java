@@ -4,9 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A periodic task that sends. In the reference each is a thread, so while a send call of one waits
- * its next steps wait, too, and nothing else does. Here send calls wait in simulations only, from
- * {@link #blockSends} to {@link #unblockSends}.
+ * Runs the steps of probing or gossip, and defers them while the task is blocked in a send.
+ *
+ * <p>In Go's memberlist each of these tasks is a goroutine, so a blocked send delays that task's
+ * next steps and nothing else. Here a send never blocks in production. Simulations reproduce the
+ * effect between {@link #blockSends} and {@link #unblockSends}.
  */
 public final class PeriodicTask {
 
@@ -21,14 +23,14 @@ public final class PeriodicTask {
     this.timers = timers;
   }
 
-  /** Sets a deadline for a step. One that has come and waits cannot be cancelled any more. */
+  /** Schedules a step. Once the step is due and deferred, it can no longer be cancelled. */
   public TimerQueue.Timer schedule(long at, TimerQueue.Action step) {
-    // not in the past: that would look as if the process had been stopped
+    // A deadline in the past would be mistaken for a pause of the whole process.
     long from = catchingUp && unblockedAt - at > 0 ? unblockedAt : at;
     return timers.schedule(from, now -> runStep(step, now));
   }
 
-  /** Takes a step as soon as no send call waits: now, as a rule. */
+  /** Runs a step now, or defers it if the task is blocked in a send. */
   public void runStep(TimerQueue.Action step, long now) {
     if (blockedInSend) {
       deferredSteps.add(step);
@@ -37,17 +39,17 @@ public final class PeriodicTask {
     }
   }
 
-  /** The task has made a send call. */
+  /** Records that the task has sent something, which blocks the task if sends are blocked. */
   public void onSend() {
     blockedInSend |= sendsBlocked;
   }
 
-  /** Send calls do not return from now on. */
+  /** Makes the task block in its next send. */
   public void blockSends() {
     sendsBlocked = true;
   }
 
-  /** All send calls return; the steps that waited for them follow in their order. */
+  /** Lets the blocked send return, and runs the deferred steps in order. */
   public void unblockSends(long now) {
     sendsBlocked = false;
     blockedInSend = false;

@@ -3,21 +3,20 @@ package io.memberlist.internal.timing;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
-/** All deadlines of a node; ties fire in the order of creation. */
+/** The timers of a node. Timers with the same deadline fire in the order of their creation. */
 public final class TimerQueue {
 
-  /** What happens at a deadline. */
   @FunctionalInterface
   public interface Action {
     void fire(long now);
   }
 
-  /** A deadline that was set. */
+  /** A scheduled action, and the handle to cancel it. */
   public static final class Timer implements Comparable<Timer> {
     public final long at;
     private final long sequence;
 
-    /** Null once it has fired or was cancelled. */
+    /** The action is null once the timer has fired or was cancelled. */
     private @Nullable Action action;
 
     private Timer(long at, long sequence, Action action) {
@@ -26,14 +25,16 @@ public final class TimerQueue {
       this.action = action;
     }
 
-    /** By difference, as all instants of the monotonic clock. */
+    /** Compares deadlines by their difference, because the monotonic clock may overflow. */
     @Override
     public int compareTo(Timer other) {
       return at != other.at ? Long.signum(at - other.at) : Long.compare(sequence, other.sequence);
     }
   }
 
-  /** Those that were cancelled leave when they would be next. */
+  /**
+   * A cancelled timer stays in the heap until it reaches the head, which keeps cancelling cheap.
+   */
   private final PriorityQueue<Timer> timers = new PriorityQueue<>();
 
   private long nextDeadline = Long.MAX_VALUE;
@@ -49,7 +50,7 @@ public final class TimerQueue {
     return timer;
   }
 
-  /** Nothing happens if it has fired or was cancelled. */
+  /** Cancels a timer, unless it has already fired or been cancelled. */
   public void cancel(Timer timer) {
     if (timer.action != null) {
       timer.action = null;
@@ -61,14 +62,14 @@ public final class TimerQueue {
     }
   }
 
-  /** {@code Long.MAX_VALUE} if there is none. */
+  /** Returns the earliest deadline, or {@code Long.MAX_VALUE} if no timer is pending. */
   public long nextDeadline() {
     return nextDeadline;
   }
 
   /**
-   * Fires everything due, also what becomes due meanwhile; what an action schedules for {@code now}
-   * comes last.
+   * Fires all due timers. A timer that an action schedules for {@code now} fires in the same call,
+   * after the others.
    */
   public void fireDue(long now) {
     for (var next = timers.peek(); next != null && now - next.at >= 0; next = timers.peek()) {
@@ -80,7 +81,7 @@ public final class TimerQueue {
     }
   }
 
-  /** Number of deadlines that are still to come. */
+  /** Returns the number of pending timers. */
   public int size() {
     return pending;
   }

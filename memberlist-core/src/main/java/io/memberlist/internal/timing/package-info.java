@@ -1,7 +1,7 @@
 /**
- * The timers of the protocol, and how their durations grow with the cluster.
+ * The protocol's timers, and the formulas that scale them with the cluster size.
  *
- * <p>The time is passed in. Uses no other package of the library.
+ * <p>Callers pass the time in. This package uses no other package of the library.
  */
 @NullMarked
 package io.memberlist.internal.timing;

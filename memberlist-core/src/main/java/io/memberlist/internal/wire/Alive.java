@@ -3,13 +3,13 @@ package io.memberlist.internal.wire;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node announces itself.
+ * Announces that a node is alive.
  *
- * @param incarnation u32
- * @param node name
- * @param address as announced; the bytes may have any length in what was received
- * @param meta null if absent, which is kept apart from empty on the wire
- * @param versions version vector as received, usually 6 bytes, may be shorter or empty
+ * @param incarnation the node's incarnation, unsigned
+ * @param node the node's name
+ * @param address the announced address; a received one may have any length
+ * @param meta the metadata, or null if absent, which the wire distinguishes from empty
+ * @param versions the version vector as received: usually 6 bytes, but possibly fewer or none
  */
 public record Alive(
     int incarnation, String node, NodeAddress address, byte @Nullable [] meta, byte[] versions)
@@ -23,7 +23,6 @@ public record Alive(
     this(values.u32(0), values.text(1), values.address(2), values.bytes(4), values.bytesOrEmpty(5));
   }
 
-  /** The same announcement with another address. */
   public Alive withAddress(NodeAddress other) {
     return other == address ? this : new Alive(incarnation, node, other, meta, versions);
   }

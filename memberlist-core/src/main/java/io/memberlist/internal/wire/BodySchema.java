@@ -8,22 +8,25 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of one kind of body, in the order of the reference's declaration, which is what a body
- * written as an array goes by. A field's position here is its position in {@link FieldValues}.
+ * The msgpack fields of one message type.
+ *
+ * <p>Fields are listed in the order in which Go's memberlist declares them, because a peer may
+ * encode a body as an array in that order. A field's index here is also its index in {@link
+ * FieldValues}. Bodies are written as maps sorted by field name, which gives the same bytes as Go.
  */
 public final class BodySchema {
 
-  /** What is in front of the records of a push/pull. */
+  /** The header that precedes the records of a push/pull. */
   public static final BodySchema PUSH_PULL_HEADER =
       of("int Nodes", "int UserStateLen", "bool Join");
 
-  /** What is in front of a user message on a stream. */
+  /** The header that precedes a user message on a stream. */
   public static final BodySchema USER_HEADER = of("int UserMsgLen");
 
-  /** Bytes, not text: it is only shown to people, so bytes that are not UTF-8 do no harm. */
+  /** An error is read as bytes, because it is only displayed and invalid UTF-8 does no harm. */
   public static final BodySchema ERROR = of("bytes Error");
 
-  /** What a field holds; decides what is accepted for it and how it is written. */
+  /** The type of a field, which decides what the reader accepts and how the writer encodes it. */
   enum Kind {
     U8(0xffL),
     U16(0xffffL),
@@ -33,7 +36,7 @@ public final class BodySchema {
     TEXT(0),
     BYTES(0);
 
-    /** Largest value of an unsigned kind. */
+    /** The largest value of an unsigned type. */
     final long max;
 
     Kind(long max) {
@@ -57,7 +60,7 @@ public final class BodySchema {
       omitEmpty[i] = parts[0].endsWith("?");
       kinds[i] = Kind.valueOf(parts[0].replace("?", "").toUpperCase(Locale.ROOT));
       names[i] = parts[1].getBytes(StandardCharsets.US_ASCII);
-      int at = i; // sorted by insertion, since every node does this before its first packet
+      int at = i; // An insertion sort loads no class at startup.
       while (at > 0 && Arrays.compareUnsigned(names[writeOrder[at - 1]], names[i]) > 0) {
         writeOrder[at] = writeOrder[--at];
       }
@@ -66,16 +69,16 @@ public final class BodySchema {
   }
 
   /**
-   * A body with these fields.
+   * Creates a schema.
    *
-   * @param declarations a kind and a name each, as in {@code u32 SeqNo}; a question mark behind the
-   *     kind means that the field is left out if it is 0, empty or nil
+   * @param declarations a type and a name each, as in {@code u32 SeqNo}; a question mark after the
+   *     type omits the field when it is 0, empty or nil, like Go's {@code omitempty}
    */
   static BodySchema of(String... declarations) {
     return new BodySchema(declarations);
   }
 
-  /** That of a packet message which is a single record; null for any other type. */
+  /** Returns the schema of a protocol message in a packet, or null for any other type byte. */
   public static @Nullable BodySchema of(int type) {
     return switch (type) {
       case MessageType.PING -> Ping.SCHEMA;
@@ -89,7 +92,6 @@ public final class BodySchema {
     };
   }
 
-  /** The names of the fields. */
   public List<String> names() {
     var texts = new ArrayList<String>();
     for (byte[] name : names) {
@@ -102,15 +104,16 @@ public final class BodySchema {
     return names[field];
   }
 
-  /** Kind of the field; null for one that this body has not. */
+  /** Returns the type of a field, or null if the index is out of range. */
   @Nullable Kind kind(int field) {
     return field < 0 || field >= kinds.length ? null : kinds[field];
   }
 
   /**
-   * The field whose name is exactly these bytes, -1 if there is none.
+   * Returns the index of the field with this name, or -1.
    *
-   * @param position where in the body it is; peers write the fields in the order that we do
+   * @param position the entry's position in the received map, which is tried first because peers
+   *     write the fields in the same order as this class
    */
   int find(int position, byte[] name) {
     if (position < writeOrder.length && Arrays.equals(names[writeOrder[position]], name)) {
@@ -124,7 +127,7 @@ public final class BodySchema {
     return -1;
   }
 
-  /** Writes the fields ascending by name, as peers do. */
+  /** Writes the fields sorted by name, as Go's memberlist does. */
   void write(FieldValues values, MsgpackWriter out) {
     int count = 0;
     for (int i = 0; i < names.length; i++) {

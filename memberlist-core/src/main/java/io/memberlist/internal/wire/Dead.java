@@ -1,11 +1,11 @@
 package io.memberlist.internal.wire;
 
 /**
- * {@code node} is dead, or has left if it says so itself.
+ * Declares that a node is dead or has left.
  *
- * @param incarnation u32
- * @param node the dead one
- * @param from accuser; equal to {@code node} for a goodbye
+ * @param incarnation the node's incarnation, unsigned
+ * @param node the name of the dead node
+ * @param from the member that declared it dead; equal to {@code node} for a graceful leave
  */
 public record Dead(int incarnation, String node, String from) implements Message {
   static final BodySchema SCHEMA = BodySchema.of("u32 Incarnation", "text Node", "text From");

@@ -5,8 +5,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values of one {@link BodySchema}, by position of the field. Reused from body to body; what is
- * not set is 0, false, empty or nil.
+ * The field values of one message body, indexed as in its {@link BodySchema}. An instance is reused
+ * for many bodies. A field that is not set reads as 0, false, empty or nil.
  */
 public final class FieldValues {
 
@@ -27,7 +27,6 @@ public final class FieldValues {
     return this;
   }
 
-  /** A u32 held in an int. */
   FieldValues setU32(int field, int number) {
     return set(field, Integer.toUnsignedLong(number));
   }
@@ -41,12 +40,12 @@ public final class FieldValues {
     return set(field, text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** What is missing is nil in what the reference writes, not empty. */
+  /** Sets an empty array as nil, which is how Go's memberlist writes a missing value. */
   FieldValues setOrNil(int field, byte[] bytes) {
     return set(field, bytes.length == 0 ? null : bytes);
   }
 
-  /** Address bytes, and the port in the field behind them. */
+  /** Sets the address bytes in this field and the port in the next. */
   FieldValues set(int field, @Nullable NodeAddress address) {
     return address == null ? this : setOrNil(field, address.ip()).set(field + 1, address.port());
   }
@@ -80,13 +79,13 @@ public final class FieldValues {
     return new NodeAddress(bytesOrEmpty(field), (int) numbers[field + 1]);
   }
 
-  /** As {@link #address}. A port without an address says nothing: the ack goes to the sender. */
+  /** Returns null if the address bytes are missing, because a port alone cannot be replied to. */
   @Nullable NodeAddress addressOrNull(int field) {
     return bytesOrEmpty(field).length == 0 ? null : address(field);
   }
 
   /**
-   * A name. What is not UTF-8 is refused: replacing bytes would make a different name of it.
+   * Returns a name. Invalid UTF-8 is refused, because replacing bytes would change the name.
    *
    * @throws MalformedMessageException if the bytes are not UTF-8
    */

@@ -3,14 +3,14 @@ package io.memberlist.internal.wire;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks to ping somebody else.
+ * Asks a member to ping a target on the sender's behalf: SWIM's ping-req.
  *
- * @param seqNo u32 of the requester, used in the relayed ack and in the nack
- * @param target address to ping; its port is 0 if the request had none
- * @param node name of the target
- * @param nack whether the requester wants a nack on failure
- * @param source address of the requester; null if it did not say
- * @param sourceNode name of the requester; empty if it did not say
+ * @param seqNo the requester's sequence number, unsigned, used in the relayed ack and the nack
+ * @param target the address to ping; its port is 0 if the request had none
+ * @param node the target's name
+ * @param nack whether the requester wants a nack if the target does not answer
+ * @param source the requester's address, or null if absent
+ * @param sourceNode the requester's name, or empty if absent
  */
 public record IndirectPing(
     int seqNo,

@@ -1,16 +1,16 @@
 package io.memberlist.internal.wire;
 
 /**
- * What came from the network is not valid. Cheap, without stack trace, since anybody can cause it
- * at packet rate.
+ * Signals invalid input from the network. The exception has no stack trace, because any sender can
+ * cause it at packet rate.
  */
 public final class MalformedMessageException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** Where in the input is not known. */
+  /** The offset of an error whose position is unknown. */
   static final long NO_OFFSET = -1;
 
-  /** Why input was refused, as it is counted. */
+  /** The coarse category under which the metrics count refused input. */
   public enum Reason {
     LABEL,
     DECRYPT,
@@ -31,17 +31,17 @@ public final class MalformedMessageException extends RuntimeException {
     this.text = text;
   }
 
-  /** What exactly was wrong. */
+  /** Returns the exact cause. */
   public Refusal refusal() {
     return refusal;
   }
 
-  /** What it is counted as. */
+  /** Returns the category for the metrics. */
   public Reason reason() {
     return refusal.reason();
   }
 
-  /** Byte of the layer or body at which reading stopped, -1 if unknown. */
+  /** Returns the offset in the layer or body at which reading stopped, or -1 if unknown. */
   public long offset() {
     return offset;
   }

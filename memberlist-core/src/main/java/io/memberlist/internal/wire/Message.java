@@ -1,8 +1,8 @@
 package io.memberlist.internal.wire;
 
-/** A packet message, decoded. One record for each type; immutable, safe to pass between threads. */
+/** A decoded packet message, with one record per type. Messages are immutable and thread-safe. */
 public sealed interface Message permits Ping, IndirectPing, Ack, Nack, Suspect, Alive, Dead, User {
 
-  /** Sets the fields of the body; a user message has none. */
+  /** Copies the message's fields into {@code values} for encoding. A user message has none. */
   default void fill(FieldValues values) {}
 }

@@ -8,25 +8,21 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bodies of packet messages to records. What it returns owns its arrays, which nobody may change: a
- * rumour that comes again is the same record. Each rumour comes from a dozen members, so to
- * remember the last ones halves the work of a cluster that gossips. Not thread-safe.
+ * Decodes the bodies of packet messages. Not thread-safe.
  *
- * <p>Every method throws {@link MalformedMessageException} for what is no body of that type; bytes
- * behind the object are ignored.
+ * <p>Gossip delivers each alive, suspect or dead message from a dozen members, so the reader caches
+ * recent ones by their bytes, which halves the work of a busy cluster. A repeated message is the
+ * same object, so callers must not modify its arrays.
+ *
+ * <p>The read methods throw {@link MalformedMessageException} for an invalid body, and ignore any
+ * bytes after the msgpack object.
  */
 public final class MessageReader {
 
-  /** Longer rumours are not remembered, so that nobody can fill the memory with them. */
+  /** Longer messages are not cached, so that a sender cannot fill the heap through the cache. */
   static final int MAX_CACHED_LENGTH = 1024;
 
-  /**
-   * What was read.
-   *
-   * @param type of the message
-   * @param body bytes behind the type byte
-   * @param message that they say
-   */
+  /** A decoded message with the type and the body bytes that it was decoded from. */
   private record CacheEntry(int type, byte[] body, Message message) {}
 
   private final MsgpackReader in = new MsgpackReader();
@@ -34,30 +30,30 @@ public final class MessageReader {
   private final CRC32 hash = new CRC32();
   private int messagesSinceLastRumour;
 
-  /** For one node. */
+  /** Creates a reader with a cache that suits one node. */
   public MessageReader() {
     this(256);
   }
 
   /**
-   * A reader that several nodes on one thread may share.
+   * Creates a reader that several nodes on one thread may share.
    *
-   * @param cacheSize how many it remembers, a power of two
+   * @param cacheSize the number of cached messages, a power of two
    */
   public MessageReader(int cacheSize) {
     cache = new CacheEntry[cacheSize];
   }
 
-  /** Whether {@link #read} knows the type: those that travel in packets and are no layer. */
+  /** Returns whether the type is a packet message, as opposed to a wrapper or a stream message. */
   public static boolean isMessage(int type) {
     return type == MessageType.USER || BodySchema.of(type) != null;
   }
 
   /**
-   * Reads a message.
+   * Decodes a message.
    *
-   * @param type for which {@link #isMessage} holds
-   * @param array holds the body, the bytes behind the type byte
+   * @param type a type for which {@link #isMessage} is true
+   * @param array contains the body, which is everything after the type byte
    */
   public Message read(int type, byte[] array, int offset, int length) {
     if (type == MessageType.USER) {
@@ -65,7 +61,7 @@ public final class MessageReader {
     }
     if (!isRumour(type) || length > MAX_CACHED_LENGTH) {
       if (++messagesSinceLastRumour == cache.length / 4) {
-        Arrays.fill(cache, null); // gossip has ended, so none of them will come again
+        Arrays.fill(cache, null); // Gossip is idle, so no cached message will recur.
       }
       return parse(type, array, offset, length);
     }
@@ -102,7 +98,7 @@ public final class MessageReader {
     };
   }
 
-  /** Reads a body of any kind; what it returns is valid until the next call. */
+  /** Decodes a body with any schema. The result is valid until the next call. */
   public FieldValues read(BodySchema body, byte[] array, int offset, int length) {
     try {
       return in.reset(array, offset, length).read(body);

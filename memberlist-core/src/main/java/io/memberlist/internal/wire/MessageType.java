@@ -1,8 +1,6 @@
 package io.memberlist.internal.wire;
 
-/**
- * The byte in front of every message. Constants, not an enum, because any other value may arrive.
- */
+/** The type byte that starts every message. It is not an enum, because any value may arrive. */
 public final class MessageType {
   public static final int PING = 0;
   public static final int INDIRECT_PING = 1;

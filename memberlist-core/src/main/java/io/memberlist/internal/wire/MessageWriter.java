@@ -6,10 +6,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes messages, type byte first. Not thread-safe: reuses its buffer. */
+/** Encodes messages, each starting with its type byte. Not thread-safe, as it reuses its buffer. */
 public final class MessageWriter {
 
-  /** Types of the messages that are a single record. */
   private static final Map<Class<? extends Message>, Integer> TYPE_BYTES =
       Map.of(
           Ping.class, MessageType.PING,
@@ -23,7 +22,7 @@ public final class MessageWriter {
   private final MsgpackWriter out = new MsgpackWriter();
   private final FieldValues values = new FieldValues();
 
-  /** A packet message with its type byte in front. Ping and ack look the same on a stream. */
+  /** Encodes a packet message. Pings and acks have the same encoding on a stream. */
   public byte[] encode(Message message) {
     if (message instanceof User user) {
       return out.clear().type(MessageType.USER).raw(user.payload()).toByteArray();
@@ -35,9 +34,9 @@ public final class MessageWriter {
   }
 
   /**
-   * A push/pull message.
+   * Encodes a push/pull message.
    *
-   * @param userState null and empty are the same: none
+   * @param userState the delegate's state; null and empty both mean none
    */
   public byte[] encodePushPull(
       boolean join, List<PushNodeState> nodes, byte @Nullable [] userState) {
@@ -50,14 +49,13 @@ public final class MessageWriter {
     return out.raw(state).toByteArray();
   }
 
-  /** A user message as streams carry it: with its length in front. */
+  /** Encodes a user message for a stream, where a header with its length precedes it. */
   public byte[] encodeStreamUser(byte[] payload) {
     values.clear().set(0, payload.length);
     BodySchema.USER_HEADER.write(values, out.clear().type(MessageType.USER));
     return out.raw(payload).toByteArray();
   }
 
-  /** An err message. */
   public byte[] encodeError(String text) {
     BodySchema.ERROR.write(values.clear().set(0, text), out.clear().type(MessageType.ERROR));
     return out.toByteArray();

@@ -17,16 +17,18 @@ import org.msgpack.core.buffer.ArrayBufferInput;
 import org.msgpack.value.ValueType;
 
 /**
- * Reads msgpack as peers write it, as tolerant as the reference and not more: the library's
- * unpacker, and around it what keeps hostile input harmless. Numbers from the input never size an
- * allocation before that many bytes have arrived.
+ * Reads msgpack from an array or a stream, accepting exactly what Go's memberlist accepts. Not
+ * thread-safe.
  *
- * <p>From an array or from a stream; of a stream, everything behind an object is read from the same
- * reader with {@link #readRaw}, so that its read-ahead loses nothing. One thread at a time.
+ * <p>The class wraps msgpack-core's unpacker with the guards that untrusted input needs: nesting is
+ * limited, and an announced length never sizes an allocation before the bytes have arrived.
+ *
+ * <p>The unpacker reads ahead. Bytes that follow an object on a stream must therefore be read with
+ * {@link #readRaw}, not from the stream itself.
  */
 public final class MsgpackReader {
 
-  /** Containers inside one another, the outermost included. */
+  /** The maximum depth of nested containers, counting the outermost. */
   private static final int MAX_NESTING = 1023;
 
   private static final String UNIVERSAL_BUFFER = "msgpack.universal-buffer";
@@ -51,17 +53,16 @@ public final class MsgpackReader {
   private final ArrayBufferInput array = new ArrayBufferInput(new byte[0]);
   private long size = UNKNOWN_SIZE;
 
-  /** Reads arrays, one after the other, see {@link #reset}. */
+  /** Creates a reusable reader for arrays. Call {@link #reset} before each one. */
   public MsgpackReader() {
     in = UNPACKER.newUnpacker(array);
   }
 
-  /** Reads a stream. */
   public MsgpackReader(InputStream stream) {
     in = UNPACKER.newUnpacker(stream);
   }
 
-  /** Starts with a range of an array; what was read before is forgotten. */
+  /** Points the reader at a range of an array, and discards any previous input. */
   public MsgpackReader reset(byte[] bytes, int offset, int length) {
     array.reset(bytes, offset, length);
     try {
@@ -73,17 +74,17 @@ public final class MsgpackReader {
     return this;
   }
 
-  /** Bytes consumed so far. */
+  /** Returns the number of bytes consumed so far. */
   public long position() {
     return in.getTotalReadBytes();
   }
 
   /**
-   * Reads one body: a map, an array in order of declaration, or nil.
+   * Reads one body, which may be a map, an array in the schema's field order, or nil.
    *
-   * @return what is in it, until the next call
-   * @throws MalformedMessageException if it is no such body
-   * @throws IOException of the stream
+   * @return the field values, valid until the next call
+   * @throws MalformedMessageException if the body is invalid
+   * @throws IOException if the stream fails
    */
   public FieldValues read(BodySchema body) throws IOException {
     values.clear();
@@ -130,10 +131,9 @@ public final class MsgpackReader {
   }
 
   /**
-   * Reads a map from text to text of any size; nil is an empty one, a repeated key counts the last
-   * time.
+   * Reads a map of strings. Nil is an empty map, and the last value of a repeated key wins.
    *
-   * @throws MalformedMessageException if it is something else, or a text is not UTF-8
+   * @throws MalformedMessageException if the value is no such map, or a string is not UTF-8
    */
   SortedMap<String, String> readStringMap() throws IOException {
     var map = new TreeMap<String, String>();
@@ -158,9 +158,9 @@ public final class MsgpackReader {
   }
 
   /**
-   * Reads bytes that are no msgpack.
+   * Reads bytes that are not msgpack, such as user state.
    *
-   * @throws MalformedMessageException if the input ends before
+   * @throws MalformedMessageException if the input ends early
    */
   public byte[] readRaw(long count) throws IOException {
     try {
@@ -171,9 +171,9 @@ public final class MsgpackReader {
   }
 
   /**
-   * Passes over one value of any kind.
+   * Skips one value of any type.
    *
-   * @throws MalformedMessageException if it is no msgpack
+   * @throws MalformedMessageException if the value is not valid msgpack
    */
   public void skip() throws IOException {
     try {
@@ -184,12 +184,12 @@ public final class MsgpackReader {
   }
 
   /**
-   * Without recursion, since nobody's stack should depend on what others send.
+   * Skips iteratively, so that the sender does not control the depth of the stack.
    *
-   * @param maxDepth containers that may be inside one another in the value
+   * @param maxDepth the number of nested containers that the value may have
    */
   private void skip(int maxDepth) throws IOException {
-    long[] remaining = {1, 0, 0, 0}; // values in each of the containers around the present one
+    long[] remaining = {1, 0, 0, 0}; // Counts the unread values at each nesting level.
     int depth = 0;
     while (depth >= 0) {
       if (remaining[depth]-- == 0) {
@@ -226,7 +226,7 @@ public final class MsgpackReader {
     if (format.getValueType() != ValueType.INTEGER) {
       throw malformed("expected an integer");
     }
-    // beyond 2^63 it becomes negative, as it does in the reference
+    // A value from 2^63 up wraps to a negative one, as in Go's memberlist.
     long value =
         format == MessageFormat.UINT64 ? in.unpackBigInteger().longValue() : in.unpackLong();
     if (kind != BodySchema.Kind.INT && (value < 0 || value > kind.max)) {
@@ -246,7 +246,7 @@ public final class MsgpackReader {
     return value;
   }
 
-  /** Text or bytes in any of their forms, of which the library reads all with the same method. */
+  /** Reads a string or byte field. Go also accepts a container of integers for it. */
   private byte @Nullable [] readBytes() throws IOException {
     switch (peekFormat().getValueType()) {
       case NIL -> {
@@ -275,7 +275,9 @@ public final class MsgpackReader {
     return bytes.toByteArray();
   }
 
-  /** Copies what is announced, in steps that at most double what has arrived. */
+  /**
+   * Reads an announced number of bytes. On a stream the buffer at most doubles what has arrived.
+   */
   private byte[] readPayload(long count) throws IOException {
     require(count);
     int first = size == UNKNOWN_SIZE ? INITIAL_CHUNK : Integer.MAX_VALUE;
@@ -289,7 +291,6 @@ public final class MsgpackReader {
     return bytes;
   }
 
-  /** Format of the next value, which is not consumed. */
   private MessageFormat peekFormat() throws IOException {
     require(1);
     MessageFormat format = in.getNextFormat();
@@ -299,7 +300,9 @@ public final class MsgpackReader {
     return format;
   }
 
-  /** Refuses early, and without the library's exception, what an array cannot deliver. */
+  /**
+   * Rejects a length that exceeds the array early, which avoids the unpacker's costly exception.
+   */
   private void require(long count) {
     if (count > size - position()) {
       throw truncated();
@@ -314,7 +317,7 @@ public final class MsgpackReader {
     return Refusal.BODY_MALFORMED.at(position(), text);
   }
 
-  /** A length above 2^31 is more than ever arrives, hence an end of the input as well. */
+  /** Converts the unpacker's exception. A length above 2^31 counts as truncated input. */
   private MalformedMessageException translate(MessagePackException e) {
     return e instanceof MessageInsufficientBufferException || e instanceof MessageSizeException
         ? truncated()

@@ -4,16 +4,18 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes msgpack as peers do, into memory: no {@code str8}, no {@code bin}, int fields in the
- * signed types. By hand, because few forms are ever written and this is the hottest code there is.
- * Reused from message to message; one thread at a time.
+ * Writes msgpack into a reusable buffer, in the dialect of Go's memberlist: without {@code str8}
+ * and {@code bin}, and with signed formats for int fields. Not thread-safe.
+ *
+ * <p>msgpack-core would choose other formats for some numbers. Only a few formats are needed, and
+ * this is the hottest code in the library.
  */
 final class MsgpackWriter {
 
   private static final int NIL = 0xc0;
   private static final int FALSE = 0xc2;
   private static final int TRUE = 0xc3;
-  private static final int UINT8 = 0xcc; // those of more bytes follow it
+  private static final int UINT8 = 0xcc; // The wider unsigned formats follow.
   private static final int INT8 = 0xd0;
   private static final int FIXED_RAW = 0xa0;
   private static final int RAW16 = 0xda;
@@ -29,7 +31,7 @@ final class MsgpackWriter {
   private byte[] buffer = new byte[INITIAL_CAPACITY];
   private int length;
 
-  /** Forgets what was written so far, and the room that a whole state took. */
+  /** Empties the buffer, and shrinks it if a large push/pull has grown it. */
   MsgpackWriter clear() {
     length = 0;
     if (buffer.length > MAX_RETAINED_CAPACITY) {
@@ -38,7 +40,7 @@ final class MsgpackWriter {
     return this;
   }
 
-  /** Bytes that are no msgpack: user state. */
+  /** Appends bytes that are not msgpack, such as user state. */
   MsgpackWriter raw(byte[] bytes) {
     ensureCapacity(bytes.length);
     System.arraycopy(bytes, 0, buffer, length, bytes.length);
@@ -46,7 +48,7 @@ final class MsgpackWriter {
     return this;
   }
 
-  /** A type byte in front of a message. */
+  /** Writes the type byte of a message. */
   MsgpackWriter type(int type) {
     return put(type, 0, 0);
   }
@@ -55,7 +57,7 @@ final class MsgpackWriter {
     return header(entries, MAX_FIXED_MAP, FIXED_MAP, MAP16);
   }
 
-  /** What is in front of text or bytes, which the wire does not tell apart. */
+  /** Writes the header of a string or byte array, which this dialect does not distinguish. */
   MsgpackWriter bytesHeader(int count) {
     return header(count, MAX_FIXED_RAW, FIXED_RAW, RAW16);
   }
@@ -67,7 +69,7 @@ final class MsgpackWriter {
     return count <= 0xffff ? put(wide, count, Short.BYTES) : put(wide + 1, count, Integer.BYTES);
   }
 
-  /** Text or bytes; null is nil. */
+  /** Writes a string or byte array, or nil for null. */
   MsgpackWriter bytes(byte @Nullable [] bytes) {
     return bytes == null ? put(NIL, 0, 0) : bytesHeader(bytes.length).raw(bytes);
   }
@@ -76,7 +78,7 @@ final class MsgpackWriter {
     return put(flag ? TRUE : FALSE, 0, 0);
   }
 
-  /** What is not negative, in as few bytes as possible. */
+  /** Writes a non-negative number in the shortest unsigned format. */
   MsgpackWriter unsigned(long number) {
     if (number <= Byte.MAX_VALUE) {
       return put((int) number, 0, 0);
@@ -85,7 +87,9 @@ final class MsgpackWriter {
     return put(UINT8 + size, number, 1 << size);
   }
 
-  /** In the signed types, also what is positive: 128 is {@code d10080}, not {@code cc80}. */
+  /**
+   * Writes a number in a signed format even if positive: 128 is {@code d10080}, not {@code cc80}.
+   */
   MsgpackWriter signed(long number) {
     if (number >= MIN_FIXED_INT && number <= Byte.MAX_VALUE) {
       return put((int) number, 0, 0);
@@ -99,7 +103,7 @@ final class MsgpackWriter {
     return Arrays.copyOf(buffer, length);
   }
 
-  /** A byte that says what follows, and {@code count} bytes of the number. */
+  /** Writes a format byte, followed by the low {@code count} bytes of the number, big-endian. */
   private MsgpackWriter put(int formatByte, long number, int count) {
     ensureCapacity(1 + count);
     buffer[length++] = (byte) formatByte;

@@ -1,9 +1,9 @@
 package io.memberlist.internal.wire;
 
 /**
- * A relay got no ack in time.
+ * Tells the requester of an indirect ping that the target did not answer in time.
  *
- * @param seqNo u32 of the request
+ * @param seqNo the request's sequence number, unsigned
  */
 public record Nack(int seqNo) implements Message {
   static final BodySchema SCHEMA = BodySchema.of("u32 SeqNo");

@@ -6,31 +6,29 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Address bytes exactly as received, and a port. Never normalised: a 16-byte IPv4-mapped address is
- * another address than its 4 bytes.
+ * An IP address exactly as received, and a port. The bytes are never normalised, so an IPv4 address
+ * and its 16-byte mapped form are not equal.
  *
- * @param ip 4 or 16 bytes in whatever is sent; received ones may have any length; not to be
- *     modified
- * @param port 0..65535
+ * @param ip 4 or 16 bytes, but any length in a received message; must not be modified
+ * @param port 0 to 65535
  */
 public record NodeAddress(byte[] ip, int port) implements Comparable<NodeAddress> {
 
-  /** Whether something can be sent there: 4 or 16 address bytes. */
+  /** Returns whether the address has 4 or 16 bytes, so that packets can be sent to it. */
   public boolean usable() {
     return ip.length == 4 || ip.length == 16;
   }
 
-  /** The same address with another port. */
   public NodeAddress withPort(int other) {
     return other == port ? this : new NodeAddress(ip, other);
   }
 
-  /** The 16-byte form of an IPv4 address. */
+  /** Returns the 16-byte mapped form of an IPv4 address. */
   public NodeAddress mapped() {
     return new NodeAddress(IpAddress.mapped(ip), port);
   }
 
-  /** Whether packets to both go to the same place: an IPv4 address may have either form. */
+  /** Compares two addresses, treating both forms of an IPv4 address as equal. */
   public boolean sameEndpoint(NodeAddress other) {
     return port == other.port
         && Arrays.equals(IpAddress.unmapped(ip), IpAddress.unmapped(other.ip));
@@ -46,13 +44,15 @@ public record NodeAddress(byte[] ip, int port) implements Comparable<NodeAddress
     return 31 * Arrays.hashCode(ip) + port;
   }
 
-  /** Any order: with it, a map stays fast if somebody chooses addresses of the same hash. */
+  /**
+   * Orders arbitrarily, which keeps a {@code HashMap} fast if an attacker picks colliding hashes.
+   */
   @Override
   public int compareTo(NodeAddress other) {
     return port == other.port ? Arrays.compare(ip, other.ip) : Integer.compare(port, other.port);
   }
 
-  /** Host and port; what is no IP address is shown as it came, in hex. */
+  /** Returns host and port. Bytes that are not an IP address are shown in hex. */
   @Override
   public String toString() {
     var host = usable() ? IpAddress.text(ip) : HexFormat.of().formatHex(ip);

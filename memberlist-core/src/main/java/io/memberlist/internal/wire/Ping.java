@@ -3,18 +3,18 @@ package io.memberlist.internal.wire;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks for an ack.
+ * Asks a node for an ack.
  *
- * @param seqNo u32, echoed in the ack
- * @param node intended target; empty for anybody
- * @param source address to answer to; null if the pinger did not say
- * @param sourceNode name of the pinger; empty if it did not say
+ * @param seqNo the sequence number, unsigned, which the ack echoes
+ * @param node the intended recipient's name, or empty for any node
+ * @param source the address to reply to, or null if absent
+ * @param sourceNode the sender's name, or empty if absent
  */
 public record Ping(int seqNo, String node, @Nullable NodeAddress source, String sourceNode)
     implements Message {
   /**
-   * The number of a ping over a stream that the other side may leave open afterwards, until one of
-   * the two processes ends.
+   * The sequence number of a TCP ping that asks the receiver to keep the connection open after its
+   * ack, until one of the two processes exits.
    */
   public static final int KEEP_OPEN_SEQ_NO = 0;
 
@@ -22,7 +22,6 @@ public record Ping(int seqNo, String node, @Nullable NodeAddress source, String 
       BodySchema.of(
           "u32 SeqNo", "text Node", "bytes? SourceAddr", "u16? SourcePort", "text? SourceNode");
 
-  /** What was read. */
   public Ping(FieldValues values) {
     this(values.u32(0), values.text(1), values.addressOrNull(2), values.text(4));
   }

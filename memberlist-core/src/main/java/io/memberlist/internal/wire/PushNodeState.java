@@ -3,14 +3,13 @@ package io.memberlist.internal.wire;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One record of a push/pull.
+ * One node's record in a push/pull.
  *
- * @param name of the node
- * @param address as announced; received bytes may have any length
- * @param meta null if absent
- * @param incarnation u32
- * @param state 0..3 are those of {@code NodeState}; any other value is ignored in a merge
- * @param versions version vector as received, usually 6 bytes
+ * @param address the announced address; a received one may have any length
+ * @param meta the metadata, or null if absent
+ * @param incarnation the node's incarnation, unsigned
+ * @param state the ordinal of a {@code NodeState}; a merge ignores records with any other value
+ * @param versions the version vector as received, usually 6 bytes
  */
 public record PushNodeState(
     String name,
@@ -30,7 +29,6 @@ public record PushNodeState(
           "int State",
           "bytes Vsn");
 
-  /** What was read. */
   public PushNodeState(FieldValues values) {
     this(
         values.text(0),

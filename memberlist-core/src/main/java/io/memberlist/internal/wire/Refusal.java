@@ -3,8 +3,8 @@ package io.memberlist.internal.wire;
 import io.memberlist.internal.wire.MalformedMessageException.Reason;
 
 /**
- * Every way in which input can be refused by the codec, finer than what is counted: the classes of
- * the golden vectors, which the command line's {@code decode} prints, and a few of our own.
+ * Every cause for which the codec rejects input, in more detail than the metrics count. Most are
+ * error classes of the golden vectors. The command line's {@code decode} prints them.
  */
 public enum Refusal {
   EMPTY_MESSAGE("empty-message", Reason.DECODE),
@@ -33,7 +33,7 @@ public enum Refusal {
   FRAME_TOO_LARGE("frame-too-large", Reason.OVERSIZE),
   STREAM_TOO_LARGE("stream-too-large", Reason.OVERSIZE),
   END_OF_STREAM("end-of-stream", Reason.DECODE),
-  /** A compression wrapper on a stream that cannot be undone. */
+  /** A compressed stream message cannot be decompressed. */
   STREAM_REFUSED("stream-refused", Reason.DECODE),
   PUSH_PULL_MALFORMED("push-pull-malformed", Reason.DECODE),
   NODE_COUNT_REFUSED("node-count-refused", Reason.OVERSIZE),
@@ -49,12 +49,12 @@ public enum Refusal {
     this.reason = reason;
   }
 
-  /** As vectors and command line spell it. */
+  /** Returns the name that the golden vectors and the command line use. */
   public String id() {
     return id;
   }
 
-  /** What it is counted as. */
+  /** Returns the category for the metrics. */
   public Reason reason() {
     return reason;
   }

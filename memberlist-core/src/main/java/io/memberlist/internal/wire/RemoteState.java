@@ -4,10 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A whole push/pull message.
+ * A decoded push/pull message.
  *
- * @param join whether it is part of a join
- * @param nodes records in the order of the wire
- * @param userState null if there is none; never empty
+ * @param join whether the exchange is part of a join
+ * @param nodes the sender's records, in wire order
+ * @param userState the delegate's state, or null if there is none; never empty
  */
 public record RemoteState(boolean join, List<PushNodeState> nodes, byte @Nullable [] userState) {}

@@ -1,11 +1,11 @@
 package io.memberlist.internal.wire;
 
 /**
- * Somebody could not reach {@code node}.
+ * Reports that a member failed to probe a node.
  *
- * @param incarnation u32 the accusation refers to; older than the table's is ignored
- * @param node accused
- * @param from accuser; each one counts once
+ * @param incarnation the suspected incarnation, unsigned; one older than the table's is ignored
+ * @param node the suspect's name
+ * @param from the member that suspects it; each member confirms a suspicion at most once
  */
 public record Suspect(int incarnation, String node, String from) implements Message {
   static final BodySchema SCHEMA = BodySchema.of("u32 Incarnation", "text Node", "text From");

@@ -9,18 +9,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Tags as Serf puts them into metadata: the byte {@code ff}, then a msgpack map from text to text.
+ * Encodes tags in node metadata as Serf does: the byte {@code ff}, then a msgpack map of strings.
  */
 public final class TagCodec {
 
   private static final byte MAGIC = (byte) 0xff;
 
-  /** What metadata without the magic byte are the value of. */
+  /** Serf reads metadata without the magic byte as the value of this tag. */
   private static final String ROLE = "role";
 
   private TagCodec() {}
 
-  /** Metadata for the tags, ascending by the bytes of their names; empty for no tags. */
+  /** Encodes the tags, sorted by the bytes of their names. No tags yield empty metadata. */
   public static byte[] encode(Map<String, String> tags) {
     if (tags.isEmpty()) {
       return new byte[0];
@@ -33,7 +33,7 @@ public final class TagCodec {
     return out.toByteArray();
   }
 
-  /** Whether the metadata are a complete tag map. */
+  /** Returns whether the metadata is a valid tag map. */
   public static boolean isTagMap(byte[] meta) {
     if (!hasMagic(meta)) {
       return false;
@@ -47,10 +47,10 @@ public final class TagCodec {
   }
 
   /**
-   * The tags, ascending by name; metadata without the magic byte are the role, no metadata are no
-   * tags.
+   * Decodes the tags, sorted by name. Metadata without the magic byte becomes the tag {@code role},
+   * and empty metadata yields no tags.
    *
-   * @throws IllegalArgumentException if there is a magic byte but no tag map behind it
+   * @throws IllegalArgumentException if the magic byte is not followed by a tag map
    */
   public static SortedMap<String, String> decode(byte[] meta) {
     if (hasMagic(meta)) {

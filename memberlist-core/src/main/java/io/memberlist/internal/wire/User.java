@@ -1,8 +1,8 @@
 package io.memberlist.internal.wire;
 
 /**
- * An application message.
+ * A message from the application.
  *
- * @param payload without the type byte
+ * @param payload the application's bytes, without the type byte
  */
 public record User(byte[] payload) implements Message {}

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Arrays;
 
-/** UTF-8 without surprises: what cannot be represented is refused, never replaced. */
+/** Strict UTF-8 decoding, which refuses invalid bytes instead of replacing them. */
 public final class Utf8 {
 
   private static final char REPLACEMENT = '\ufffd';
@@ -24,7 +24,6 @@ public final class Utf8 {
     return text;
   }
 
-  /** Whether the bytes survive being a text. */
   public static boolean isValid(byte[] bytes) {
     return Arrays.equals(new String(bytes, UTF_8).getBytes(UTF_8), bytes);
   }

@@ -1,9 +1,10 @@
 /**
- * Messages as records and their msgpack bodies; nothing about packets, encryption or sockets.
+ * The protocol's messages as records, and their msgpack encoding. This package knows nothing of
+ * packets, encryption or sockets.
  *
- * <p>Start at {@link io.memberlist.internal.wire.Message}; {@code MessageReader} and {@code
- * MessageWriter} are the two directions, {@code Body} has the fields of each. The only package that
- * imports msgpack-core; may use the API package.
+ * <p>Start at {@link io.memberlist.internal.wire.Message}. {@code MessageReader} decodes, {@code
+ * MessageWriter} encodes, and {@code BodySchema} lists the fields of each type. Only this package
+ * imports msgpack-core. It may use the API package.
  */
 @NullMarked
 package io.memberlist.internal.wire;

@@ -2,7 +2,7 @@ package io.memberlist.simulator.check;
 
 import org.jspecify.annotations.Nullable;
 
-/** The address of an Alive or Suspect record never changes. */
+/** Checks that the address of an alive or suspect node never changes. */
 public final class AddressKept implements Invariant {
 
   @Override

@@ -5,12 +5,12 @@ import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Nothing grows beyond its reason: table, rumours, suspicions, timers. */
+/** Checks that a node leaks no records, queued broadcasts, suspicions or timers. */
 public final class Bounds implements Invariant {
 
   /**
-   * Probe tick, direct timeout, probe made up for, gossip, push/pull, rejoin, pruning, and one to
-   * spare.
+   * The timers that any node may have: probe interval, probe timeout, delayed probe, gossip,
+   * push/pull, rejoin, pruning, and one spare.
    */
   private static final int PERIODIC_TIMERS = 8;
 

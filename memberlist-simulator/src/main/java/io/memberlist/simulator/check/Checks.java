@@ -11,7 +11,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at each node after each of its steps; a violated invariant ends the run with a {@code
+ * Checks invariants after every step of every node. A violation ends the run with a {@code
  * SimulationFailure}.
  */
 public final class Checks implements StepObserver {
@@ -31,7 +31,7 @@ public final class Checks implements StepObserver {
     this.invariants = invariants;
   }
 
-  /** Watches a cluster that has not been started yet with all invariants there are. */
+  /** Checks all built-in invariants on a cluster that has not been started yet. */
   public static Checks watch(SimCluster cluster) {
     return watch(
         cluster,
@@ -45,14 +45,14 @@ public final class Checks implements StepObserver {
             new Bounds()));
   }
 
-  /** Watches a cluster that has not been started yet. */
+  /** Checks the given invariants on a cluster that has not been started yet. */
   public static Checks watch(SimCluster cluster, List<Invariant> invariants) {
     var checks = new Checks(cluster, new ArrayList<>(invariants));
     cluster.observe(checks);
     return checks;
   }
 
-  /** Number of steps looked at. */
+  /** Returns the number of steps checked so far. */
   public long steps() {
     return steps;
   }

@@ -11,10 +11,10 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Counts what a run has exercised; a campaign that met nothing has shown nothing. */
+/** Counts the situations that a run has exercised, because a run without any proves nothing. */
 public final class Coverage implements NodeObserver {
 
-  /** What may be exercised. */
+  /** A situation that a run can exercise. */
   public enum Met {
     SUSPICION,
     REFUTATION,
@@ -30,7 +30,7 @@ public final class Coverage implements NodeObserver {
   private final Map<Met, Long> counts = new EnumMap<>(Met.class);
   private final Map<String, String> addresses = new HashMap<>();
 
-  /** Counts one more. */
+  /** Counts one occurrence of a situation. */
   public void count(Met met) {
     add(met, 1);
   }
@@ -39,12 +39,12 @@ public final class Coverage implements NodeObserver {
     counts.merge(met, times, Long::sum);
   }
 
-  /** How often it was met. */
+  /** Returns how often a situation occurred. */
   public long of(Met met) {
     return counts.getOrDefault(met, 0L);
   }
 
-  /** Adds what another run has met. */
+  /** Adds the counts of another run. */
   public void addAll(Coverage other) {
     other.counts.forEach(this::add);
   }

@@ -8,8 +8,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Events alternate for each node (join, updates, leave), and whoever folds them has the member
- * list.
+ * Checks that the events about each node come in order (join, updates, leave), and that replaying
+ * them yields the member list.
  */
 public final class EventsTellTheTable implements Invariant {
 

@@ -3,8 +3,8 @@ package io.memberlist.simulator.check;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record's incarnation never falls unless the record was dropped in between or took another
- * address.
+ * Checks that a record's incarnation never decreases, unless the record was pruned in between or
+ * its address changed.
  */
 public final class IncarnationNeverFalls implements Invariant {
 

@@ -4,20 +4,25 @@ import io.memberlist.internal.core.MemberEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that must hold after every step of every node. May remember what it has seen; one
- * instance for one run.
+ * A condition that must hold after every step of every node. Implementations may keep state, so
+ * each run needs its own instance.
  */
 public interface Invariant {
 
   /**
-   * Looks at a node after a step.
+   * Checks a node after a step.
    *
-   * @param before the same node after its last step in the same life; null after the first
-   * @return what is wrong, null if nothing
+   * @param before the node after its previous step, or null if this is its first since it started
+   * @return a description of the violation, or null if there is none
    */
   @Nullable String check(@Nullable NodeSnapshot before, NodeSnapshot after);
 
-  /** An event for a node's application, before the check of the step it belongs to. */
+  /**
+   * Checks a membership event, before the check of the step that emitted it.
+   *
+   * @param life how many times the node has been started
+   * @return a description of the violation, or null if there is none
+   */
   default @Nullable String event(String node, int life, MemberEvent.Change event) {
     return null;
   }

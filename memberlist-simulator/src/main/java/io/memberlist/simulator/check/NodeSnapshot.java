@@ -6,17 +6,17 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What a node holds after a step.
+ * The state of a node after a step.
  *
- * @param name of the node
- * @param life which of its lives, 1 up
- * @param left whether it has left
- * @param reclaim {@code DeadNodeReclaimTime}
- * @param rows its table, by name
- * @param suspicions suspicions under way
- * @param queued rumours waiting
- * @param timers deadlines set
- * @param awaitedAcks sequence numbers waited for
+ * @param name the node's name
+ * @param life how many times the node has been started
+ * @param left whether the node has left
+ * @param reclaim the node's {@code deadNodeReclaimTime}
+ * @param rows the member table, by name
+ * @param suspicions the number of running suspicions
+ * @param queued the number of queued broadcasts
+ * @param timers the number of pending timers
+ * @param awaitedAcks the number of pings that await an ack
  */
 public record NodeSnapshot(
     String name,
@@ -29,12 +29,11 @@ public record NodeSnapshot(
     int timers,
     int awaitedAcks) {
 
-  /** A running node as it is now. */
   static NodeSnapshot of(SimNode node) {
     return withRows(node, rows(node));
   }
 
-  /** As {@link #of}, with a table that is known not to have changed. */
+  /** Takes a snapshot that reuses the rows of an unchanged table. */
   static NodeSnapshot withRows(SimNode node, Map<String, Row> rows) {
     var state = node.state();
     return new NodeSnapshot(

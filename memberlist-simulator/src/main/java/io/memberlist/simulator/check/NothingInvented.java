@@ -11,9 +11,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whoever is Alive somewhere has announced itself with that incarnation, address, metadata and
- * versions; within one life an incarnation means one announcement only. Holds only where packets
- * cannot be altered unnoticed.
+ * Checks that every alive record matches an announcement of that node in incarnation, address,
+ * metadata and versions, and that a node never reuses an incarnation for different data until it
+ * restarts. This holds only if corrupted packets are detected.
  */
 public final class NothingInvented implements Invariant {
 

@@ -4,8 +4,8 @@ import io.memberlist.NodeState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Dead or Left become Alive only by a newer incarnation, or at another address if that may take
- * over the name.
+ * Checks that a dead or left node becomes alive only with a newer incarnation, or at another
+ * address that may reclaim its name.
  */
 public final class RevivalNeedsReason implements Invariant {
 

@@ -4,10 +4,10 @@ import io.memberlist.NodeState;
 import io.memberlist.internal.table.NodeInfo;
 
 /**
- * One record of a node's table.
+ * One record of a node's member table.
  *
- * @param info what was announced
- * @param incarnation u32
+ * @param info the announced name, address, metadata and versions
+ * @param incarnation the incarnation, unsigned
  */
 public record Row(NodeInfo info, NodeState state, int incarnation) {
 
@@ -15,7 +15,7 @@ public record Row(NodeInfo info, NodeState state, int incarnation) {
     return !state.deadOrLeft();
   }
 
-  /** Compares two incarnations, as u32. */
+  /** Compares two incarnations as unsigned numbers. */
   static boolean isNewer(int incarnation, int than) {
     return Integer.compareUnsigned(incarnation, than) > 0;
   }

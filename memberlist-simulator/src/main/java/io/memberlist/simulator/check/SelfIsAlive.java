@@ -3,7 +3,9 @@ package io.memberlist.simulator.check;
 import io.memberlist.NodeState;
 import org.jspecify.annotations.Nullable;
 
-/** A node that has not left is Alive in its own table; its incarnation never falls. */
+/**
+ * Checks that a node sees itself as alive until it leaves, and never lowers its own incarnation.
+ */
 public final class SelfIsAlive implements Invariant {
 
   @Override

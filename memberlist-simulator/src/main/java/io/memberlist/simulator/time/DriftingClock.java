@@ -1,6 +1,6 @@
 package io.memberlist.simulator.time;
 
-/** A node's own monotonic clock: starts anywhere and goes too fast or too slow. */
+/** A node's monotonic clock, which has an arbitrary origin and may run fast or slow. */
 public final class DriftingClock {
 
   private static final long BILLION = 1_000_000_000;
@@ -10,11 +10,11 @@ public final class DriftingClock {
   private final long partsPerBillion;
 
   /**
-   * A clock.
+   * Creates a clock.
    *
-   * @param globalStart when the readings begin
-   * @param localStart what it reads then; may be anything, also close to overflow
-   * @param partsPerBillion how much faster than true time it goes; negative for slower
+   * @param globalStart the virtual time at which the clock starts
+   * @param localStart the clock's first reading, which may be close to overflow
+   * @param partsPerBillion how much faster than virtual time the clock runs; negative for slower
    */
   public DriftingClock(long globalStart, long localStart, long partsPerBillion) {
     if (Math.abs(partsPerBillion) > BILLION / 2) {
@@ -26,12 +26,12 @@ public final class DriftingClock {
     this.partsPerBillion = partsPerBillion;
   }
 
-  /** What it reads at a moment of true time. */
+  /** Returns the clock's reading at a virtual time. */
   public long local(long global) {
     return localStart + elapsed(global - globalStart);
   }
 
-  /** The first moment of true time at which it reads at least {@code local}. */
+  /** Returns the first virtual time at which the clock reads at least {@code local}. */
   public long global(long local) {
     long localElapsed = local - localStart;
     if (partsPerBillion == 0) {

@@ -4,9 +4,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Events by time, those of the same time in the order of their creation: a heap of four children
- * each. It holds numbers only, which are cheaper to move than references; the events stay where
- * they are until they are taken out.
+ * A priority queue of events, ordered by time and then by insertion.
+ *
+ * <p>The queue is a 4-ary heap of primitives, which are cheaper to move than references. An event
+ * stays in its slot until it is polled. Its key packs the insertion number above the slot index.
  */
 final class EventHeap {
 
@@ -18,7 +19,7 @@ final class EventHeap {
   private int[] freeSlots = new int[INITIAL_CAPACITY];
   private int freeCount;
 
-  /** Heap: when, and order of creation with the slot in the low bits. */
+  /** The heap consists of the parallel arrays {@code times} and {@code keys}. */
   private long[] times = new long[INITIAL_CAPACITY];
 
   private long[] keys = new long[INITIAL_CAPACITY];
@@ -53,7 +54,7 @@ final class EventHeap {
     return size;
   }
 
-  /** Time of the next event; {@code Long.MAX_VALUE} if there is none. */
+  /** Returns the time of the next event, or {@code Long.MAX_VALUE} if there is none. */
   long nextAt() {
     return size == 0 ? Long.MAX_VALUE : times[0];
   }

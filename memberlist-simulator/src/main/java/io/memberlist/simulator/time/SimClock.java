@@ -5,8 +5,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Virtual time of one run, in nanoseconds from 0, and everything that is going to happen. Time
- * moves only from event to event; events of the same moment happen in the order of their creation.
+ * The virtual clock of a run, in nanoseconds from 0, with its queue of scheduled events. Time jumps
+ * from one event to the next. Events with the same time fire in the order of their scheduling.
  */
 public final class SimClock {
 
@@ -15,32 +15,34 @@ public final class SimClock {
   private long steps;
   private @Nullable Throwable failure;
 
-  /** Nanoseconds since the start of the run. */
+  /** Returns the nanoseconds since the start of the run. */
   public long now() {
     return now;
   }
 
-  /** Number of events that have happened. */
+  /** Returns the number of events that have fired. */
   public long steps() {
     return steps;
   }
 
-  /** Number of events to come. */
+  /** Returns the number of scheduled events. */
   public int pending() {
     return events.size();
   }
 
-  /** Lets the event happen at that time; at once, but not inside this call, if that is past. */
+  /**
+   * Schedules an event. If the time has passed, the event is due now, but never fires in this call.
+   */
   public void at(long nanos, SimEvent event) {
     events.add(event, Math.max(nanos, now));
   }
 
-  /** As {@link #at(long, SimEvent)}. */
+  /** Schedules an action, like {@link #at(long, SimEvent)}. */
   public void at(long nanos, Runnable action) {
     at(nanos, new Call(action));
   }
 
-  /** As {@link #at(long, SimEvent)}, counted from now. */
+  /** Schedules an action after a delay. */
   public void after(Duration delay, Runnable action) {
     at(now + delay.toNanos(), action);
   }
@@ -58,7 +60,7 @@ public final class SimClock {
     }
   }
 
-  /** Lets the next event happen; false if there is none. */
+  /** Fires the next event, and returns false if there is none. */
   public boolean step() {
     if (events.isEmpty()) {
       return false;
@@ -74,8 +76,8 @@ public final class SimClock {
   }
 
   /**
-   * Ends the run: the event that is under way throws this, even if somebody on the way catches
-   * everything, as futures do.
+   * Fails the run. The clock throws the cause after the current event, so that code that catches
+   * everything, such as a future, cannot swallow it.
    */
   public void fail(Throwable cause) {
     if (failure == null) {
@@ -90,12 +92,12 @@ public final class SimClock {
     throw cause instanceof RuntimeException run ? run : new IllegalStateException(cause);
   }
 
-  /** Lets everything happen that belongs to the next moments, and moves on to their end. */
+  /** Advances the clock by a duration, firing the events on the way. */
   public void run(Duration time) {
     runUntil(now + time.toNanos());
   }
 
-  /** Lets everything happen until a moment, that moment included. */
+  /** Advances the clock to a time, firing the events up to and including it. */
   public void runUntil(long nanos) {
     while (events.nextAt() <= nanos) {
       step();
@@ -104,9 +106,9 @@ public final class SimClock {
   }
 
   /**
-   * Runs until a condition holds, which is tested after every event.
+   * Runs until a condition holds, testing it after every event.
    *
-   * @return whether it holds; if not, the limit has passed
+   * @return false if the limit passed first
    */
   public boolean runUntil(BooleanSupplier condition, Duration limit) {
     long end = now + limit.toNanos();

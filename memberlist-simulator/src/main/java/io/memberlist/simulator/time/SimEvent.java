@@ -1,14 +1,14 @@
 package io.memberlist.simulator.time;
 
-/** Something that happens at a moment of virtual time. Is in the queue of one clock, once. */
+/** An action at a virtual time. An event must not be scheduled again while it is pending. */
 public abstract class SimEvent {
 
   long at;
 
-  /** Called by the clock when the moment has come. */
+  /** Runs the action. The clock calls this method when the event is due. */
   protected abstract void fire();
 
-  /** Nanoseconds of virtual time since the start of the run. */
+  /** Returns the virtual time for which the event is scheduled. */
   protected final long at() {
     return at;
   }

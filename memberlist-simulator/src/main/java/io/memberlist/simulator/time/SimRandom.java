@@ -3,9 +3,9 @@ package io.memberlist.simulator.time;
 import java.util.random.RandomGenerator;
 
 /**
- * Chance from a seed: SplitMix64. Derives bounded numbers by itself, so that a seed means the same
- * on every version of Java. Each member and the network have streams of their own, so that a
- * further member does not change what the others draw.
+ * A SplitMix64 generator. It derives bounded values itself, so that a seed gives the same values on
+ * every Java version. Each node and the network have their own stream, so adding a node does not
+ * change the values that the others draw.
  */
 public final class SimRandom implements RandomGenerator {
 
@@ -14,7 +14,7 @@ public final class SimRandom implements RandomGenerator {
 
   private long state;
 
-  /** The stream of that number under a root seed. */
+  /** Creates the generator for one numbered stream of a seed. */
   public SimRandom(long seed, long stream) {
     state = mix(seed + GAMMA) + GAMMA * mix(stream ^ 0x5851f42d4c957f2dL);
   }
@@ -25,20 +25,20 @@ public final class SimRandom implements RandomGenerator {
     return mix(state);
   }
 
-  /** Scrambles all bits. */
+  /** Applies SplitMix64's mixing function. */
   public static long mix(long value) {
     long z = (value ^ (value >>> 30)) * 0xbf58476d1ce4e5b9L;
     z = (z ^ (z >>> 27)) * 0x94d049bb133111ebL;
     return z ^ (z >>> 31);
   }
 
-  /** Uniform in [0, bound). */
+  /** Returns a uniform value in [0, bound). */
   @Override
   public int nextInt(int bound) {
     return (int) nextLong(bound);
   }
 
-  /** Uniform in [0, bound), but for a bias below bound / 2^63. */
+  /** Returns a value in [0, bound), which is uniform except for a bias below bound / 2^63. */
   @Override
   public long nextLong(long bound) {
     if (bound <= 0) {
@@ -47,18 +47,18 @@ public final class SimRandom implements RandomGenerator {
     return (nextLong() >>> 1) % bound;
   }
 
-  /** Uniform in [0, 1). */
+  /** Returns a uniform value in [0, 1). */
   @Override
   public double nextDouble() {
     return (nextLong() >>> 11) * UNIT;
   }
 
-  /** Whether something of that probability happens; draws nothing for 0. */
+  /** Returns true with the given probability. A probability of 0 consumes no random value. */
   public boolean chance(double probability) {
     return probability > 0 && nextDouble() < probability;
   }
 
-  /** Uniform in [min, max]. */
+  /** Returns a uniform value in [min, max]. */
   public long between(long min, long max) {
     return max <= min ? min : min + nextLong(max - min + 1);
   }

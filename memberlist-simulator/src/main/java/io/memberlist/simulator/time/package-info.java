@@ -1,8 +1,8 @@
 /**
- * Virtual time: the clock with its queue of events, clocks of nodes that drift, and chance from a
- * seed.
+ * Virtual time: the clock with its event queue, the nodes' drifting clocks, and seeded randomness.
  *
- * <p>Start at {@link io.memberlist.simulator.time.SimClock}. Uses nothing else of the simulator.
+ * <p>Start at {@link io.memberlist.simulator.time.SimClock}. This package uses no other package of
+ * the simulator.
  */
 @NullMarked
 package io.memberlist.simulator.time;
