@@ -1,9 +1,11 @@
 package io.memberlist.internal.core;
 
+import io.memberlist.NodeState;
 import io.memberlist.broadcast.Broadcast;
 import io.memberlist.broadcast.NamedBroadcast;
 import io.memberlist.broadcast.TransmitLimitedQueue;
 import io.memberlist.internal.core.Output.SendResult;
+import io.memberlist.internal.table.MemberRecord;
 import io.memberlist.internal.wire.Message;
 import io.memberlist.internal.wire.MessageType;
 import io.memberlist.internal.wire.MessageWriter;
@@ -49,6 +51,7 @@ class Broadcasts {
 
   private final MessageWriter writer = new MessageWriter();
   private final TransmitLimitedQueue queue;
+  private final ProtocolContext context;
   private final Output output;
   private final Hooks hooks;
   private final int udpBufferSize;
@@ -57,6 +60,7 @@ class Broadcasts {
   private int goodbyeTransmits;
 
   Broadcasts(ProtocolContext context) {
+    this.context = context;
     output = context.output;
     hooks = context.hooks;
     var config = context.config;
@@ -126,6 +130,42 @@ class Broadcasts {
     }
     send(to, name, rumours, crc, Metric.MESSAGES_SENT_GOSSIP);
     return true;
+  }
+
+  /**
+   * Gossips to a member whose address a node of another cluster may have by now. One alive message
+   * would merge the two clusters, so only accusations go out at once, which a stranger ignores. The
+   * rest follows when the member has answered a ping that names it.
+   *
+   * @return false if there are no rumours
+   */
+  boolean gossipAfterNameCheck(NodeAddress to, String name, boolean crc, long now) {
+    var accusations = new ArrayList<byte[]>();
+    var withheld = new ArrayList<byte[]>();
+    for (var rumour : collect(budget(crc))) {
+      boolean accusation = rumour[0] == MessageType.SUSPECT || rumour[0] == MessageType.DEAD;
+      (accusation ? accusations : withheld).add(rumour);
+    }
+    if (!accusations.isEmpty()) {
+      send(to, name, accusations, crc, Metric.MESSAGES_SENT_GOSSIP);
+    }
+    if (!withheld.isEmpty()) {
+      int seqNo = context.acks.next();
+      context.acks.await(
+          seqNo,
+          now + context.config.probeTimeout().toNanos(),
+          (payload, received, then) -> send(to, name, withheld, crc, Metric.MESSAGES_SENT_GOSSIP));
+      bare(to, name, crc, context.ping(seqNo, name));
+    }
+    return !accusations.isEmpty() || !withheld.isEmpty();
+  }
+
+  /**
+   * Whether another node may have taken the member's address. Without {@code rejoin}, this node
+   * trusts every address, as Go's library does.
+   */
+  boolean needsNameCheck(@Nullable MemberRecord member) {
+    return member != null && member.state() != NodeState.ALIVE && context.config.rejoin().enabled();
   }
 
   /** Bytes for the parts of a compound. */

@@ -75,7 +75,10 @@ final class Gossip {
     // the seed has this node's state, and may still be deciding whether to accept it
     announce(
         context.localRecord.info().toAlive(context.localRecord.incarnation()),
-        member -> members > 2 && !member.info().address().sameEndpoint(seed.address()));
+        member ->
+            members > 2
+                && !broadcasts.needsNameCheck(member)
+                && !member.info().address().sameEndpoint(seed.address()));
   }
 
   /**
@@ -107,7 +110,11 @@ final class Gossip {
     long begin = context.hooks.nanos();
     for (var member : context.table.random(fanOut, candidate -> wanted(candidate, now))) {
       var info = member.info();
-      if (!broadcasts.gossip(info.address(), info.name(), info.readsCrc())) {
+      boolean sent =
+          broadcasts.needsNameCheck(member)
+              ? broadcasts.gossipAfterNameCheck(info.address(), info.name(), info.readsCrc(), now)
+              : broadcasts.gossip(info.address(), info.name(), info.readsCrc());
+      if (!sent) {
         break;
       }
       task.onSend();

@@ -147,7 +147,7 @@ public final class Protocol {
     if (message instanceof Ping ping) {
       nameConflict.pinged(ping, now);
       relay.answer(ping, source);
-      rejoin.pingedBy(ping.sourceNode(), now);
+      rejoin.pingedBy(ping, now);
     } else if (message instanceof Ack ack) {
       context.acks.ack(ack.seqNo(), ack.payload(), receivedNanos, now);
     } else if (message instanceof Nack nack) {
@@ -159,9 +159,11 @@ public final class Protocol {
     } else if (message instanceof Suspect suspect) {
       membership.suspect(suspect, now);
       refutation.accused(suspect.node(), suspect.incarnation(), source, now);
+      rejoin.accused(suspect.node(), source);
     } else if (message instanceof Dead dead) {
       membership.dead(dead, now);
       refutation.accused(dead.node(), dead.incarnation(), source, now);
+      rejoin.accused(dead.node(), source);
     } else {
       throw new IllegalArgumentException("user messages go to the application");
     }

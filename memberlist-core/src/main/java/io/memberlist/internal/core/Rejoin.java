@@ -5,6 +5,8 @@ import io.memberlist.internal.table.MemberRecord;
 import io.memberlist.internal.table.PeerAddress;
 import io.memberlist.internal.timing.Formulas;
 import io.memberlist.internal.timing.TimerQueue;
+import io.memberlist.internal.wire.NodeAddress;
+import io.memberlist.internal.wire.Ping;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -12,27 +14,31 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Tries seeds and lost members again, so that a partition of any length heals. */
+/**
+ * Decides when seeds and lost members are contacted again, so that a partition of any length heals.
+ * The address of a lost member may belong to another cluster by now, so no state goes there before
+ * the member's name has been heard from it.
+ */
 final class Rejoin {
 
   private static final double JITTER = 0.1;
 
-  /** How many lost members are pinged at a time. */
-  private static final int MOST_CALLED = 128;
+  /** The most lost members that one sweep pings. */
+  private static final int MAX_PINGS_PER_SWEEP = 128;
 
   /** When one lost member returns, the others are pinged twice, in case a packet is dropped. */
-  private static final int CALLS = 2;
+  private static final int SWEEPS = 2;
 
-  /** Part of the interval from one call to the next; gossip has the news everywhere by then. */
-  private static final double CALL_AFTER = 0.2;
+  /** The delay before a sweep, as a fraction of the interval. Gossip has settled by then. */
+  private static final double SWEEP_DELAY = 0.2;
 
   /**
    * A member that failed.
    *
-   * @param node as it was last known
-   * @param asked whether it has been asked for its state since
+   * @param node the member as it was last known
+   * @param contacted whether a ping from it has led to a push/pull since it failed
    */
-  private record Lost(PeerAddress peer, Node node, long since, boolean asked) {}
+  private record Lost(PeerAddress peer, Node node, long since, boolean contacted) {}
 
   private final ProtocolContext context;
   private final Broadcasts broadcasts;
@@ -41,16 +47,17 @@ final class Rejoin {
   private final long intervalNanos;
   private final Map<String, Lost> lost = new LinkedHashMap<>();
 
-  /** Twice the members there were at most: a small side of a partition has to know all others. */
-  private int mostRemembered = 64;
+  /** Grows to twice the peak member count: the small side of a partition must know all others. */
+  private int maxLost = 64;
 
-  private int callsLeft;
-  private int calls;
-  private int lastAnswered;
+  private int sweepsLeft;
+  private int sweeps;
+  private int lastAckedSweep;
   private TimerQueue.@Nullable Timer timer;
   private long streamId;
-  private boolean resting;
-  private long restingSince;
+  private boolean idle;
+  private long idleSince;
+  private boolean joiningAccuser;
 
   Rejoin(ProtocolContext context, Broadcasts broadcasts, PushPullScheduler pushPulls) {
     this.context = context;
@@ -60,7 +67,7 @@ final class Rejoin {
     intervalNanos = context.config.rejoin().interval().toNanos();
   }
 
-  /** Nodes that start together have their rounds at different times. */
+  /** Schedules the first round at random, so that nodes that start together are not in step. */
   void start(long now) {
     if (enabled) {
       long offset = Formulas.randomOffset(context.random, intervalNanos);
@@ -71,19 +78,20 @@ final class Rejoin {
   /** Starts over after an error, which may have struck before the next step was scheduled. */
   void restart(long now) {
     context.acks.abandonStream(streamId);
-    callsLeft = 0;
-    if (timer != null && !resting) {
+    sweepsLeft = 0;
+    joiningAccuser = false;
+    if (timer != null && !idle) {
       context.timers.cancel(timer);
       start(now);
     }
   }
 
-  /** Resumes the rounds once there is somebody to look for. */
+  /** Resumes the rounds once there is a seed or a lost member to look for. */
   void arm(long now) {
-    if (resting && hasWork()) {
+    if (idle && hasWork()) {
       timer =
-          context.timers.schedule(Formulas.nextTick(restingSince, intervalNanos, now), this::round);
-      resting = false;
+          context.timers.schedule(Formulas.nextTick(idleSince, intervalNanos, now), this::round);
+      idle = false;
     }
   }
 
@@ -91,12 +99,12 @@ final class Rejoin {
     return !context.left && (!lost.isEmpty() || context.hooks.mayHaveSeeds());
   }
 
-  private long interval() {
+  private long jitteredInterval() {
     double factor = 1 - JITTER + 2 * JITTER * context.random.nextDouble();
     return (long) (intervalNanos * factor);
   }
 
-  /** Remembers a member beyond pruning. */
+  /** Remembers a failed member for longer than the member table does. */
   void died(MemberRecord record, long now) {
     if (!enabled) {
       return;
@@ -105,46 +113,69 @@ final class Rejoin {
     lost.put(
         record.name(), new Lost(record.peer(), record.toNode(context.hooks::instant), now, false));
     context.table.markChanged();
-    mostRemembered = Math.max(mostRemembered, 2 * context.table.numMembers());
-    for (Iterator<String> oldest = lost.keySet().iterator(); lost.size() > mostRemembered; ) {
+    maxLost = Math.max(maxLost, 2 * context.table.numMembers());
+    for (Iterator<String> oldest = lost.keySet().iterator(); lost.size() > maxLost; ) {
       oldest.next();
       oldest.remove();
     }
   }
 
-  /** It is alive again: perhaps a partition has ended, and more are back. */
+  /** A member is alive again. If it was lost, a partition may have ended, and more may be back. */
   void revived(String name, long now) {
     if (forget(name)) {
-      if (callsLeft == 0) {
-        scheduleCall(now);
+      if (sweepsLeft == 0) {
+        scheduleSweep(now);
       }
-      callsLeft = CALLS;
+      sweepsLeft = SWEEPS;
     }
   }
 
-  private void scheduleCall(long now) {
-    context.timers.schedule(now + (long) (CALL_AFTER * interval()), this::callLost);
+  private void scheduleSweep(long now) {
+    context.timers.schedule(now + (long) (SWEEP_DELAY * jitteredInterval()), this::sweep);
   }
 
   /**
-   * A member that gossip has given up pings: it is back, or was never away, and takes this node for
-   * alive. They hold a push/pull at once, but only once until it is lost anew, as perhaps nothing
-   * gets through to it.
+   * Starts a push/pull with a lost member that pings this node from its old address. That happens
+   * once for each failure, because the link may work in one direction only.
    */
-  void pingedBy(String name, long now) {
-    var entry = lost.get(name);
-    if (entry != null && !entry.asked && givenUp(entry, now) && !context.left) {
-      lost.put(name, new Lost(entry.peer, entry.node, entry.since, true));
+  void pingedBy(Ping ping, long now) {
+    var entry = lost.get(ping.sourceNode());
+    if (entry == null || entry.contacted || !beyondGossip(entry, now) || context.left) {
+      return;
+    }
+    var source = ping.source();
+    if (context.isLocal(ping.node())
+        && source != null
+        && source.sameEndpoint(entry.peer.address())) {
+      lost.put(ping.sourceNode(), new Lost(entry.peer, entry.node, entry.since, true));
       pushPulls.pushPull(entry.peer, (result, end) -> {});
     }
   }
 
+  /**
+   * Joins the sender of an accusation against this node, if this node knows nobody. It was then
+   * restarted before the others gave it up, so they have no reason to search for it.
+   */
+  void accused(String name, NodeAddress source) {
+    boolean knowsNobody = context.table.size() == 1 && lost.isEmpty();
+    if (enabled
+        && knowsNobody
+        && context.isLocal(name)
+        && !context.left
+        && !joiningAccuser
+        && context.hooks.addressAllowed(source)) {
+      joiningAccuser = true;
+      long id = context.acks.beginStream((result, end) -> joiningAccuser = false);
+      context.output.startRejoin(id, source, "");
+    }
+  }
+
   /** Whether the member has been dead for so long that it gets no more gossip. */
-  private boolean givenUp(Lost entry, long now) {
+  private boolean beyondGossip(Lost entry, long now) {
     return now - entry.since > context.config.gossipToTheDeadTime().toNanos();
   }
 
-  /** Stops looking for a lost member; false if it was not remembered. */
+  /** Stops looking for a lost member, and returns whether it was remembered. */
   boolean forget(String name) {
     boolean known = lost.remove(name) != null;
     if (known) {
@@ -153,16 +184,16 @@ final class Rejoin {
     return known;
   }
 
-  /** The lost members, the longest missing first; null if none are remembered here. */
+  /** Returns the lost members, the longest missing first, or null if rejoin is disabled. */
   @Nullable List<Node> missing() {
     return enabled ? lost.values().stream().map(Lost::node).toList() : null;
   }
 
   private void round(long now) {
-    long next = now + interval(); // however long the peers take
+    long next = now + jitteredInterval(); // The interval counts from the start of a round.
     if (!hasWork()) {
-      resting = true;
-      restingSince = now;
+      idle = true;
+      idleSince = now;
       return;
     }
     long forgetNanos = context.config.rejoin().forgetAfter().toNanos();
@@ -173,52 +204,52 @@ final class Rejoin {
         context.acks.beginStream(
             (result, end) ->
                 timer = context.timers.schedule(next - end > 0 ? next : end, this::round));
-    var sought = sought();
-    if (sought.isEmpty()
-        || context.random.nextDouble() * context.table.numMembers() >= sought.size()) {
+    var candidates = candidates();
+    if (candidates.isEmpty()
+        || context.random.nextDouble() * context.table.numMembers() >= candidates.size()) {
       context.output.startRejoin(streamId, null, "");
     } else {
-      var peer = sought.get(context.random.nextInt(sought.size())).peer;
+      var peer = candidates.get(context.random.nextInt(candidates.size())).peer;
       context.output.startRejoin(streamId, peer.address(), peer.name());
     }
   }
 
-  /** The lost, without those whose address another member has now, as of a replaced container. */
-  private List<Lost> sought() {
-    var sought = new ArrayList<>(lost.values());
-    sought.removeIf(
+  /** Returns the lost members whose address no other member has taken over. */
+  private List<Lost> candidates() {
+    var candidates = new ArrayList<>(lost.values());
+    candidates.removeIf(
         entry -> context.table.otherMemberAt(entry.peer.address(), entry.peer.name()) != null);
-    return sought;
+    return candidates;
   }
 
   /**
-   * Pings some of the lost. After a partition a rumour in every thousand misses somebody, who would
-   * go on taking a member for dead that all others have back.
+   * Pings lost members by name. After a partition one rumour in a thousand misses a node, which
+   * would go on taking a member for dead that all others have back.
    */
-  private void callLost(long now) {
-    callsLeft--;
-    if (callsLeft > 0) {
-      scheduleCall(now);
+  private void sweep(long now) {
+    sweepsLeft--;
+    if (sweepsLeft > 0) {
+      scheduleSweep(now);
     }
     if (context.left) {
       return;
     }
-    int call = ++calls;
+    int sweep = ++sweeps;
     long deadline = now + context.config.probeTimeout().toNanos();
-    var entries = sought();
-    for (int called = 0; called < MOST_CALLED && !entries.isEmpty(); called++) {
+    var entries = candidates();
+    for (int pinged = 0; pinged < MAX_PINGS_PER_SWEEP && !entries.isEmpty(); pinged++) {
       var peer = entries.remove(context.random.nextInt(entries.size())).peer;
       int seqNo = context.acks.next();
-      context.acks.await(seqNo, deadline, (ack, received, then) -> answered(call, peer, then));
+      context.acks.await(seqNo, deadline, (ack, received, then) -> acked(sweep, peer, then));
       broadcasts.bare(peer.address(), peer.name(), false, context.ping(seqNo, peer.name()));
     }
   }
 
-  /** One of those called knows all that this node has missed, so only the first is asked. */
-  private void answered(int call, PeerAddress peer, long now) {
+  /** The first member to answer a sweep knows all that this node has missed, so one is enough. */
+  private void acked(int sweep, PeerAddress peer, long now) {
     var entry = lost.get(peer.name());
-    if (lastAnswered < call && entry != null && givenUp(entry, now) && !context.left) {
-      lastAnswered = call;
+    if (lastAckedSweep < sweep && entry != null && beyondGossip(entry, now) && !context.left) {
+      lastAckedSweep = sweep;
       pushPulls.pushPull(entry.peer, (result, end) -> {});
     }
   }

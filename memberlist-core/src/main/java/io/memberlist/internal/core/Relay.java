@@ -125,7 +125,11 @@ final class Relay {
                 late -> reply(requester, request.sourceNode(), new Nack(request.seqNo())));
       }
       var ping = context.ping(seqNo, request.node());
-      if (broadcasts.send(target, request.node(), ping) != SendResult.SENT) {
+      var result =
+          broadcasts.needsNameCheck(context.table.find(request.node()))
+              ? broadcasts.bare(target, request.node(), false, ping)
+              : broadcasts.send(target, request.node(), ping);
+      if (result != SendResult.SENT) {
         log(Level.ERROR, "Could not ping " + target + " for " + requester);
       }
     }

@@ -7,6 +7,7 @@ import io.memberlist.SeedFailure;
 import io.memberlist.TransportException;
 import io.memberlist.internal.guard.Guard;
 import io.memberlist.internal.log.LogText;
+import io.memberlist.internal.net.FormerMember;
 import io.memberlist.transport.Address;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -28,13 +29,13 @@ final class JoinRun {
 
   private static final int PARALLEL = 10;
 
-  /** Resolves one entry; may wait. */
+  /** Resolves one seed, and may block. */
   @FunctionalInterface
   interface Resolution {
     List<Address> resolve(String seed) throws UnknownHostException;
   }
 
-  /** Holds a push/pull with one address; false if it was this node itself that answered. */
+  /** Runs a push/pull with one address. The result is whether another node has answered. */
   @FunctionalInterface
   interface Contact {
     CompletableFuture<Boolean> pushPull(Address to);
@@ -57,12 +58,12 @@ final class JoinRun {
     this.executor = executor;
   }
 
-  /** Adds an entry to resolve; before {@link #start}. */
+  /** Adds a seed to resolve. Must be called before {@link #start}. */
   void addSeed(String seed) {
     add(new Item(seed, null, seeds++));
   }
 
-  /** Adds an address to contact; before {@link #start}. */
+  /** Adds an address to contact. Must be called before {@link #start}. */
   void addAddress(Address address) {
     if (known.add(address)) {
       add(new Item(address.toString(), address, seeds++));
@@ -74,19 +75,19 @@ final class JoinRun {
     waiting.add(item);
   }
 
-  /** Begins; the future is completed when every address was contacted. */
+  /** Starts the run. The future completes when every address has been contacted. */
   CompletableFuture<@Nullable Void> start() {
     startWorkers();
     return done;
   }
 
-  /** The time is over: no further address is contacted, and what came until now is the result. */
+  /** Ends the run with the answers so far. No further address is contacted. */
   void timeOut() {
     abandon();
     done.complete(null);
   }
 
-  /** No further address is contacted; the future fails with the reason. */
+  /** Fails the run with the given reason. No further address is contacted. */
   void cancel(RuntimeException reason) {
     abandon();
     done.completeExceptionally(reason);
@@ -97,7 +98,7 @@ final class JoinRun {
     waiting.clear();
   }
 
-  /** As many threads as there is work for. */
+  /** Starts one worker for each waiting item, up to the limit. */
   private void startWorkers() {
     int more;
     synchronized (this) {
@@ -126,14 +127,14 @@ final class JoinRun {
         Guard.run(() -> waiting.forEach(item -> failed(item, why)), e -> {});
       }
     }
-    done.complete(null); // even if there is no memory to say why
+    done.complete(null); // The run ends even if there is no memory to record why.
   }
 
   private void work() {
-    Guard.repeat(this::workOnNext, e -> {}); // an item that is not finished counts as timed out
+    Guard.repeat(this::workOnNext, e -> {}); // An unfinished item counts as timed out.
   }
 
-  /** False if there is nothing left to do, or if the worker goes on when a peer has answered. */
+  /** Returns false if no item is left, or if this worker resumes once a peer has answered. */
   private boolean workOnNext() {
     Item item;
     synchronized (this) {
@@ -150,26 +151,25 @@ final class JoinRun {
     }
     var contacted =
         Async.call(() -> contact.pushPull(address))
-            .handle(
+            .whenComplete(
                 (other, e) -> {
                   if (e == null) {
                     finish(item, null, other);
                   } else {
                     failed(item, Async.unwrap(e));
                   }
-                  return true;
                 });
     if (contacted.isDone()) {
       return true;
     }
-    contacted.thenRun(this::work);
+    contacted.whenComplete((other, e) -> work());
     return false;
   }
 
   private void resolve(Item item) {
     List<Address> addresses;
     try {
-      addresses = resolution.resolve(item.seed);
+      addresses = resolution.resolve(item.entry);
     } catch (UnknownHostException e) {
       var nowhere = new Address(InetSocketAddress.createUnresolved(item.seed, 0), null);
       var text = "unknown host in seed \"" + item.seed + "\"";
@@ -189,12 +189,12 @@ final class JoinRun {
 
   private synchronized void replace(Item seed, List<Address> addresses) {
     if (cancelled) {
-      return; // the seed itself counts as timed out
+      return; // The seed itself counts as timed out.
     }
     items.remove(seed);
     for (var address : addresses) {
       if (known.add(address)) {
-        add(new Item(seed.seed, address, seed.order));
+        add(new Item(seed.entry, address, seed.order));
       }
     }
   }
@@ -220,7 +220,7 @@ final class JoinRun {
     item.other = other;
   }
 
-  /** What came of it until now; whatever is not finished counts as timed out. */
+  /** Returns the result so far, in which unfinished items count as timed out. */
   synchronized JoinResult result(Duration limit) {
     items.sort(Comparator.comparingInt(item -> item.order));
     int reached = 0;
@@ -241,15 +241,20 @@ final class JoinRun {
 
   /** A seed to resolve, or one of its addresses. */
   private static final class Item {
+    private final String entry;
+
+    /** The entry as the user knows it. */
     private final String seed;
+
     private final @Nullable Address address;
     private final int order;
     private boolean finished;
     private boolean other;
     private @Nullable SeedFailure failure;
 
-    private Item(String seed, @Nullable Address address, int order) {
-      this.seed = seed;
+    private Item(String entry, @Nullable Address address, int order) {
+      this.entry = entry;
+      this.seed = FormerMember.unmark(entry);
       this.address = address;
       this.order = order;
     }

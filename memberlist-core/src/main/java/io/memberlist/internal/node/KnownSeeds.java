@@ -1,5 +1,6 @@
 package io.memberlist.internal.node;
 
+import io.memberlist.internal.net.FormerMember;
 import io.memberlist.internal.net.Resolver;
 import io.memberlist.internal.net.SeedResolver;
 import io.memberlist.transport.Address;
@@ -13,38 +14,38 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The seeds of all joins so far, and the addresses that they mean. One without a port means the
- * node's own, as with the reference. If nobody else is there, people have most likely meant the
- * usual one, and from then on that comes first.
+ * Remembers the seeds of all joins so far, and resolves them. A seed without a port means this
+ * node's port, as in Go's library. If only the default port leads to a member, that is tried first
+ * from then on.
  */
 final class KnownSeeds {
 
-  private static final int USUAL_PORT = 7946;
+  private static final int DEFAULT_PORT = 7946;
 
-  /** Most seeds that are remembered. */
-  private static final int LIMIT = 1024;
+  /** Beyond this many seeds, the one that was named longest ago is forgotten. */
+  private static final int MAX_SEEDS = 1024;
 
-  private final SeedResolver own;
-  private final SeedResolver usual;
-  private volatile boolean usualFirst;
+  private final SeedResolver localPort;
+  private final SeedResolver defaultPort;
+  private volatile boolean defaultPortFirst;
 
   private final Set<String> seeds =
       Collections.newSetFromMap(
           new LinkedHashMap<>(16, 0.75f, true) {
             @Override
             protected boolean removeEldestEntry(Map.Entry<String, Boolean> eldest) {
-              return size() > LIMIT;
+              return size() > MAX_SEEDS;
             }
           });
 
   /**
-   * None yet.
+   * Creates an empty set of seeds.
    *
-   * @param port as configured; 0 for a free one, where nobody else is ever found
+   * @param port this node's port as configured; 0 for an ephemeral one, which no seed shares
    */
   KnownSeeds(Resolver names, int port) {
-    usual = new SeedResolver(names, USUAL_PORT);
-    own = port == 0 || port == USUAL_PORT ? usual : new SeedResolver(names, port);
+    defaultPort = new SeedResolver(names, DEFAULT_PORT);
+    localPort = port == 0 || port == DEFAULT_PORT ? defaultPort : new SeedResolver(names, port);
   }
 
   synchronized void add(Collection<String> more) {
@@ -59,32 +60,39 @@ final class KnownSeeds {
     return new ArrayList<>(seeds);
   }
 
-  /** What a transport takes. */
+  /** Returns the addresses of a seed. Blocks while names are looked up. */
   List<Address> resolve(String seed) throws UnknownHostException {
-    return resolve(seed, usualFirst);
+    return resolve(seed, defaultPortFirst);
   }
 
-  /** Those of the seeds that may mean another port than {@link #resolve} has taken. */
-  List<String> ambiguous(Collection<String> among) {
-    return own.equals(usual)
+  /** Returns the entries without a port, if there are two ports that they may mean. */
+  List<String> ambiguous(Collection<String> entries) {
+    return localPort.equals(defaultPort)
         ? List.of()
-        : among.stream().filter(SeedResolver::withoutPort).toList();
-  }
-
-  /** As {@link #resolve}, with the other port. */
-  List<Address> resolveOtherwise(String seed) throws UnknownHostException {
-    return resolve(seed, !usualFirst);
-  }
-
-  /** Somebody was found at the other port. */
-  void preferOther() {
-    usualFirst = !usualFirst;
-  }
-
-  private List<Address> resolve(String seed, boolean usually) throws UnknownHostException {
-    return (usually ? usual : own)
-        .resolve(seed).stream()
-            .map(target -> new Address(target.address(), target.nodeName()))
+        : entries.stream()
+            .filter(seed -> SeedResolver.withoutPort(FormerMember.unmark(seed)))
             .toList();
+  }
+
+  /** Resolves a seed at the port that {@link #resolve} does not use. */
+  List<Address> resolveAtOtherPort(String seed) throws UnknownHostException {
+    return resolve(seed, !defaultPortFirst);
+  }
+
+  /** Swaps the two ports, because a member was found at the other one. */
+  void preferOtherPort() {
+    defaultPortFirst = !defaultPortFirst;
+  }
+
+  private List<Address> resolve(String seed, boolean atDefaultPort) throws UnknownHostException {
+    var resolver = atDefaultPort ? defaultPort : localPort;
+    if (FormerMember.isMarked(seed)) {
+      return resolver.resolve(FormerMember.address(seed)).stream()
+          .map(target -> new Address(target.address(), FormerMember.name(seed)))
+          .toList();
+    }
+    return resolver.resolve(seed).stream()
+        .map(target -> new Address(target.address(), target.nodeName()))
+        .toList();
   }
 }

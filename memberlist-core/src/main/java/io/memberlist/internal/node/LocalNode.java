@@ -36,6 +36,8 @@ public final class LocalNode {
   final PacketSender sender;
   final KnownSeeds seeds;
   final Joiner joiner;
+  final NameCheck nameCheck;
+  final Rejoiner rejoiner;
   private final PacketReceiver receiver;
   private final StreamServer server;
   private final GuardedHooks hooks;
@@ -71,6 +73,8 @@ public final class LocalNode {
     receiver = new PacketReceiver(this);
     seeds = new KnownSeeds(runtime.resolver(), runtime.seedPort());
     joiner = new Joiner(this);
+    nameCheck = new NameCheck(this);
+    rejoiner = new Rejoiner(this);
     hooks = new GuardedHooks(this);
     operations = new Operations(this);
     var advertised = runtime.advertisedAddress();

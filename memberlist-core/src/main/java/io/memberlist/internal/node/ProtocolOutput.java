@@ -82,7 +82,7 @@ final class ProtocolOutput implements Output {
   @Override
   public void startRejoin(long streamId, @Nullable NodeAddress lost, String lostName) {
     var address = lost == null ? null : Addresses.target(lost, lostName);
-    start(streamId, () -> succeeding(localNode.joiner.rejoin(address)), e -> {});
+    start(streamId, () -> succeeding(localNode.rejoiner.rejoin(address)), e -> {});
   }
 
   @Override
@@ -208,6 +208,7 @@ final class ProtocolOutput implements Output {
         (protocol, now) -> {
           runtime.onEvent(event);
           localNode.callbacks.add(event);
+          localNode.rejoiner.onEvent(event);
         });
   }
 

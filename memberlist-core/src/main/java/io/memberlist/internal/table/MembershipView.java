@@ -175,9 +175,11 @@ public final class MembershipView {
         info.name(), info.address(), info.meta(), record.incarnation, state, versions);
   }
 
-  /** Returns whether an alive or suspect node has the address. */
-  public boolean hasMemberAt(NodeAddress address) {
+  /** Returns whether an alive member has the address. A suspect does not count. */
+  public boolean hasAliveMemberAt(NodeAddress address) {
     return records.stream()
-        .anyMatch(record -> record.isMember() && record.info.address().sameEndpoint(address));
+        .anyMatch(
+            record ->
+                record.state == NodeState.ALIVE && record.info.address().sameEndpoint(address));
   }
 }

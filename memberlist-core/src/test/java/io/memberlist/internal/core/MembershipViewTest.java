@@ -152,11 +152,11 @@ class MembershipViewTest {
     byte[] mapped = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, -1, -1, 10, 0, 0, 5};
     var view = node.membership.view();
 
-    assertThat(view.hasMemberAt(address("10.0.0.5", 7946))).isTrue();
-    assertThat(view.hasMemberAt(new NodeAddress(mapped, 7946))).isTrue();
-    assertThat(view.hasMemberAt(address("10.0.0.5", 7947))).isFalse();
-    assertThat(view.hasMemberAt(addressOf("dead"))).isFalse();
-    assertThat(view.hasMemberAt(addressOf("suspect"))).isTrue();
+    assertThat(view.hasAliveMemberAt(address("10.0.0.5", 7946))).isTrue();
+    assertThat(view.hasAliveMemberAt(new NodeAddress(mapped, 7946))).isTrue();
+    assertThat(view.hasAliveMemberAt(address("10.0.0.5", 7947))).isFalse();
+    assertThat(view.hasAliveMemberAt(addressOf("dead"))).isFalse();
+    assertThat(view.hasAliveMemberAt(addressOf("suspect"))).isFalse();
   }
 
   @Test
@@ -170,7 +170,7 @@ class MembershipViewTest {
     assertThat(view.details("a")).isEmpty();
     assertThat(view.numMembers() + view.allNodes().size() + view.othersAlive() + view.healthScore())
         .isZero();
-    assertThat(view.hasMemberAt(addressOf("a"))).isFalse();
+    assertThat(view.hasAliveMemberAt(addressOf("a"))).isFalse();
     assertThatThrownBy(view::local).isInstanceOf(IllegalStateException.class);
   }
 

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.memberlist.Node;
 import io.memberlist.internal.core.Output.StreamResult;
+import io.memberlist.internal.wire.Alive;
 import io.memberlist.internal.wire.Dead;
 import io.memberlist.internal.wire.Ping;
+import io.memberlist.internal.wire.Suspect;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -365,6 +367,52 @@ class RejoinTest {
     assertThat(node.output.pushPulls)
         .extracting(RecordingOutput.PushPull::peer, RecordingOutput.PushPull::peerName)
         .containsExactly(tuple(ProtocolFixture.addressOf("b"), "b"));
+  }
+
+  @Test
+  void theOldAddressIsNotAskedIfTheNameIsHeardFromElsewhereOrMeansAnotherNode() {
+    dies("b");
+    node.pass(SILENCE);
+
+    node.hears(new Ping(1, "me", ProtocolFixture.addressOf("c"), "b"));
+    node.hears(new Ping(2, "other", ProtocolFixture.addressOf("b"), "b"));
+
+    assertThat(node.output.pushPulls).isEmpty();
+  }
+
+  @Test
+  void aNodeThatKnowsNobodyJoinsItsAccuserOneAtATime() {
+    node.hearsFrom("b", new Suspect(1, "somebody", "b"));
+    assertThat(node.output.rejoins).isEmpty();
+
+    node.hearsFrom("b", new Suspect(1, "me", "b"));
+    node.hearsFrom("c", new Dead(2, "me", "c"));
+
+    assertThat(node.output.rejoins)
+        .extracting(RecordingOutput.Rejoin::lost)
+        .containsExactly(ProtocolFixture.addressOf("b"));
+  }
+
+  @Test
+  void aMemberOfAClusterDoesNotJoinItsAccuser() {
+    node.knowing("c").hearsFrom("b", new Suspect(1, "me", "b"));
+
+    assertThat(node.output.rejoins).isEmpty();
+  }
+
+  @Test
+  void aDeadMemberHearsOfOthersOnlyAfterItHasAnsweredToItsName() {
+    var gossiping =
+        ProtocolFixture.random(
+            c -> c.rejoin(rejoin -> rejoin.withEnabled(true)).probeInterval(Duration.ZERO));
+    gossiping.knowing("b").hears(new Dead(1, "b", "accuser")).passMillis(200);
+    assertThat(gossiping.sent(Dead.class)).isNotEmpty();
+    assertThat(gossiping.sent(Alive.class)).isEmpty();
+    assertThat(gossiping.sent(Ping.class)).extracting(Ping::node).containsExactly("b");
+
+    gossiping.acks(gossiping.sent(Ping.class).get(0));
+
+    assertThat(gossiping.sent(Alive.class)).extracting(Alive::node).containsExactly("me");
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.memberlist.EventDelegate;
 import io.memberlist.JoinResult;
 import io.memberlist.NoSeedReachableException;
+import io.memberlist.internal.net.FormerMember;
 import io.memberlist.metrics.Metric;
 import io.memberlist.transport.MockNetwork;
 import java.io.IOException;
@@ -103,6 +104,41 @@ class RejoinRoundsTest {
 
     assertThat(b.statistics().get(Metric.TCP_ACCEPT)).isGreaterThan(2);
     assertThat(rejoined).isNotDone();
+  }
+
+  @Test
+  void aSeedThatRestartsIsFoundWithoutWaitingForARound() {
+    var seed = nodes.start("seed");
+    var a =
+        nodes.start("a", c -> c.rejoin(r -> r.withEnabled(true).withInterval(Duration.ofDays(1))));
+    a.join(List.of(Nodes.address(seed)));
+    Nodes.members(seed, 2);
+    seed.leave(Nodes.PATIENCE);
+    Nodes.members(a, 1);
+    int port = seed.config().bindPort();
+    long accepted = seed.statistics().get(Metric.TCP_ACCEPT);
+    Nodes.eventually(() -> seed.statistics().get(Metric.TCP_ACCEPT) >= accepted + 2);
+    seed.shutdown();
+
+    var restarted = nodes.start("seed", c -> c.bindPort(port));
+
+    Nodes.members(restarted, 2);
+  }
+
+  @Test
+  void aFormerMemberMustAnswerToItsNameAndAStrangerIsLeftInPeace() {
+    var a = nodes.start("a");
+    var stranger = nodes.start("stranger");
+    var entry = "b/" + Nodes.address(stranger);
+
+    for (int attempt = 0; attempt < 10; attempt++) {
+      assertThatThrownBy(() -> a.join(List.of(FormerMember.mark(entry))))
+          .hasMessageContaining(entry + ": no answer to this name");
+    }
+
+    assertThat(stranger.statistics().get(Metric.TCP_ACCEPT)).isEqualTo(5);
+    assertThat(stranger.allNodes()).hasSize(1);
+    assertThat(a.join(List.of(FormerMember.mark(Nodes.seed(stranger)))).others()).isEqualTo(1);
   }
 
   private static int freePort() throws IOException {

@@ -50,9 +50,9 @@ class KnownSeedsTest {
     assertThat(seeds.ambiguous(List.of("a/10.0.0.1", "10.0.0.1:80", "::1", "srv+x", "")))
         .containsExactly("a/10.0.0.1", "::1");
     assertThat(text(seeds.resolve("10.0.0.1"))).isEqualTo("10.0.0.1:7950");
-    assertThat(text(seeds.resolveOtherwise("10.0.0.1"))).isEqualTo("10.0.0.1:7946");
+    assertThat(text(seeds.resolveAtOtherPort("10.0.0.1"))).isEqualTo("10.0.0.1:7946");
 
-    seeds.preferOther();
+    seeds.preferOtherPort();
 
     assertThat(text(seeds.resolve("10.0.0.1"))).isEqualTo("10.0.0.1:7946");
   }

@@ -41,7 +41,7 @@ class ConflictVoteTest {
       var question = ("?" + number + " " + node().name()).getBytes(UTF_8);
       for (var voter : cluster[0].nodes()) {
         // whose name is taken when it joins knows nobody but the one who has it
-        if (node().view().hasMemberAt(voter.address())
+        if (node().view().hasAliveMemberAt(voter.address())
             || Arrays.equals(voter.address().ip(), other.addressBytes())) {
           node().sendBestEffort(voter, question);
         }

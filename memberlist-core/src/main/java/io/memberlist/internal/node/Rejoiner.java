@@ -1,0 +1,193 @@
+package io.memberlist.internal.node;
+
+import io.memberlist.JoinResult;
+import io.memberlist.internal.core.MemberEvent;
+import io.memberlist.internal.log.LogEvent.Level;
+import io.memberlist.internal.log.LogText;
+import io.memberlist.internal.net.FormerMember;
+import io.memberlist.internal.table.PushPullChecks.StateComparison;
+import io.memberlist.transport.Address;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries out rejoin rounds: it resolves the seeds, and joins those that are not members. A seed is
+ * trusted to lead to the right cluster. A former member has to answer to its name first.
+ */
+final class Rejoiner {
+
+  /** The addresses that a regular round contacts, besides a lost member's. */
+  private static final int ADDRESSES_PER_ROUND = 3;
+
+  private static final Duration RESOLVE_TIMEOUT = Duration.ofSeconds(5);
+
+  /** This is only a backstop, because dialling, sending and reading have their own time-outs. */
+  private static final Duration ROUND_TIMEOUT = Duration.ofMinutes(5);
+
+  /**
+   * What a look at the seeds has found.
+   *
+   * @param addresses those that are neither this node's nor an alive member's, in random order
+   * @param formerMembers those of the addresses that no configured seed stands for
+   * @param allResolved whether there were seeds, and each had an address
+   */
+  record MissingSeeds(List<Address> addresses, Set<Address> formerMembers, boolean allResolved) {}
+
+  private final LocalNode localNode;
+  private final NodeRuntime runtime;
+  private final SeedSearch seedSearch;
+
+  Rejoiner(LocalNode localNode) {
+    this.localNode = localNode;
+    runtime = localNode.runtime;
+    seedSearch = new SeedSearch(localNode, this);
+  }
+
+  /** Follows the membership. Called on the protocol thread, so it must not block. */
+  void onEvent(MemberEvent event) {
+    if (!(event instanceof MemberEvent.Change change)) {
+      return;
+    }
+    var node = change.node();
+    switch (change.kind()) {
+      case JOIN, RECOVER -> {
+        localNode.nameCheck.reset(new Address(node.address(), node.name()));
+        seedSearch.onAlive(node);
+      }
+      case SUSPECT, LEAVE -> seedSearch.onDeparture(node);
+      default -> {}
+    }
+  }
+
+  /** Runs a regular round, with a lost member if one is given. Blocks while seeds are resolved. */
+  CompletableFuture<?> rejoin(@Nullable Address lost) {
+    var missing = findMissing(seeds(), ADDRESSES_PER_ROUND);
+    var addresses = new LinkedHashSet<>(missing.addresses);
+    var unverified = new HashSet<>(missing.formerMembers);
+    if (lost != null && isMissing(lost) && addresses.add(lost)) {
+      unverified.add(lost);
+    }
+    return joinAll(
+        addresses,
+        to ->
+            unverified.contains(to)
+                ? localNode.nameCheck.verify(to).thenCompose(ack -> localNode.client.join(to))
+                : localNode.client.join(to));
+  }
+
+  /**
+   * Joins the addresses in parallel. An address may lead to a known member, as a load balancer's
+   * does, so the application hears of the round only if either side has learned of new members.
+   */
+  CompletableFuture<?> joinAll(
+      Collection<Address> addresses, Function<Address, CompletableFuture<StateComparison>> join) {
+    if (addresses.isEmpty()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    var membersDiffered = new AtomicBoolean();
+    JoinRun.Contact contact =
+        to ->
+            join.apply(to)
+                .thenApply(
+                    outcome -> {
+                      membersDiffered.compareAndSet(false, outcome.membersDiffer());
+                      return outcome.knowsOthers();
+                    });
+    var run = new JoinRun(localNode.seeds::resolve, contact, runtime);
+    addresses.forEach(run::addAddress);
+    return localNode
+        .joiner
+        .run(run, ROUND_TIMEOUT.toNanos(), ROUND_TIMEOUT, new CompletableFuture<>())
+        .thenAccept(result -> report(result, addresses.size(), membersDiffered.get()));
+  }
+
+  private void report(JoinResult result, int addresses, boolean membersDiffered) {
+    for (var failure : result.failures()) {
+      log(Level.DEBUG, "Rejoin did not reach " + failure.seed() + ": " + failure.reason());
+    }
+    if (membersDiffered) {
+      log(Level.INFO, "Rejoin reached " + result.reached() + " of " + addresses + " addresses");
+      runtime.onRejoin(result);
+      localNode.callbacks.addRejoin(result);
+    }
+  }
+
+  /** Returns the seeds of all joins so far and those that the application supplies. May block. */
+  Set<String> seeds() {
+    var all = new LinkedHashSet<>(localNode.seeds.all());
+    var supplier = localNode.config().rejoinSeeds();
+    if (supplier != null) {
+      try {
+        all.addAll(supplier.get());
+      } catch (Throwable e) {
+        log(Level.WARN, "The source of rejoin seeds failed: " + e);
+      }
+    }
+    return all;
+  }
+
+  /**
+   * Resolves seeds in random order until enough addresses are found, for a limited time. The work
+   * of a round must not grow with the number of seeds or with the slowness of name servers.
+   */
+  MissingSeeds findMissing(Collection<String> seeds, int maxAddresses) {
+    long deadline = runtime.nanoTime() + RESOLVE_TIMEOUT.toNanos();
+    var found = new LinkedHashSet<Address>();
+    var configured = new HashSet<Address>();
+    int resolved = 0;
+    for (var seed : shuffled(seeds)) {
+      if (found.size() >= maxAddresses || runtime.nanoTime() - deadline > 0) {
+        break;
+      }
+      var addresses = resolve(seed);
+      resolved += addresses.isEmpty() ? 0 : 1;
+      var missing = shuffled(addresses.stream().filter(this::isMissing).toList());
+      found.addAll(missing);
+      if (!FormerMember.isMarked(seed)) {
+        configured.addAll(missing);
+      }
+    }
+    var addresses = found.stream().limit(maxAddresses).toList();
+    found.removeAll(configured);
+    return new MissingSeeds(addresses, found, resolved > 0 && resolved == seeds.size());
+  }
+
+  private boolean isMissing(Address address) {
+    return !localNode.isLocalAddress(address)
+        && !localNode.runner.view().hasAliveMemberAt(Addresses.of(address.socketAddress()));
+  }
+
+  private List<Address> resolve(String seed) {
+    try {
+      return localNode.seeds.resolve(seed);
+    } catch (UnknownHostException | IllegalArgumentException e) {
+      log(
+          Level.DEBUG,
+          "Seed " + FormerMember.unmark(seed) + " cannot be resolved: " + LogText.of(e));
+      return List.of();
+    }
+  }
+
+  private <T> List<T> shuffled(Collection<T> items) {
+    var shuffled = new ArrayList<>(items);
+    for (int left = shuffled.size(); left > 1; left--) {
+      Collections.swap(shuffled, left - 1, runtime.random().nextInt(left));
+    }
+    return shuffled;
+  }
+
+  private void log(Level level, String text) {
+    runtime.logs().pushPull().log(level, text);
+  }
+}

@@ -1,0 +1,195 @@
+package io.memberlist.internal.node;
+
+import io.memberlist.Node;
+import io.memberlist.NodeState;
+import io.memberlist.TransportException;
+import io.memberlist.internal.log.LogEvent.Level;
+import io.memberlist.internal.net.FormerMember;
+import io.memberlist.internal.table.PushPullChecks.StateComparison;
+import io.memberlist.transport.Address;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
+
+/**
+ * Looks for missing seeds every second, for two minutes after a member has departed, that is, left,
+ * failed or come under suspicion. A seed that is restarted often knows no address but its own, so
+ * it cannot find the cluster by itself.
+ *
+ * <p>Any departure starts the search, because a seed's host name may already have stopped resolving
+ * to the member. The search ends at once if all seeds turn out to be alive members.
+ */
+final class SeedSearch {
+
+  private static final long PERIOD_NANOS = Duration.ofSeconds(1).toNanos();
+
+  /** A seed that returns at the very end of the two minutes still gets a round. */
+  private static final long DURATION_NANOS = Duration.ofMinutes(2).toNanos() + 2 * PERIOD_NANOS;
+
+  /** Rounds do not wait for each other, so this time-out limits how many overlap. */
+  private static final long PING_TIMEOUT_NANOS = 2 * PERIOD_NANOS;
+
+  private static final int ADDRESSES_PER_ROUND = 10;
+
+  /** The members with the lowest names search in every round. */
+  private static final int FIXED_SEARCHERS = 2;
+
+  /** So many others search on average, since the fixed ones may have other seeds or be Go nodes. */
+  private static final int RANDOM_SEARCHERS = 2;
+
+  /** The result of a round's visit to an address that needs no push/pull. */
+  private static final StateComparison UNCHANGED = new StateComparison(true, false);
+
+  private record Departure(InetSocketAddress address, long nanos) {}
+
+  private final LocalNode localNode;
+  private final NodeRuntime runtime;
+  private final Rejoiner rejoiner;
+
+  /** The members that have departed within the search's duration, by name. */
+  private final Map<String, Departure> departures = new HashMap<>();
+
+  /**
+   * The addresses that lead to a known member or to a node that refuses this one, as a load
+   * balancer's may. They are only pinged, until a missed ack shows that the node there has stopped.
+   */
+  private final Set<Address> settled = ConcurrentHashMap.newKeySet();
+
+  private boolean scheduled;
+  private boolean resolving;
+
+  SeedSearch(LocalNode localNode, Rejoiner rejoiner) {
+    this.localNode = localNode;
+    this.rejoiner = rejoiner;
+    runtime = localNode.runtime;
+  }
+
+  synchronized void onDeparture(Node node) {
+    var config = localNode.config();
+    boolean mayHaveSeeds = !localNode.seeds.isEmpty() || config.rejoinSeeds() != null;
+    if (!config.rejoin().enabled() || !mayHaveSeeds || node.name().equals(config.name())) {
+      return;
+    }
+    departures.put(node.name(), new Departure(node.address(), runtime.nanoTime()));
+    if (!scheduled) {
+      scheduleTick();
+    }
+  }
+
+  synchronized void onAlive(Node node) {
+    departures.remove(node.name());
+  }
+
+  private void scheduleTick() {
+    runtime.scheduleAt(runtime.nanoTime() + PERIOD_NANOS, this::tick);
+    scheduled = true;
+  }
+
+  private synchronized void tick() {
+    scheduled = false;
+    long now = runtime.nanoTime();
+    departures.values().removeIf(departure -> now - departure.nanos > DURATION_NANOS);
+    if (departures.isEmpty()) {
+      settled.clear();
+      return;
+    }
+    scheduleTick();
+    if (resolving || !isSearcher()) {
+      return;
+    }
+    resolving = true;
+    try {
+      runtime.execute(this::round);
+    } catch (RejectedExecutionException | OutOfMemoryError e) {
+      resolving = false;
+      runtime.logs().pushPull().log(Level.DEBUG, "No thread to search for seeds: " + e);
+    }
+  }
+
+  private boolean isSearcher() {
+    var view = localNode.runner.view();
+    var local = view.node(localNode.config().name()).orElse(null);
+    if (local == null || local.state() != NodeState.ALIVE) {
+      return false;
+    }
+    long ahead =
+        view.members().stream()
+            .filter(member -> member.state() == NodeState.ALIVE)
+            .filter(member -> member.name().compareTo(local.name()) < 0)
+            .limit(FIXED_SEARCHERS)
+            .count();
+    return ahead < FIXED_SEARCHERS
+        || runtime.random().nextInt(view.numMembers() - FIXED_SEARCHERS) < RANDOM_SEARCHERS;
+  }
+
+  private void round() {
+    long start = runtime.nanoTime();
+    Rejoiner.MissingSeeds missing;
+    try {
+      var seeds = rejoiner.seeds();
+      seeds.removeIf(FormerMember::isMarked);
+      missing = rejoiner.findMissing(seeds, ADDRESSES_PER_ROUND);
+    } finally {
+      endResolving();
+    }
+    boolean alone = localNode.runner.view().numMembers() == 1;
+    if (missing.allResolved() && missing.addresses().isEmpty() && !alone) {
+      forgetDeparturesBefore(start);
+    }
+    var unused = rejoiner.joinAll(missing.addresses(), this::visit);
+  }
+
+  private synchronized void endResolving() {
+    resolving = false;
+  }
+
+  private synchronized void forgetDeparturesBefore(long nanos) {
+    departures.values().removeIf(departure -> departure.nanos - nanos < 0);
+  }
+
+  /** Pings first, so that no state piles up at a seed that is paused. */
+  private CompletableFuture<StateComparison> visit(Address seed) {
+    return localNode
+        .nameCheck
+        .pingAnyNode(seed, PING_TIMEOUT_NANOS)
+        .whenComplete(
+            (ack, failure) -> {
+              if (failure != null) {
+                settled.remove(seed);
+              }
+            })
+        .thenCompose(
+            ack ->
+                settled.contains(seed) && !hasDeparted(seed)
+                    ? CompletableFuture.completedFuture(UNCHANGED)
+                    : join(seed));
+  }
+
+  private CompletableFuture<StateComparison> join(Address seed) {
+    return localNode
+        .client
+        .join(seed)
+        .whenComplete(
+            (outcome, failure) -> {
+              if (failure == null ? !outcome.membersDiffer() : isRefusal(Async.unwrap(failure))) {
+                settled.add(seed);
+              }
+            });
+  }
+
+  private static boolean isRefusal(Throwable e) {
+    return e instanceof StreamFailedException failure
+        && !(failure.typed() instanceof TransportException);
+  }
+
+  /** A member that has left still answers, and it may restart between two pings. */
+  private synchronized boolean hasDeparted(Address address) {
+    return departures.values().stream()
+        .anyMatch(departure -> departure.address.equals(address.socketAddress()));
+  }
+}

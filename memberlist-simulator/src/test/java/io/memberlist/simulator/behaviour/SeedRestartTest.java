@@ -1,0 +1,158 @@
+package io.memberlist.simulator.behaviour;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.memberlist.NodeState;
+import io.memberlist.internal.wire.NodeAddress;
+import io.memberlist.simulator.SimCluster;
+import io.memberlist.simulator.network.NetworkObserver;
+import io.memberlist.simulator.network.StreamFailure;
+import io.memberlist.simulator.node.SimNode;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The only seed is restarted, and knows no address but its own. */
+class SeedRestartTest {
+
+  private static final String HOST = "seed.example";
+  private static final Duration FOUND = ofSeconds(2);
+
+  enum Ending {
+    LEAVE,
+    KILL,
+    POWER_OFF
+  }
+
+  private static SimCluster cluster(long seed, int size) {
+    var cluster =
+        SimCluster.of(seed)
+            .nodes(size)
+            .improved()
+            .config(config -> config.deadNodeReclaimTime(ofSeconds(10)))
+            .started();
+    cluster.world().names().put(HOST, List.of(cluster.node(0).address()));
+    cluster.nodes().forEach(node -> node.join(List.of(HOST), ofSeconds(10)));
+    cluster.awaitConverged(ofMinutes(1));
+    cluster.run(ofSeconds(10));
+    return cluster;
+  }
+
+  private static SimNode end(SimCluster cluster, Ending ending) {
+    var seed = cluster.node(0);
+    if (ending == Ending.LEAVE) {
+      seed.leave();
+      cluster.run(ofSeconds(1));
+    }
+    if (ending == Ending.POWER_OFF) {
+      seed.powerOff();
+    } else {
+      seed.kill();
+    }
+    return seed;
+  }
+
+  private static void assertFound(SimCluster cluster, SimNode seed) {
+    cluster.runUntil(() -> seed.state().members() == cluster.running().size(), FOUND);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2, LEAVE, 0", "2, LEAVE, 118", "2, KILL, 3", "2, KILL, 119", "2, POWER_OFF, 3",
+    "2, POWER_OFF, 60", "12, LEAVE, 5", "12, KILL, 40", "12, POWER_OFF, 3", "12, POWER_OFF, 119"
+  })
+  void aSeedThatReturnsWithinTwoMinutesIsFoundInTwoSeconds(int size, Ending ending, int seconds) {
+    for (int run = 1; run <= 3; run++) {
+      var cluster = cluster(run, size);
+      var seed = end(cluster, ending);
+      cluster.run(ofSeconds(seconds).plusMillis(270L * run));
+
+      seed.start();
+
+      assertFound(cluster, seed);
+      cluster.awaitConverged(FOUND);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theHostNameMayVanishAndComeBackWithAnotherAddress(Ending ending) {
+    var cluster = cluster(1, 5);
+    cluster.world().names().put(HOST, List.of());
+    var seed = end(cluster, ending);
+    cluster.run(ofSeconds(50));
+
+    seed.move(cluster.newAddress());
+    cluster.world().names().put(HOST, List.of(seed.address()));
+    seed.start();
+
+    assertFound(cluster, seed);
+    cluster.awaitConverged(FOUND);
+  }
+
+  @Test
+  void aSeedMayGoOnAnsweringLongAfterItHasLeft() {
+    var cluster = cluster(1, 2);
+    var seed = cluster.node(0);
+    seed.leave();
+    cluster.run(ofSeconds(70).plus(ofMillis(500)));
+
+    seed.kill();
+    seed.start();
+
+    assertFound(cluster, seed);
+  }
+
+  @Test
+  void aFewMembersSearchAndAfterTwoMinutesOnlyTheRegularRoundsRemain() {
+    var cluster = cluster(1, 30);
+    var seed = end(cluster, Ending.LEAVE);
+    var dials = new AtomicInteger();
+    cluster.observe(
+        new NetworkObserver() {
+          @Override
+          public void streamFailed(long now, int from, NodeAddress to, StreamFailure why) {
+            dials.addAndGet(to.equals(seed.address()) ? 1 : 0);
+          }
+        });
+
+    cluster.run(ofMinutes(2));
+    assertThat(dials.get()).as("about 4 a second, and 4 rounds of 29").isBetween(480, 720);
+    cluster.run(ofSeconds(5));
+    dials.set(0);
+    cluster.run(ofMinutes(2));
+    assertThat(dials.get()).as("3 to 5 rounds of 29").isBetween(87, 145);
+  }
+
+  @Test
+  void theSearchEndsAtOnceIfAllSeedsAreMembers() {
+    var lookups = new AtomicInteger();
+    var cluster = SimCluster.of(1).nodes(3).improved().off();
+    var seeds = List.of(cluster.node(0).address().toString());
+    cluster
+        .node(1)
+        .reconfigure(
+            config ->
+                config.rejoinSeeds(
+                    () -> {
+                      lookups.incrementAndGet();
+                      return seeds;
+                    }));
+    cluster.startAll();
+    cluster.nodes().forEach(node -> node.join(cluster.node(0)));
+    cluster.awaitConverged(ofSeconds(2));
+
+    cluster.node(2).leave();
+    cluster.run(ofSeconds(10));
+
+    assertThat(cluster.node(1).sees(cluster.node(2))).isEqualTo(NodeState.LEFT);
+    assertThat(lookups).hasValue(1);
+  }
+}
