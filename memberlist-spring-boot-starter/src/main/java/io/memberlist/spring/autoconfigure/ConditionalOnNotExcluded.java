@@ -13,7 +13,7 @@ import org.springframework.context.annotation.Conditional;
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
-@Conditional(NotExcluded.class)
+@Conditional(OnNotExcludedCondition.class)
 public @interface ConditionalOnNotExcluded {
 
   /** The former standalone auto-configuration; defaults to the annotated class. */

@@ -14,7 +14,7 @@ import org.springframework.context.annotation.Conditional;
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
-@Conditional(OnSwitch.class)
+@Conditional(OnSwitchCondition.class)
 public @interface ConditionalOnSwitch {
 
   /** Names of the properties, all of which must be on. */

@@ -29,10 +29,10 @@ final class ConfigFactory {
     this.properties = properties;
     this.details = details;
     this.environment = environment;
-    var set = properties.getName();
+    var configured = properties.getName();
     name =
-        set != null
-            ? set
+        configured != null
+            ? configured
             : NodeNames.defaultName(properties.isStandalone() ? 0 : properties.getBindPort());
   }
 
@@ -44,7 +44,7 @@ final class ConfigFactory {
   /** Adds the keyring; what is wrong with a key is given back, for other problems come first. */
   @Nullable InvalidMemberlistKeyException addKeys(Config.Builder builder, @Nullable Keyring bean) {
     try {
-      var ring = KeyProperties.of(details, properties, environment).ring(bean);
+      var ring = KeyProperties.of(details, properties, environment).keyring(bean);
       builder.keyring(ring != null ? ring : Keyring.empty()); // empty: keys can be added later
       return null;
     } catch (InvalidMemberlistKeyException e) {
@@ -86,7 +86,7 @@ final class ConfigFactory {
       config = builder.build();
     } catch (ConfigException e) {
       e.violations().stream()
-          .map(PropertyNames::translated)
+          .map(PropertyNames::toPropertyViolation)
           .forEach(violation -> violations.put(violation.field(), violation));
     }
     // the starter's own answer, where both have one

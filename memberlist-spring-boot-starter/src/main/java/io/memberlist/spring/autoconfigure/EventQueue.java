@@ -22,26 +22,26 @@ import org.slf4j.LoggerFactory;
 public final class EventQueue {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.events");
-  private static final int LIMIT = 8192;
+  private static final int DEFAULT_CAPACITY = 8192;
 
   /** How long a change waits for room. Bounded, because a listener may be waiting for the node. */
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
   /** Creates an event from its origin. Must not throw. */
   @FunctionalInterface
-  interface Event extends Function<EventOrigin, MemberlistEvent> {}
+  interface EventFactory extends Function<EventOrigin, MemberlistEvent> {}
 
   /**
    * An event that is created on delivery: the node bean may not exist yet when it is queued, and
    * the caller must not wait for it.
    */
-  record Waiting(long sequence, Instant at, Event event) {
-    MemberlistEvent made(Memberlist source) {
+  record PendingEvent(long sequence, Instant at, EventFactory event) {
+    MemberlistEvent create(Memberlist source) {
       return event.apply(new EventOrigin(source, sequence, at));
     }
   }
 
-  private final BlockingQueue<Optional<Waiting>> waiting = new LinkedBlockingQueue<>();
+  private final BlockingQueue<Optional<PendingEvent>> pending = new LinkedBlockingQueue<>();
   private final boolean enabled;
   private final int warnSize;
   private final int limit;
@@ -59,7 +59,7 @@ public final class EventQueue {
   }
 
   EventQueue(boolean enabled, int warnSize) {
-    this(enabled, warnSize, Math.max(LIMIT, 2 * warnSize));
+    this(enabled, warnSize, Math.max(DEFAULT_CAPACITY, 2 * warnSize));
   }
 
   EventQueue(boolean enabled, int warnSize, int limit) {
@@ -69,55 +69,55 @@ public final class EventQueue {
   }
 
   /** Adds a membership change, blocking the node's callback thread while the queue is full. */
-  void addChange(Event event) {
+  void addChange(EventFactory event) {
     try {
-      awaitAtMost(limit - 1, PATIENCE);
+      awaitAtMost(limit - 1, MAX_WAIT);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
     add(event);
   }
 
-  synchronized void add(Event event) {
+  synchronized void add(EventFactory event) {
     if (!enabled) {
       return;
     }
-    waiting.add(Optional.of(new Waiting(++sequence, Instant.now(), event)));
+    pending.add(Optional.of(new PendingEvent(++sequence, Instant.now(), event)));
     undelivered++;
-    boolean backlog = waiting.size() >= warnSize;
+    boolean backlog = pending.size() >= warnSize;
     if (backlog && !warned) {
-      log.warn("{} events are queued behind a slow listener", waiting.size());
+      log.warn("{} events are queued behind a slow listener", pending.size());
     }
     warned = backlog;
   }
 
   /** Ends delivery after the events that are already queued. */
-  void end() {
-    waiting.add(Optional.empty());
+  void endDelivery() {
+    pending.add(Optional.empty());
   }
 
   /** Waits for the next event; empty to end. */
-  Optional<Waiting> take() throws InterruptedException {
-    return waiting.take();
+  Optional<PendingEvent> take() throws InterruptedException {
+    return pending.take();
   }
 
   /** Number of events waiting. */
   int size() {
-    return waiting.size();
+    return pending.size();
   }
 
   /** Drops all queued events and returns their number. */
   int clear() {
-    var dropped = new ArrayList<Optional<Waiting>>();
-    waiting.drainTo(dropped);
-    int number = (int) dropped.stream().filter(Optional::isPresent).count();
-    finished(number);
-    return number;
+    var dropped = new ArrayList<Optional<PendingEvent>>();
+    pending.drainTo(dropped);
+    int count = (int) dropped.stream().filter(Optional::isPresent).count();
+    markFinished(count);
+    return count;
   }
 
   /** Records that this many events were delivered or dropped. */
-  synchronized void finished(int number) {
-    undelivered -= number;
+  synchronized void markFinished(int count) {
+    undelivered -= count;
     notifyAll();
   }
 
@@ -126,14 +126,16 @@ public final class EventQueue {
     return awaitAtMost(0, limit);
   }
 
-  private synchronized boolean awaitAtMost(int number, Duration patience)
+  private synchronized boolean awaitAtMost(int count, Duration timeout)
       throws InterruptedException {
-    long end = System.nanoTime() + patience.toNanos();
-    for (long left = patience.toNanos(); undelivered > number; left = end - System.nanoTime()) {
-      if (left <= 0) {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    for (long remaining = timeout.toNanos();
+        undelivered > count;
+        remaining = deadline - System.nanoTime()) {
+      if (remaining <= 0) {
         return false;
       }
-      TimeUnit.NANOSECONDS.timedWait(this, Math.max(left, 1_000_000));
+      TimeUnit.NANOSECONDS.timedWait(this, Math.max(remaining, 1_000_000));
     }
     return true;
   }

@@ -17,13 +17,13 @@ import org.springframework.core.env.Environment;
  * @param declaredProperty the key property that is present, even if empty, or null if none is
  */
 record KeyProperties(
-    @Nullable Named primary, List<Named> others, @Nullable String declaredProperty) {
+    @Nullable SourcedKey primary, List<SourcedKey> others, @Nullable String declaredProperty) {
 
   private static final String SECRET_KEY = "memberlist.secret-key";
   private static final String KEYS = "memberlist.encryption.keys";
 
   /** An encoded key and the property it comes from. {@code toString} omits the key. */
-  record Named(String property, String key) {
+  record SourcedKey(String property, String key) {
     @Override
     public String toString() {
       return property;
@@ -37,28 +37,29 @@ record KeyProperties(
       Environment environment) {
     if (!(details instanceof PropertiesMemberlistConnectionDetails)
         && !details.getKeys().isEmpty()) {
-      var keys = named(details.getClass().getSimpleName() + ".keys", details.getKeys());
+      var keys = sourcedKeys(details.getClass().getSimpleName() + ".keys", details.getKeys());
       return new KeyProperties(null, keys, null);
     }
     var file = KeyringFile.of(properties, environment);
     if (file != null) {
-      return new KeyProperties(null, named(KeyringFile.PROPERTY, file.keys()), null);
+      return new KeyProperties(null, sourcedKeys(KeyringFile.PROPERTY, file.keys()), null);
     }
     var secret = MemberlistConfigProperties.plain(properties.getSecretKey());
     return new KeyProperties(
-        secret == null || secret.isEmpty() ? null : new Named(SECRET_KEY, secret),
-        named(KEYS, properties.getEncryption().getKeys()),
+        secret == null || secret.isEmpty() ? null : new SourcedKey(SECRET_KEY, secret),
+        sourcedKeys(KEYS, properties.getEncryption().getKeys()),
         secret != null ? SECRET_KEY : environment.containsProperty(KEYS) ? KEYS : null);
   }
 
-  private static List<Named> named(String property, List<String> keys) {
-    var named = new ArrayList<Named>();
+  private static List<SourcedKey> sourcedKeys(String property, List<String> keys) {
+    var sourced = new ArrayList<SourcedKey>();
     for (int i = 0; i < keys.size(); i++) {
       var indexed = property + "[" + i + "]";
       var lines = SettingText.list(List.of(keys.get(i)));
-      (lines.isEmpty() ? List.of("") : lines).forEach(key -> named.add(new Named(indexed, key)));
+      (lines.isEmpty() ? List.of("") : lines)
+          .forEach(key -> sourced.add(new SourcedKey(indexed, key)));
     }
-    return named;
+    return sourced;
   }
 
   /**
@@ -68,7 +69,7 @@ record KeyProperties(
    * @throws InvalidMemberlistKeyException if a key is invalid, or if a key property is empty: an
    *     unset variable must not silently disable encryption
    */
-  @Nullable Keyring ring(@Nullable Keyring bean) {
+  @Nullable Keyring keyring(@Nullable Keyring bean) {
     var first = primary != null ? primary : others.isEmpty() ? null : others.get(0);
     if (first == null && bean == null && declaredProperty != null) {
       throw new InvalidMemberlistKeyException(
@@ -92,12 +93,12 @@ record KeyProperties(
     return Keyring.of(decoded, key);
   }
 
-  private static byte[] decode(Named named) {
+  private static byte[] decode(SourcedKey sourced) {
     try {
-      return Keyring.parseKey(named.key);
+      return Keyring.parseKey(sourced.key);
     } catch (InvalidKeyException e) {
       var problem = String.valueOf(e.getMessage()).replaceFirst("^the key", "it") + ".";
-      throw new InvalidMemberlistKeyException(named.property, problem);
+      throw new InvalidMemberlistKeyException(sourced.property, problem);
     }
   }
 }

@@ -4,10 +4,10 @@ import io.memberlist.Config;
 import io.memberlist.Keyring;
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.announce.ServiceAnnouncement;
-import io.memberlist.spring.internal.config.JoinedConnectionDetails;
+import io.memberlist.spring.internal.config.CompositeConnectionDetails;
 import io.memberlist.spring.internal.config.PropertyAdvice;
 import io.memberlist.spring.internal.delegate.DelegateBeans;
-import io.memberlist.spring.internal.lifecycle.WorkThreads;
+import io.memberlist.spring.internal.lifecycle.WorkerThreads;
 import io.memberlist.transport.TransportFactory;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +51,7 @@ public final class MemberlistAutoConfiguration {
       ObjectProvider<SeedProvider> providers,
       ObjectProvider<PeersFile> before) {
     return new Seeds(
-        JoinedConnectionDetails.of(details), providers, before, properties.isStandalone());
+        CompositeConnectionDetails.of(details), providers, before, properties.isStandalone());
   }
 
   @Bean
@@ -112,7 +112,8 @@ public final class MemberlistAutoConfiguration {
       ObjectProvider<TransportFactory> transport,
       ObjectProvider<MemberlistEventPublisher> publisher,
       ObjectProvider<MemberlistConfigCustomizer> customizers) {
-    var factory = new ConfigFactory(properties, JoinedConnectionDetails.of(details), environment);
+    var factory =
+        new ConfigFactory(properties, CompositeConnectionDetails.of(details), environment);
     var builder = factory.builder();
     var keyProblem = factory.addKeys(builder, keyring.getIfAvailable());
     boolean messages = properties.getEvents().isEnabled() && properties.getEvents().isMessages();
@@ -123,7 +124,7 @@ public final class MemberlistAutoConfiguration {
             tags,
             payload -> {
               if (messages) {
-                publisher.ifAvailable(target -> target.message(payload));
+                publisher.ifAvailable(target -> target.publishMessage(payload));
               }
             }));
     delegates.applyTo(
@@ -132,7 +133,7 @@ public final class MemberlistAutoConfiguration {
     transport.ifAvailable(builder::transportFactory);
     builder.rejoinSeeds(seeds);
     if (Threading.VIRTUAL.isActive(environment)) {
-      builder.streamThreads(WorkThreads.of(environment, factory.name(), "stream"));
+      builder.streamThreads(WorkerThreads.of(environment, factory.name(), "stream"));
     }
     customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
     var others = beans.getBeanProvider(CheckedProperties.class).orderedStream();
@@ -143,7 +144,7 @@ public final class MemberlistAutoConfiguration {
     }
     tags.requireNoneReserved();
     // beside the start, which it would make longer by some milliseconds
-    WorkThreads.of(environment, factory.name(), "advice")
+    WorkerThreads.of(environment, factory.name(), "advice")
         .newThread(() -> PropertyAdvice.log(environment))
         .start();
     return config;

@@ -156,13 +156,13 @@ public class MemberlistDiscoveryProperties implements CheckedProperties {
 
   @Override
   public List<Violation> violations() {
-    var wrong = new PropertyViolations("memberlist.discovery.");
+    var violations = new PropertyViolations("memberlist.discovery.");
     if (port != null) {
-      wrong.port("port", port);
+      violations.port("port", port);
     }
     if (managementPort != null) {
-      wrong.port("management-port", managementPort);
+      violations.port("management-port", managementPort);
     }
-    return wrong.all();
+    return violations.all();
   }
 }

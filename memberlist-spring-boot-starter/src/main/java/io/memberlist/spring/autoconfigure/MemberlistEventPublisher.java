@@ -44,20 +44,20 @@ import org.springframework.context.SmartLifecycle;
 public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate, SmartLifecycle {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.events");
-  private static final long BACKLOG_MILLIS = 2000;
-  private static final Duration BLOCKED = Duration.ofSeconds(10);
+  private static final long DRAIN_TIMEOUT_MILLIS = 2000;
+  private static final Duration BLOCKED_THRESHOLD = Duration.ofSeconds(10);
 
   private final ObjectProvider<Memberlist> memberlist;
   private final ApplicationEventPublisher publisher;
   private final EventQueue queue;
 
   /** What was last published of each node, as long as the node is on record. */
-  private final Map<String, Last> known = new ConcurrentHashMap<>();
+  private final Map<String, Published> lastPublished = new ConcurrentHashMap<>();
 
-  private final AtomicLong messages = new AtomicLong();
-  private volatile @Nullable Delivery delivery;
+  private final AtomicLong messageSequence = new AtomicLong();
+  private volatile @Nullable DeliveryThread delivery;
 
-  private record Last(@Nullable Node node, List<String> accusers) {}
+  private record Published(@Nullable Node node, List<String> accusers) {}
 
   /**
    * Creates a publisher, which delivers no events until it is started.
@@ -75,20 +75,20 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
     this.queue = queue;
   }
 
-  private Last put(Node node, List<String> accusers) {
-    var before = known.put(node.name(), new Last(node, accusers));
-    return before == null ? new Last(null, List.of()) : before;
+  private Published remember(Node node, List<String> accusers) {
+    var before = lastPublished.put(node.name(), new Published(node, accusers));
+    return before == null ? new Published(null, List.of()) : before;
   }
 
   @Override
   public void notifyJoin(Node node) {
-    var previous = put(node, List.of()).node;
+    var previous = remember(node, List.of()).node;
     queue.addChange(origin -> new NodeJoinedEvent(origin, node, previous));
   }
 
   @Override
   public void notifyLeave(Node node) {
-    put(node, List.of());
+    remember(node, List.of());
     boolean failed = node.state() == NodeState.DEAD;
     queue.addChange(
         origin -> failed ? new NodeFailedEvent(origin, node) : new NodeLeftEvent(origin, node));
@@ -96,25 +96,25 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
 
   @Override
   public void notifyUpdate(Node node) {
-    var previous = put(node, List.of()).node;
+    var previous = remember(node, List.of()).node;
     queue.addChange(origin -> new NodeUpdatedEvent(origin, node, previous));
   }
 
   @Override
   public void notifySuspect(Node node, List<String> accusers) {
-    put(node, accusers);
+    remember(node, accusers);
     queue.addChange(origin -> new NodeSuspectedEvent(origin, node, accusers));
   }
 
   @Override
   public void notifyRecover(Node node) {
-    var accusers = put(node, List.of()).accusers;
+    var accusers = remember(node, List.of()).accusers;
     queue.addChange(origin -> new NodeRecoveredEvent(origin, node, accusers));
   }
 
   @Override
   public void notifyReap(Node node) {
-    known.remove(node.name());
+    lastPublished.remove(node.name());
     queue.addChange(origin -> new NodeReapedEvent(origin, node));
   }
 
@@ -129,13 +129,14 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
   }
 
   @Override
-  public void notifyFailure(Throwable why) {
-    queue.add(origin -> new MemberlistFailedEvent(origin, why));
+  public void notifyFailure(Throwable cause) {
+    queue.add(origin -> new MemberlistFailedEvent(origin, cause));
   }
 
   /** Publishes a user message, on the calling thread. */
-  void message(byte[] payload) {
-    var origin = new EventOrigin(memberlist.getObject(), messages.incrementAndGet(), Instant.now());
+  void publishMessage(byte[] payload) {
+    var origin =
+        new EventOrigin(memberlist.getObject(), messageSequence.incrementAndGet(), Instant.now());
     publish(new MessageReceivedEvent(origin, payload));
   }
 
@@ -143,20 +144,21 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
     try {
       publisher.publishEvent(event);
     } catch (Throwable e) {
-      log.error("{} failed to handle a {}", listener(e), event.getClass().getSimpleName(), e);
+      log.error(
+          "{} failed to handle a {}", describeListener(e), event.getClass().getSimpleName(), e);
     }
   }
 
-  private static String listener(Throwable failure) {
+  private static String describeListener(Throwable failure) {
     var thrown =
         failure instanceof UndeclaredThrowableException wrapper && wrapper.getCause() != null
             ? wrapper.getCause()
             : failure;
-    return listener(thrown.getStackTrace());
+    return describeListener(thrown.getStackTrace());
   }
 
   /** Spring does not say which listener it has called, but the stack does. */
-  private static String listener(StackTraceElement... stack) {
+  private static String describeListener(StackTraceElement... stack) {
     return Arrays.stream(stack)
         .takeWhile(frame -> !frame.getClassName().endsWith("EventMulticaster"))
         .filter(frame -> !frame.getClassName().matches("(java|jdk|sun|org\\.springframework)\\..*"))
@@ -178,11 +180,11 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
   List<Problem> problems(Instant now) {
     var running = delivery;
     var since = running == null ? null : running.busySince;
-    if (running == null || since == null || since.plus(BLOCKED).isAfter(now)) {
+    if (running == null || since == null || since.plus(BLOCKED_THRESHOLD).isAfter(now)) {
       return List.of();
     }
     var text =
-        listener(running.getStackTrace())
+        describeListener(running.getStackTrace())
             + " has not returned for "
             + Duration.between(since, now).toSeconds()
             + " s; application events queued behind it: "
@@ -211,18 +213,18 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
   @Override
   public void start() {
     var source = memberlist.getObject();
-    if (!MemberlistLifecycle.isNode(source)) {
+    if (!MemberlistLifecycle.isRealNode(source)) {
       return;
     }
-    var started = new Delivery(source);
-    forgetAllBut(source);
+    var started = new DeliveryThread(source);
+    forgetUnknownNodes(source);
     delivery = started;
     started.start();
   }
 
   /** A restarted node keeps its own name but forgets the other members. */
-  private void forgetAllBut(Memberlist source) {
-    known
+  private void forgetUnknownNodes(Memberlist source) {
+    lastPublished
         .keySet()
         .removeIf(name -> !name.equals(source.config().name()) && source.node(name).isEmpty());
   }
@@ -233,7 +235,7 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
     var running = delivery;
     delivery = null;
     if (running != null) {
-      running.end();
+      running.drainAndStop();
     }
   }
 
@@ -248,12 +250,12 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
   }
 
   /** The thread that publishes. */
-  private final class Delivery extends Thread {
+  private final class DeliveryThread extends Thread {
     private final Memberlist source;
     private volatile boolean abandoned;
     private volatile @Nullable Instant busySince;
 
-    Delivery(Memberlist source) {
+    DeliveryThread(Memberlist source) {
       super("memberlist-" + source.config().name() + "-events");
       this.source = source;
       setDaemon(true);
@@ -277,23 +279,23 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
       }
     }
 
-    private void deliver(EventQueue.Waiting event) {
+    private void deliver(EventQueue.PendingEvent event) {
       try {
         busySince = Instant.now();
-        publish(event.made(source));
+        publish(event.create(source));
       } finally {
         busySince = null;
-        queue.finished(1);
+        queue.markFinished(1);
       }
     }
 
-    void end() {
-      queue.end();
+    void drainAndStop() {
+      queue.endDelivery();
       if (this == Thread.currentThread()) {
         return;
       }
       try {
-        join(BACKLOG_MILLIS);
+        join(DRAIN_TIMEOUT_MILLIS);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }

@@ -7,8 +7,8 @@ import io.memberlist.OperationTimeoutException;
 import io.memberlist.spring.event.MemberlistStartedEvent;
 import io.memberlist.spring.internal.config.Durations;
 import io.memberlist.spring.internal.lifecycle.Phases;
-import io.memberlist.spring.internal.lifecycle.StartLine;
-import io.memberlist.spring.internal.lifecycle.WorkThreads;
+import io.memberlist.spring.internal.lifecycle.StartupLog;
+import io.memberlist.spring.internal.lifecycle.WorkerThreads;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -36,7 +36,7 @@ public class MemberlistLifecycle implements SmartLifecycle {
   private final JoinBoard board;
   private final Environment environment;
   private final @Nullable KeepAlive keepAlive;
-  private final Restart restart;
+  private final NodeRestarter restarter;
   private volatile @Nullable JoinTask join;
   private volatile boolean running;
   private volatile boolean left;
@@ -76,8 +76,8 @@ public class MemberlistLifecycle implements SmartLifecycle {
     this.board = board;
     this.environment = environment;
     this.keepAlive = keepAlive;
-    this.restart =
-        new Restart(
+    this.restarter =
+        new NodeRestarter(
             properties.getJoin().getRetry(),
             () -> {
               if (running && memberlist.status() == Memberlist.Status.STOPPED) {
@@ -113,10 +113,10 @@ public class MemberlistLifecycle implements SmartLifecycle {
   }
 
   private void start(boolean waitForJoin) {
-    if (!isNode(memberlist)) {
+    if (!isRealNode(memberlist)) {
       return;
     }
-    warnOfLongLeave();
+    warnIfLeaveExceedsShutdownTimeout();
     if (memberlist.status() == Memberlist.Status.LEFT) {
       memberlist.shutdown();
     }
@@ -126,7 +126,7 @@ public class MemberlistLifecycle implements SmartLifecycle {
     }
     running = true;
     boolean autoConfigured = memberlist.config().delegate() instanceof NodeDelegate;
-    StartLine.log(memberlist, autoConfigured ? properties.getPreset() : null, seeds.configured());
+    StartupLog.log(memberlist, autoConfigured ? properties.getPreset() : null, seeds.configured());
     InetSocketAddress address = memberlist.localNode().address();
     events.add(origin -> new MemberlistStartedEvent(origin, address));
     board.update(status -> JoinStatus.initial(seeds.configured()));
@@ -156,21 +156,21 @@ public class MemberlistLifecycle implements SmartLifecycle {
 
       @Override
       public void notifyFailure(Throwable why) {
-        lifecycle.ifUnique(MemberlistLifecycle::ended);
+        lifecycle.ifUnique(MemberlistLifecycle::onFailure);
       }
     };
   }
 
   /** Restarts the node unless it had left the cluster. */
-  private void ended() {
+  private void onFailure() {
     cancelJoin();
     if (running && !left && properties.isRestart()) {
-      restart.untilStarted();
+      restarter.restart();
     }
   }
 
   /** Whether this is a node: a mock that a test puts in its place has no configuration. */
-  static boolean isNode(Memberlist memberlist) {
+  static boolean isRealNode(Memberlist memberlist) {
     return memberlist.config() != null;
   }
 
@@ -182,7 +182,7 @@ public class MemberlistLifecycle implements SmartLifecycle {
             properties.getJoin(),
             events,
             board,
-            WorkThreads.of(environment, memberlist.config().name(), "join"));
+            WorkerThreads.of(environment, memberlist.config().name(), "join"));
     join = task;
     task.start();
     if (!wait) {
@@ -197,17 +197,18 @@ public class MemberlistLifecycle implements SmartLifecycle {
     }
   }
 
-  private void warnOfLongLeave() {
+  private void warnIfLeaveExceedsShutdownTimeout() {
     var leave = properties.getLeave();
     var sum = leave.getTimeout().plus(leave.getPropagationDelay());
-    var set = environment.getProperty("spring.lifecycle.timeout-per-shutdown-phase");
-    var phaseTimeout = set == null ? Duration.ofSeconds(30) : DurationStyle.detectAndParse(set);
+    var configured = environment.getProperty("spring.lifecycle.timeout-per-shutdown-phase");
+    var phaseTimeout =
+        configured == null ? Duration.ofSeconds(30) : DurationStyle.detectAndParse(configured);
     if (leave.isEnabled() && sum.compareTo(phaseTimeout) >= 0) {
       log.warn(
           "memberlist.leave.timeout + memberlist.leave.propagation-delay ({}) is not below"
               + " spring.lifecycle.timeout-per-shutdown-phase ({}); the leave may be cut off.",
-          Durations.text(sum),
-          Durations.text(phaseTimeout));
+          Durations.format(sum),
+          Durations.format(phaseTimeout));
     }
   }
 
@@ -231,13 +232,13 @@ public class MemberlistLifecycle implements SmartLifecycle {
             callback.run();
           }
         };
-    WorkThreads.of(environment, memberlist.config().name(), "leave").newThread(task).start();
+    WorkerThreads.of(environment, memberlist.config().name(), "leave").newThread(task).start();
   }
 
   @Override
   public void stop() {
     running = false;
-    restart.cancel();
+    restarter.cancel();
     cancelJoin();
     leave();
   }
@@ -256,11 +257,11 @@ public class MemberlistLifecycle implements SmartLifecycle {
       return;
     }
     if (others) {
-      keepAnswering();
+      awaitPropagation();
     }
   }
 
-  private void keepAnswering() {
+  private void awaitPropagation() {
     try {
       TimeUnit.NANOSECONDS.sleep(properties.getLeave().getPropagationDelay().toNanos());
     } catch (InterruptedException e) {

@@ -42,7 +42,7 @@ public class MemberlistShutdownLifecycle implements SmartLifecycle {
 
   @Override
   public boolean isRunning() {
-    return MemberlistLifecycle.isNode(memberlist)
+    return MemberlistLifecycle.isRealNode(memberlist)
         && memberlist.status() != Memberlist.Status.STOPPED;
   }
 

@@ -42,7 +42,7 @@ final class NodeDelegate implements Delegate {
 
   @Override
   public byte[] nodeMeta(int limit) {
-    tags.prepare();
+    tags.refresh();
     if (target.obtain() instanceof ApplicationDelegate bean) {
       var meta = bean.nodeMeta(limit);
       if (meta.length > 0) {

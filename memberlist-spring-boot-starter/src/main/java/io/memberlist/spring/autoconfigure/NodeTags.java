@@ -21,13 +21,13 @@ public final class NodeTags {
   /** The prefix of tag names that are reserved for the starter. */
   public static final String RESERVED = "boot.";
 
-  private static final int LIMIT = 512;
-  private static final int NAMED = 3;
-  private static final int MAP_HEADER = 2;
+  private static final int MAX_BYTES = 512;
+  private static final int TAGS_IN_MESSAGE = 3;
+  private static final int MAP_HEADER_BYTES = 2;
 
   private final Map<String, String> application = new LinkedHashMap<>();
   private final Map<String, String> starter = new LinkedHashMap<>();
-  private final List<Runnable> preparations = new CopyOnWriteArrayList<>();
+  private final List<Runnable> callbacks = new CopyOnWriteArrayList<>();
   private volatile boolean replaced;
 
   /** Creates an instance with the given initial application tags. */
@@ -46,7 +46,7 @@ public final class NodeTags {
 
   private static void requireNotReserved(String name) {
     if (name.startsWith(RESERVED)) {
-      throw new NodeMetadataException("Tag '" + name + "' is reserved.", 0, LIMIT);
+      throw new NodeMetadataException("Tag '" + name + "' is reserved.", 0, MAX_BYTES);
     }
   }
 
@@ -93,12 +93,12 @@ public final class NodeTags {
    * The callback may set starter tags.
    */
   public void beforeAnnouncing(Runnable preparation) {
-    preparations.add(preparation);
+    callbacks.add(preparation);
   }
 
   /** Lets everybody set the tags of the starter as they are now. */
-  void prepare() {
-    preparations.forEach(Runnable::run);
+  void refresh() {
+    callbacks.forEach(Runnable::run);
   }
 
   /** Returns whether a Delegate bean supplies the node's metadata, so no tags are announced. */
@@ -131,13 +131,13 @@ public final class NodeTags {
   private static String largest(Map<String, String> tags) {
     return tags.entrySet().stream()
         .sorted(Comparator.comparing((Map.Entry<String, String> tag) -> -size(tag)))
-        .limit(NAMED)
+        .limit(TAGS_IN_MESSAGE)
         .map(tag -> tag.getKey() + " (" + size(tag) + ")")
         .collect(Collectors.joining(", "));
   }
 
   /** What a tag adds to the metadata: both texts with their lengths. */
   private static int size(Map.Entry<String, String> tag) {
-    return Tags.encode(Map.of(tag.getKey(), tag.getValue())).length - MAP_HEADER;
+    return Tags.encode(Map.of(tag.getKey(), tag.getValue())).length - MAP_HEADER_BYTES;
   }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Validates the properties beyond what the core checks. */
 final class PropertyChecks {
 
-  private static final int LONGEST_NAME = 128;
+  private static final int MAX_NAME_BYTES = 128;
 
   private PropertyChecks() {}
 
@@ -22,42 +22,42 @@ final class PropertyChecks {
    * @param config the configuration built from the properties, or null if the core rejected it
    */
   static List<Violation> check(MemberlistProperties properties, @Nullable Config config) {
-    var wrong = new PropertyViolations("memberlist.");
-    texts(properties, wrong);
+    var violations = new PropertyViolations("memberlist.");
+    checkStrings(properties, violations);
     if (properties.getAdvertisePort() != null) {
-      wrong.port("advertise-port", properties.getAdvertisePort());
+      violations.port("advertise-port", properties.getAdvertisePort());
     }
     if (config != null
         && !config.probeInterval().isZero()
         && config.probeTimeout().compareTo(config.probeInterval()) >= 0) {
-      wrong.refuse(
+      violations.refuse(
           "probe-timeout",
-          Durations.text(config.probeTimeout()),
+          Durations.format(config.probeTimeout()),
           "must be below memberlist.probe-interval, which is "
-              + Durations.text(config.probeInterval()));
+              + Durations.format(config.probeInterval()));
     }
     var join = properties.getJoin();
     var retry = join.getRetry();
-    wrong.positive("join.timeout", join.getTimeout());
-    wrong.atLeast("join.min-seeds", join.getMinSeeds(), 0);
-    wrong.positive("join.retry.delay", retry.getDelay());
+    violations.positive("join.timeout", join.getTimeout());
+    violations.atLeast("join.min-seeds", join.getMinSeeds(), 0);
+    violations.positive("join.retry.delay", retry.getDelay());
     if (!(retry.getMultiplier() >= 1)) {
-      wrong.refuse("join.retry.multiplier", retry.getMultiplier(), "must be at least 1");
+      violations.refuse("join.retry.multiplier", retry.getMultiplier(), "must be at least 1");
     }
     if (retry.getMaxRetries() != null && retry.getMaxRetries() < 0) {
-      wrong.refuse("join.retry.max-retries", retry.getMaxRetries(), "must be at least 0");
+      violations.refuse("join.retry.max-retries", retry.getMaxRetries(), "must be at least 0");
     }
     if (retry.getMaxDelay().compareTo(retry.getDelay()) < 0) {
-      wrong.refuse(
+      violations.refuse(
           "join.retry.max-delay",
-          Durations.text(retry.getMaxDelay()),
+          Durations.format(retry.getMaxDelay()),
           "must not be below memberlist.join.retry.delay, which is "
-              + Durations.text(retry.getDelay()));
+              + Durations.format(retry.getDelay()));
     }
-    wrong.notNegative("join.retry.jitter", retry.getJitter());
+    violations.notNegative("join.retry.jitter", retry.getJitter());
     var leave = properties.getLeave();
     var health = properties.getHealth();
-    return wrong
+    return violations
         .atLeast("rejoin.interval", properties.getRejoin().getInterval(), Duration.ofSeconds(1))
         .notNegative("leave.timeout", leave.getTimeout())
         .notNegative("leave.propagation-delay", leave.getPropagationDelay())
@@ -67,32 +67,32 @@ final class PropertyChecks {
         .all();
   }
 
-  private static void texts(MemberlistProperties properties, PropertyViolations wrong) {
+  private static void checkStrings(MemberlistProperties properties, PropertyViolations violations) {
     var name = properties.getName() == null ? "-" : properties.getName();
     int bytes = name.getBytes(StandardCharsets.UTF_8).length;
     if (name.isBlank()) {
-      wrong.refuse("name", "'" + name + "'", "must not be blank");
-    } else if (hasControls(name)) {
-      wrong.refuse("name", "(hidden)", "must not contain control characters");
-    } else if (bytes > LONGEST_NAME) {
-      var possible = " bytes, at most " + LONGEST_NAME + " are allowed";
-      wrong.refuse("name", name, "is too long: " + bytes + possible);
+      violations.refuse("name", "'" + name + "'", "must not be blank");
+    } else if (hasControlCharacters(name)) {
+      violations.refuse("name", "(hidden)", "must not contain control characters");
+    } else if (bytes > MAX_NAME_BYTES) {
+      var limit = " bytes, at most " + MAX_NAME_BYTES + " are allowed";
+      violations.refuse("name", name, "is too long: " + bytes + limit);
     }
-    if (properties.getLabel() != null && hasControls(properties.getLabel())) {
-      wrong.refuse("label", "(hidden)", "must not contain control characters");
+    if (properties.getLabel() != null && hasControlCharacters(properties.getLabel())) {
+      violations.refuse("label", "(hidden)", "must not contain control characters");
     }
     var file = properties.getEncryption().getKeyringFile();
     var secret = properties.getSecretKey();
     boolean hasSecret = secret != null && !secret.isEmpty();
     if (file != null && (hasSecret || !properties.getEncryption().getKeys().isEmpty())) {
-      wrong.refuse(
+      violations.refuse(
           "encryption.keyring-file",
           String.valueOf(file.getFilename()),
           "cannot be combined with memberlist.secret-key or memberlist.encryption.keys");
     }
   }
 
-  private static boolean hasControls(String text) {
+  private static boolean hasControlCharacters(String text) {
     return text.codePoints().anyMatch(Character::isISOControl);
   }
 
@@ -109,17 +109,17 @@ final class PropertyChecks {
 
   /** Returns the seeds that can never work, each under its index in the list. */
   static List<Violation> malformedSeeds(List<String> texts) {
-    var wrong = new PropertyViolations("memberlist.join.");
+    var violations = new PropertyViolations("memberlist.join.");
     for (int i = 0; i < texts.size(); i++) {
       for (var seed : SettingText.seeds(List.of(texts.get(i)))) {
         try {
           SettingText.checkSeed(seed);
         } catch (IllegalArgumentException e) {
           var reason = String.valueOf(e.getMessage()).replace("\"" + seed + "\" ", "");
-          wrong.refuse("seeds[" + i + "]", seed, reason);
+          violations.refuse("seeds[" + i + "]", seed, reason);
         }
       }
     }
-    return wrong.all();
+    return violations.all();
   }
 }

@@ -24,17 +24,17 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
  */
 public final class Heartbeats implements ApplicationListener<MemberlistEvent>, AutoCloseable {
 
-  private static final long PAUSE_MILLIS = 100;
+  private static final long MIN_INTERVAL_MILLIS = 100;
 
   private final Instances instances;
   private final ApplicationEventPublisher publisher;
   private final ScheduledExecutorService timer;
-  private final AtomicBoolean looksSoon = new AtomicBoolean();
+  private final AtomicBoolean checkScheduled = new AtomicBoolean();
   private volatile long sequence;
-  private volatile boolean wanted;
+  private volatile boolean hasListener;
 
   /** The instances at the last heartbeat. Confined to the timer's thread. */
-  private Map<String, List<MemberlistServiceInstance>> known = Map.of();
+  private Map<String, List<MemberlistServiceInstance>> lastPublished = Map.of();
 
   /**
    * Creates a listener that watches the given instances.
@@ -55,23 +55,23 @@ public final class Heartbeats implements ApplicationListener<MemberlistEvent>, A
   @Override
   public void onApplicationEvent(MemberlistEvent event) {
     if (event instanceof MemberlistStartedEvent) {
-      publisher.publishEvent(new Registered<>(this, event.getMemberlist()::config));
+      publisher.publishEvent(new LazyRegisteredEvent<>(this, event.getMemberlist()::config));
     }
     if (event instanceof NodeEvent
-        && (wanted || Listeners.exist(publisher, HeartbeatEvent.class))) {
-      wanted = true;
+        && (hasListener || Listeners.exist(publisher, HeartbeatEvent.class))) {
+      hasListener = true;
       sequence = event.getSequence();
-      if (looksSoon.compareAndSet(false, true)) {
-        timer.schedule(this::look, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+      if (checkScheduled.compareAndSet(false, true)) {
+        timer.schedule(this::publishIfChanged, MIN_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
       }
     }
   }
 
-  private void look() {
-    looksSoon.set(false);
-    var now = instances.all();
-    if (!now.equals(known)) {
-      known = now;
+  private void publishIfChanged() {
+    checkScheduled.set(false);
+    var current = instances.all();
+    if (!current.equals(lastPublished)) {
+      lastPublished = current;
       publisher.publishEvent(new HeartbeatEvent(this, sequence));
     }
   }
@@ -82,13 +82,13 @@ public final class Heartbeats implements ApplicationListener<MemberlistEvent>, A
   }
 
   /** Reads the configuration on demand, for the same reason as {@link NodeEvent#isLocal}. */
-  private static final class Registered<T> extends InstanceRegisteredEvent<T> {
+  private static final class LazyRegisteredEvent<T> extends InstanceRegisteredEvent<T> {
     private static final long serialVersionUID = 1L;
 
     private final transient Supplier<T> config;
 
     @SuppressWarnings("NullAway") // only the overridden getter reads the inherited field
-    Registered(Object source, Supplier<T> config) {
+    LazyRegisteredEvent(Object source, Supplier<T> config) {
       super(source, null);
       this.config = config;
     }

@@ -90,7 +90,7 @@ public final class Instances {
     for (int position = 0; position < members.size(); position++) {
       var node = members.get(position);
       var known = last.byNode.get(node);
-      var instance = known == null ? callable(node) : known.instance;
+      var instance = known == null ? toInstance(node) : known.instance;
       byNode.put(node, new Entry(position, instance));
       if (instance != null) {
         var service = instance.getServiceId().toLowerCase(Locale.ROOT);
@@ -98,7 +98,7 @@ public final class Instances {
       }
     }
     var byName = Comparator.comparing(MemberlistServiceInstance::getInstanceId);
-    byService.replaceAll((service, all) -> chosen(all).stream().sorted(byName).toList());
+    byService.replaceAll((service, all) -> filterSuspects(all).stream().sorted(byName).toList());
     return new Index(version, members, byNode, byService);
   }
 
@@ -111,14 +111,14 @@ public final class Instances {
   private record Entry(int position, @Nullable MemberlistServiceInstance instance) {}
 
   /** An equal node with the round-trip time of the latest lookup. */
-  private Node remeasured(Node node) {
+  private Node withLatestRtt(Node node) {
     var last = index;
     var entry = last.byNode.get(node);
     return entry == null ? node : last.members.get(entry.position);
   }
 
   /** The same object until a lookup finds any change, even of a round-trip time. */
-  Object measurement() {
+  Object rttToken() {
     return index;
   }
 
@@ -127,16 +127,17 @@ public final class Instances {
     return memberlist.status() != Memberlist.Status.STOPPED;
   }
 
-  private @Nullable MemberlistServiceInstance callable(Node node) {
+  private @Nullable MemberlistServiceInstance toInstance(Node node) {
     var tags = node.tags();
     return "0".equals(tags.get(ServiceTags.UP))
         ? null
         : MemberlistServiceInstance.of(node, tags)
-            .map(found -> found.with(this::remeasured))
+            .map(found -> found.withRttSource(this::withLatestRtt))
             .orElse(null);
   }
 
-  private List<MemberlistServiceInstance> chosen(List<MemberlistServiceInstance> instances) {
+  private List<MemberlistServiceInstance> filterSuspects(
+      List<MemberlistServiceInstance> instances) {
     if (suspects == Suspects.INCLUDE) {
       return instances;
     }

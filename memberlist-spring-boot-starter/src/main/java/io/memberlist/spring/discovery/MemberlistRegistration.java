@@ -31,8 +31,8 @@ public final class MemberlistRegistration implements Registration {
         .flatMap(node -> MemberlistServiceInstance.of(node, tags.all()));
   }
 
-  private String tag(String name, String otherwise) {
-    return tags.all().getOrDefault(name, otherwise);
+  private String tag(String name, String defaultValue) {
+    return tags.all().getOrDefault(name, defaultValue);
   }
 
   @Override

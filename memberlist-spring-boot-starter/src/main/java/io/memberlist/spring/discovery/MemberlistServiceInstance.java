@@ -13,28 +13,28 @@ import org.springframework.cloud.client.ServiceInstance;
 /** A member that offers a service. Safe to keep and to share. */
 public final class MemberlistServiceInstance implements ServiceInstance {
 
-  private static final int LAST_PORT = 65_535;
+  private static final int MAX_PORT = 65_535;
 
   /** What Spring Boot Admin reads, by tag. */
-  private static final Map<String, String> MANAGEMENT =
+  private static final Map<String, String> MANAGEMENT_METADATA =
       Map.of(
           ServiceTags.MANAGEMENT_PORT, "management.port",
           ServiceTags.MANAGEMENT_PATH, "management.context-path");
 
   private final Node node;
-  private final UnaryOperator<Node> remeasured;
+  private final UnaryOperator<Node> rttSource;
   private final String serviceId;
   private final URI uri;
   private final Map<String, String> metadata;
 
   private MemberlistServiceInstance(
       Node node,
-      UnaryOperator<Node> remeasured,
+      UnaryOperator<Node> rttSource,
       String serviceId,
       URI uri,
       Map<String, String> metadata) {
     this.node = node;
-    this.remeasured = remeasured;
+    this.rttSource = rttSource;
     this.serviceId = serviceId;
     this.uri = uri;
     this.metadata = metadata;
@@ -51,7 +51,7 @@ public final class MemberlistServiceInstance implements ServiceInstance {
     }
     try {
       int number = Integer.parseInt(port);
-      if (number < 1 || number > LAST_PORT) {
+      if (number < 1 || number > MAX_PORT) {
         return Optional.empty();
       }
       var scheme = "1".equals(tags.get(ServiceTags.SECURE)) ? "https" : "http";
@@ -66,14 +66,14 @@ public final class MemberlistServiceInstance implements ServiceInstance {
   }
 
   /** The same instance with a source of newer round-trip times. */
-  MemberlistServiceInstance with(UnaryOperator<Node> newer) {
-    return new MemberlistServiceInstance(node, newer, serviceId, uri, metadata);
+  MemberlistServiceInstance withRttSource(UnaryOperator<Node> source) {
+    return new MemberlistServiceInstance(node, source, serviceId, uri, metadata);
   }
 
   private static Map<String, String> metadata(Map<String, String> tags) {
     var metadata = new TreeMap<>(tags);
     metadata.keySet().removeIf(name -> name.startsWith("boot."));
-    MANAGEMENT.forEach(
+    MANAGEMENT_METADATA.forEach(
         (tag, name) -> {
           if (tags.containsKey(tag)) {
             metadata.putIfAbsent(name, tags.get(tag));
@@ -87,7 +87,7 @@ public final class MemberlistServiceInstance implements ServiceInstance {
    * from another lookup.
    */
   public Node getNode() {
-    return remeasured.apply(node);
+    return rttSource.apply(node);
   }
 
   /** Returns the name of the node. */

@@ -14,14 +14,14 @@ import reactor.core.publisher.Flux;
  */
 public final class MemberlistServiceInstanceListSupplier implements ServiceInstanceListSupplier {
 
-  private static final Duration SAME = Duration.ofMillis(1);
+  private static final Duration RTT_TOLERANCE = Duration.ofMillis(1);
 
   private final String serviceId;
   private final Instances instances;
   private final @Nullable String zone;
   private final @Nullable String local;
   private final @Nullable ServiceInstanceListSupplier others;
-  private volatile Choice choice = new Choice(List.of(), null, List.of());
+  private volatile Selection selection = new Selection(List.of(), null, List.of());
 
   /**
    * Supplies instances of one service.
@@ -63,21 +63,21 @@ public final class MemberlistServiceInstanceListSupplier implements ServiceInsta
   }
 
   private List<ServiceInstance> preferred(List<MemberlistServiceInstance> offered) {
-    var last = choice;
-    var measurement = local == null ? null : instances.measurement();
-    if (last.offered != offered || last.measurement != measurement) {
+    var last = selection;
+    var rttToken = local == null ? null : instances.rttToken();
+    if (last.offered != offered || last.rttToken != rttToken) {
       var near = zone == null ? offered : inZone(offered, zone);
       last =
-          new Choice(
-              offered, measurement, List.copyOf(local == null ? near : nearest(near, local)));
-      choice = last;
+          new Selection(
+              offered, rttToken, List.copyOf(local == null ? near : nearest(near, local)));
+      selection = last;
     }
     return last.preferred;
   }
 
-  private record Choice(
+  private record Selection(
       List<MemberlistServiceInstance> offered,
-      @Nullable Object measurement,
+      @Nullable Object rttToken,
       List<ServiceInstance> preferred) {}
 
   /** What others keep in a cache may be a member that has left since. */
@@ -109,7 +109,7 @@ public final class MemberlistServiceInstanceListSupplier implements ServiceInsta
             .filter(Objects::nonNull)
             .min(Duration::compareTo)
             .map(nearest -> nearest.multipliedBy(2))
-            .map(twice -> twice.compareTo(SAME) > 0 ? twice : SAME);
+            .map(twice -> twice.compareTo(RTT_TOLERANCE) > 0 ? twice : RTT_TOLERANCE);
     return limit.isEmpty()
         ? all
         : all.stream()

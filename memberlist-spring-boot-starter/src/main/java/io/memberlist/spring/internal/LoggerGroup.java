@@ -20,17 +20,19 @@ final class LoggerGroup
     implements EnvironmentPostProcessor, ApplicationListener<ApplicationPreparedEvent> {
 
   private static final String GROUP = "memberlist";
-  private static final String MEMBER = "io.memberlist";
-  private static final String SOURCE = "memberlistLoggerGroup";
+  private static final String ROOT_LOGGER = "io.memberlist";
+  private static final String PROPERTY_SOURCE = "memberlistLoggerGroup";
 
   @Override
   public void postProcessEnvironment(
       ConfigurableEnvironment environment, SpringApplication application) {
     if (environment.containsProperty("logging.level." + GROUP)
-        && !environment.getPropertySources().contains(SOURCE)) {
+        && !environment.getPropertySources().contains(PROPERTY_SOURCE)) {
       environment
           .getPropertySources()
-          .addLast(new MapPropertySource(SOURCE, Map.of("logging.group." + GROUP, MEMBER)));
+          .addLast(
+              new MapPropertySource(
+                  PROPERTY_SOURCE, Map.of("logging.group." + GROUP, ROOT_LOGGER)));
     }
   }
 
@@ -40,7 +42,7 @@ final class LoggerGroup
     if (beans.getSingleton(LoggingApplicationListener.LOGGER_GROUPS_BEAN_NAME)
             instanceof LoggerGroups groups
         && groups.get(GROUP) == null) {
-      groups.putAll(Map.of(GROUP, List.of(MEMBER)));
+      groups.putAll(Map.of(GROUP, List.of(ROOT_LOGGER)));
     }
   }
 }

@@ -75,7 +75,7 @@ public final class ObservedMemberlist implements Memberlist {
   private Observation join() {
     return MemberlistObservation.JOIN.observation(
         conventions.get().join,
-        JoinObservation.USUAL,
+        JoinObservation.DEFAULT_CONVENTION,
         () -> new JoinObservation.Context(attempts.getAsInt() + 1),
         registry.get());
   }
@@ -85,7 +85,7 @@ public final class ObservedMemberlist implements Memberlist {
     MemberlistObservation.LEAVE
         .observation(
             conventions.get().leave,
-            LeaveObservation.USUAL,
+            LeaveObservation.DEFAULT_CONVENTION,
             LeaveObservation.Context::new,
             registry.get())
         .observe(() -> target.leave(timeout));
@@ -96,7 +96,7 @@ public final class ObservedMemberlist implements Memberlist {
     MemberlistObservation.SEND
         .observation(
             conventions.get().send,
-            SendObservation.USUAL,
+            SendObservation.DEFAULT_CONVENTION,
             () -> new SendObservation.Context(to.name()),
             registry.get())
         .observe(() -> target.sendReliable(to, message));

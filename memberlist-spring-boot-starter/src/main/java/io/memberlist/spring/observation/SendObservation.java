@@ -8,7 +8,7 @@ import io.micrometer.observation.ObservationConvention;
 public final class SendObservation {
 
   /** The default convention, used unless there is a convention bean or a global convention. */
-  static final Convention USUAL = new Convention() {};
+  static final Convention DEFAULT_CONVENTION = new Convention() {};
 
   private SendObservation() {}
 

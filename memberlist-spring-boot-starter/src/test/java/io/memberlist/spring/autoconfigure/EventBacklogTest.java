@@ -181,7 +181,7 @@ class EventBacklogTest {
     assertThat(queue.size()).isEqualTo(2);
 
     queue.take();
-    queue.finished(1);
+    queue.markFinished(1);
 
     node.join();
     assertThat(queue.size()).isEqualTo(2);

@@ -10,8 +10,8 @@ final class ExpectedSpread {
 
   private static final int[] MEMBERS = {10, 30, 100, 300, 1000, 3000, 10_000};
   private static final int[] MILLIS = {330, 490, 620, 760, 850, 1050, 1120};
-  private static final double E2_INTERVAL_MILLIS = 200;
-  private static final double E2_NODES = 3;
+  private static final double SIMULATED_INTERVAL_MILLIS = 200;
+  private static final double SIMULATED_GOSSIP_NODES = 3;
   private static final int STEP_MILLIS = 100;
 
   private ExpectedSpread() {}
@@ -22,8 +22,9 @@ final class ExpectedSpread {
     while (row < MEMBERS.length - 1 && MEMBERS[row] < members) {
       row++;
     }
-    double interval = config.gossipInterval().toMillis() / E2_INTERVAL_MILLIS;
-    double fanOut = Math.log(E2_NODES + 1) / Math.log(Math.max(1, config.gossipNodes()) + 1.0);
+    double interval = config.gossipInterval().toMillis() / SIMULATED_INTERVAL_MILLIS;
+    double fanOut =
+        Math.log(SIMULATED_GOSSIP_NODES + 1) / Math.log(Math.max(1, config.gossipNodes()) + 1.0);
     return (long) Math.ceil(MILLIS[row] * interval * fanOut / STEP_MILLIS) * STEP_MILLIS;
   }
 }

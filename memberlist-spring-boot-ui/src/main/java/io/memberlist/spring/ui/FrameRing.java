@@ -12,17 +12,17 @@ final class FrameRing {
   private static final int MAX_EVENTS = 256;
   private static final int MAX_BYTES = 1 << 20;
 
-  private record Kept(long seq, String view, Frame frame, int bytes) {}
+  private record Entry(long seq, String view, Frame frame, int bytes) {}
 
-  private final Deque<Kept> kept = new ArrayDeque<>();
+  private final Deque<Entry> entries = new ArrayDeque<>();
   private int bytes;
 
   void add(long seq, String view, Frame frame) {
-    var entry = new Kept(seq, view, frame, frame.bytes());
-    kept.addLast(entry);
+    var entry = new Entry(seq, view, frame, frame.bytes());
+    entries.addLast(entry);
     bytes += entry.bytes();
-    while (kept.size() > MAX_EVENTS || bytes > MAX_BYTES) {
-      bytes -= kept.removeFirst().bytes();
+    while (entries.size() > MAX_EVENTS || bytes > MAX_BYTES) {
+      bytes -= entries.removeFirst().bytes();
     }
   }
 
@@ -32,11 +32,12 @@ final class FrameRing {
    * @param current the newest number given out
    */
   Optional<List<Frame>> since(long seq, long current, String view) {
-    if (seq > current || (seq < current && (kept.isEmpty() || kept.getFirst().seq() > seq + 1))) {
+    if (seq > current
+        || (seq < current && (entries.isEmpty() || entries.getFirst().seq() > seq + 1))) {
       return Optional.empty();
     }
     var missed = new ArrayList<Frame>();
-    for (var entry : kept) {
+    for (var entry : entries) {
       if (entry.seq() > seq && entry.view().equals(view)) {
         missed.add(entry.frame());
       }

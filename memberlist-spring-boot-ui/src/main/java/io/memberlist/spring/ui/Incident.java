@@ -12,18 +12,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class Incident {
 
-  private static final int STEPS = 40;
+  private static final int MAX_STEPS = 40;
 
   /** Of an incident with too many steps these stay: they tell how it began. */
-  private static final int FIRST_STEPS = 8;
+  private static final int PINNED_STEPS = 8;
 
   /** With more members than these, equal steps of several members are one. */
-  private static final int TOLD_APART = 3;
+  private static final int MAX_SEPARATE_MEMBERS = 3;
 
-  private static final long TOGETHER_MILLIS = 30_000;
+  private static final long MERGE_WINDOW_MILLIS = 30_000;
 
   /** How it stands with a member. */
-  enum Fate {
+  enum Status {
     SUSPECT,
     MISSING,
     BACK,
@@ -58,8 +58,8 @@ final class Incident {
 
   final int id;
 
-  private final Map<String, Fate> members = new LinkedHashMap<>();
-  private final Map<String, Long> lastOf = new LinkedHashMap<>();
+  private final Map<String, Status> members = new LinkedHashMap<>();
+  private final Map<String, Long> lastStepAt = new LinkedHashMap<>();
   private final List<Step> steps = new ArrayList<>();
 
   Incident(int id) {
@@ -67,44 +67,44 @@ final class Incident {
   }
 
   /** How it stands with that member; null if nothing was ever wrong with it here. */
-  @Nullable Fate fate(String node) {
+  @Nullable Status status(String node) {
     return members.get(node);
   }
 
-  void fate(String node, Fate fate) {
-    members.put(node, fate);
+  void status(String node, Status status) {
+    members.put(node, status);
   }
 
   boolean concerns(String node) {
-    return lastOf.containsKey(node);
+    return lastStepAt.containsKey(node);
   }
 
   /** Whether that member is suspected or missing. */
-  boolean troubles(String node) {
-    var fate = members.get(node);
-    return fate == Fate.SUSPECT || fate == Fate.MISSING;
+  boolean isOpenFor(String node) {
+    var status = members.get(node);
+    return status == Status.SUSPECT || status == Status.MISSING;
   }
 
   boolean open() {
-    return members.keySet().stream().anyMatch(this::troubles);
+    return members.keySet().stream().anyMatch(this::isOpenFor);
   }
 
   /** Whether it began with a command for the network. */
-  boolean commanded() {
+  boolean causedByNetworkCommand() {
     return steps.get(0).kind.equals("control") && steps.get(0).node == null;
   }
 
   List<String> missing() {
-    return members.keySet().stream().filter(name -> members.get(name) == Fate.MISSING).toList();
+    return members.keySet().stream().filter(name -> members.get(name) == Status.MISSING).toList();
   }
 
   /** When something happened to that member last; 0 if nothing did. */
-  long last(String node) {
-    return lastOf.getOrDefault(node, 0L);
+  long lastStepTime(String node) {
+    return lastStepAt.getOrDefault(node, 0L);
   }
 
   /** When a member was suspected or declared failed last; 0 if none was. */
-  long lastTrouble() {
+  long lastFailureTime() {
     return steps.stream()
         .filter(step -> step.kind.equals("suspected") || step.kind.equals("failed"))
         .mapToLong(step -> step.at)
@@ -119,25 +119,25 @@ final class Incident {
   /** Adds a step at its time, which may be earlier than that of others. */
   void step(long at, String kind, @Nullable String node, Map<String, ?> details) {
     if (node != null) {
-      lastOf.merge(node, at, Math::max);
-      if (lastOf.size() > TOLD_APART && isToldTogether(at, kind, node)) {
+      lastStepAt.merge(node, at, Math::max);
+      if (lastStepAt.size() > MAX_SEPARATE_MEMBERS && mergeOrSkip(at, kind, node)) {
         return;
       }
     }
-    int place = steps.size();
-    while (place > 0 && steps.get(place - 1).at > at) {
-      place--;
+    int index = steps.size();
+    while (index > 0 && steps.get(index - 1).at > at) {
+      index--;
     }
     var step = new Step(at, kind, node);
     step.details.putAll(details);
-    steps.add(place, step);
-    if (steps.size() > STEPS) {
-      steps.remove(FIRST_STEPS);
+    steps.add(index, step);
+    if (steps.size() > MAX_STEPS) {
+      steps.remove(PINNED_STEPS);
     }
   }
 
   /** Of many members only what happens to them is told, not why, and equal steps are one. */
-  private boolean isToldTogether(long at, String kind, String node) {
+  private boolean mergeOrSkip(long at, String kind, String node) {
     switch (kind) {
       case "suspected", "failed", "returned", "refuted", "left", "everybody-knows" -> {
         for (int i = steps.size() - 1; i >= 0; i--) {
@@ -145,7 +145,7 @@ final class Incident {
           if (step.kind.equals("control") && !kind.equals("everybody-knows")) {
             return false;
           }
-          if (step.kind.equals(kind) && at - step.at < TOGETHER_MILLIS) {
+          if (step.kind.equals(kind) && at - step.at < MERGE_WINDOW_MILLIS) {
             if (!node.equals(step.node) && !step.also.contains(node)) {
               step.also.add(node);
             }
@@ -176,10 +176,10 @@ final class Incident {
   }
 
   String json() {
-    var first = lastOf.isEmpty() ? null : lastOf.keySet().iterator().next();
+    var first = lastStepAt.isEmpty() ? null : lastStepAt.keySet().iterator().next();
     var json = new JsonWriter().object().field("id", id).field("n", first).field("open", open());
     json.name("members").object();
-    members.forEach((name, fate) -> json.field(name, fate.name()));
+    members.forEach((name, status) -> json.field(name, status.name()));
     json.endObject().name("steps").array();
     steps.forEach(step -> step.write(json));
     return json.endArray().endObject().toString();

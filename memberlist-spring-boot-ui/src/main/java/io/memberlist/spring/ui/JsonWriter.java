@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class JsonWriter {
 
   private final StringBuilder out = new StringBuilder();
-  private boolean separate;
+  private boolean needsComma;
 
   JsonWriter object() {
     return open('{');
@@ -32,28 +32,28 @@ final class JsonWriter {
   private JsonWriter open(char bracket) {
     comma();
     out.append(bracket);
-    separate = false;
+    needsComma = false;
     return this;
   }
 
   private JsonWriter close(char bracket) {
     out.append(bracket);
-    separate = true;
+    needsComma = true;
     return this;
   }
 
   private void comma() {
-    if (separate) {
+    if (needsComma) {
       out.append(',');
     }
-    separate = true;
+    needsComma = true;
   }
 
   JsonWriter name(String name) {
     comma();
     quote(name);
     out.append(':');
-    separate = false;
+    needsComma = false;
     return this;
   }
 
@@ -88,7 +88,7 @@ final class JsonWriter {
   JsonWriter any(Object value) {
     if (value instanceof Map<?, ?> map) {
       object();
-      map.forEach((name, one) -> name(String.valueOf(name)).any(one));
+      map.forEach((name, element) -> name(String.valueOf(name)).any(element));
       return endObject();
     }
     if (value instanceof Collection<?> list) {
@@ -150,7 +150,7 @@ final class JsonWriter {
       char c = text.charAt(i);
       if (c == '"' || c == '\\') {
         out.append('\\').append(c);
-      } else if (plain(text, i)) {
+      } else if (needsNoEscape(text, i)) {
         out.append(c);
       } else {
         out.append(String.format("\\u%04x", (int) c));
@@ -159,7 +159,7 @@ final class JsonWriter {
     out.append('"');
   }
 
-  private static boolean plain(String text, int i) {
+  private static boolean needsNoEscape(String text, int i) {
     char c = text.charAt(i);
     if (Character.isHighSurrogate(c)) {
       return i + 1 < text.length() && Character.isLowSurrogate(text.charAt(i + 1));

@@ -22,13 +22,13 @@ record LogEntry(
     List<String> by,
     @Nullable String text) {
 
-  private static final int MERGED_FROM = 4;
+  private static final int MIN_MERGED_RUN = 4;
 
   /** A JSON array in which runs of equal kinds are one entry. */
   static String json(List<LogEntry> entries, String view) {
     var json = new JsonWriter().array();
     for (var run : runs(entries)) {
-      if (run.size() < MERGED_FROM) {
+      if (run.size() < MIN_MERGED_RUN) {
         run.forEach(entry -> entry.write(json, view));
       } else {
         writeRun(json, run, view);

@@ -16,9 +16,9 @@ final class PageClient {
 
   private static final int MAX_EVENTS = 64;
   private static final int MAX_BYTES = 256 * 1024;
-  private static final long PATIENCE_MILLIS = 15_000;
-  private static final long SILENCE_MILLIS = 10_000;
-  private static final long LIFE_MILLIS = Duration.ofMinutes(30).toMillis();
+  private static final long SLOW_TIMEOUT_MILLIS = 15_000;
+  private static final long HEARTBEAT_INTERVAL_MILLIS = 10_000;
+  private static final long MAX_AGE_MILLIS = Duration.ofMinutes(30).toMillis();
   private static final long NOT_BEHIND = -1;
   private static final int INTERRUPTIONS = 500;
   private static final Frame HEARTBEAT = new Frame(null, "", "");
@@ -28,18 +28,18 @@ final class PageClient {
   private final boolean traffic;
   private final PageSink sink;
   private final Executor writers;
-  private final long opened;
-  private final Deque<Frame> beginning = new ArrayDeque<>();
+  private final long openedAt;
+  private final Deque<Frame> initialFrames = new ArrayDeque<>();
   private final Deque<Frame> queue = new ArrayDeque<>();
   private int bytes;
   private boolean writing;
-  private long written;
+  private long framesWritten;
   private boolean closing;
   private boolean closed;
   private long behindSince = NOT_BEHIND;
   private long lastSent;
-  private long progress;
-  private long progressAt;
+  private long framesAtLastCheck;
+  private long lastProgressAt;
   private @Nullable Thread writer;
 
   /**
@@ -52,9 +52,9 @@ final class PageClient {
     this.traffic = traffic;
     this.sink = sink;
     this.writers = writers;
-    opened = now;
+    openedAt = now;
     lastSent = now;
-    progressAt = now;
+    lastProgressAt = now;
   }
 
   String view() {
@@ -62,10 +62,10 @@ final class PageClient {
   }
 
   /** Sends what a stream begins with, however much that is: without it the rest is of no use. */
-  synchronized void begin(List<Frame> frames, long now) {
+  synchronized void sendInitial(List<Frame> frames, long now) {
     if (!closed && !closing) {
-      beginning.addAll(frames);
-      write(now);
+      initialFrames.addAll(frames);
+      startWriter(now);
     }
   }
 
@@ -91,12 +91,12 @@ final class PageClient {
 
   /** Whether all it was sent is written. */
   synchronized boolean idle() {
-    return !closed && !closing && !writing && beginning.isEmpty() && queue.isEmpty();
+    return !closed && !closing && !writing && initialFrames.isEmpty() && queue.isEmpty();
   }
 
   /** Sends a comment if nothing was sent for a while. */
   void heartbeat(long now) {
-    if (now - lastSent >= SILENCE_MILLIS && idle()) {
+    if (now - lastSent >= HEARTBEAT_INTERVAL_MILLIS && idle()) {
       offer(HEARTBEAT, now);
     }
   }
@@ -104,14 +104,14 @@ final class PageClient {
   private void add(Frame frame, long now) {
     queue.addLast(frame);
     bytes += frame.bytes();
-    write(now);
+    startWriter(now);
   }
 
-  private void write(long now) {
+  private void startWriter(long now) {
     lastSent = now;
     if (!writing) {
       writing = true;
-      progressAt = now;
+      lastProgressAt = now;
       writers.execute(this::drain);
     }
   }
@@ -130,27 +130,27 @@ final class PageClient {
    * the time: progress is what has changed since the last question.
    */
   synchronized boolean tooSlow(long now) {
-    if (!writing || written != progress) {
-      progress = written;
-      progressAt = now;
+    if (!writing || framesWritten != framesAtLastCheck) {
+      framesAtLastCheck = framesWritten;
+      lastProgressAt = now;
     }
-    boolean behind = behindSince != NOT_BEHIND && now - behindSince > PATIENCE_MILLIS;
-    return !closed && (behind || now - progressAt > PATIENCE_MILLIS);
+    boolean behind = behindSince != NOT_BEHIND && now - behindSince > SLOW_TIMEOUT_MILLIS;
+    return !closed && (behind || now - lastProgressAt > SLOW_TIMEOUT_MILLIS);
   }
 
   /**
    * Gives up a client that is too slow: the next thing it reads is a goodbye. One that has been
    * told so and does not read that either is cut off.
    */
-  void dismiss(long now) {
+  void disconnectSlow(long now) {
     synchronized (this) {
       if (!closing) {
-        beginning.clear();
+        initialFrames.clear();
         queue.clear();
         bytes = 0;
         behindSince = NOT_BEHIND;
-        progressAt = now;
-        end(SLOW, now);
+        lastProgressAt = now;
+        closeAfter(SLOW, now);
         return;
       }
     }
@@ -158,19 +158,19 @@ final class PageClient {
   }
 
   /** Whether it is open for so long that the browser had better open another one. */
-  boolean old(long now) {
-    return now - opened >= LIFE_MILLIS;
+  boolean expired(long now) {
+    return now - openedAt >= MAX_AGE_MILLIS;
   }
 
   /** Closes after what is queued; the browser comes back by itself. */
   void renew(long now) {
-    end(HEARTBEAT, now);
+    closeAfter(HEARTBEAT, now);
   }
 
   /** Says goodbye after what is queued, then closes. */
-  synchronized void end(Frame bye, long now) {
+  synchronized void closeAfter(Frame lastFrame, long now) {
     if (!closed && !closing) {
-      add(bye, now);
+      add(lastFrame, now);
       closing = true;
     }
   }
@@ -183,7 +183,7 @@ final class PageClient {
   synchronized void abort() {
     boolean open = !closed;
     closed = true;
-    beginning.clear();
+    initialFrames.clear();
     queue.clear();
     if (writer != null) {
       // Tomcat waits on after an interruption; one that comes between two waits breaks the write
@@ -210,20 +210,20 @@ final class PageClient {
       writer = Thread.currentThread();
     }
     for (var frame = next(); frame != null; frame = next()) {
-      if (!sent(frame)) {
+      if (!trySend(frame)) {
         return;
       }
     }
   }
 
-  private boolean sent(Frame frame) {
+  private boolean trySend(Frame frame) {
     try {
       if (frame == HEARTBEAT) {
         sink.heartbeat();
       } else {
         sink.send(frame);
       }
-      wrote();
+      countWritten();
       return true;
     } catch (IOException | RuntimeException e) {
       close();
@@ -231,13 +231,13 @@ final class PageClient {
     }
   }
 
-  private synchronized void wrote() {
-    written++;
+  private synchronized void countWritten() {
+    framesWritten++;
   }
 
   private @Nullable Frame next() {
     synchronized (this) {
-      var first = beginning.pollFirst();
+      var first = initialFrames.pollFirst();
       if (first != null) {
         return first;
       }
@@ -259,7 +259,7 @@ final class PageClient {
   private void close() {
     synchronized (this) {
       closed = true;
-      beginning.clear();
+      initialFrames.clear();
       queue.clear();
       writing = false;
       writer = null;

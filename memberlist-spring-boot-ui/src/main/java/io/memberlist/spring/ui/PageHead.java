@@ -32,7 +32,7 @@ public record PageHead(String application, boolean traffic) {
     json.name("limits")
         .object()
         .field("patchesPerSecond", PATCHES_PER_SECOND)
-        .field("trafficPerSecond", traffic ? PATCHES_PER_SECOND * TrafficSample.MOST : 0)
+        .field("trafficPerSecond", traffic ? PATCHES_PER_SECOND * TrafficSample.MAX_MESSAGES : 0)
         .endObject();
     json.name("config").raw(config(config));
     if (!config.label().isEmpty()) {

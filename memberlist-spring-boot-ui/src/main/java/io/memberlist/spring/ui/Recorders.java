@@ -55,7 +55,7 @@ public final class Recorders {
   public void healed() {}
 
   /** Nobody answered a probe: every view of this process is told. */
-  void unanswered(Traffic.Failure failure) {
+  void unanswered(TrafficMonitor.FailedProbe failure) {
     byView.values().forEach(recorder -> recorder.unanswered(failure));
   }
 }

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 final class TrafficSample {
 
   /** Most messages of one event, four times a second. */
-  static final int MOST = 15;
+  static final int MAX_MESSAGES = 15;
 
   private TrafficSample() {}
 
@@ -19,30 +19,30 @@ final class TrafficSample {
    * @param millis epoch milliseconds at which {@code nanos} was read
    * @param count how many messages there were
    */
-  static String json(long millis, long nanos, long count, List<Sighting> seen) {
+  static String json(long millis, long nanos, long count, List<ObservedMessage> seen) {
     var json = new JsonWriter().object().field("t", millis).field("of", count).name("m").array();
-    for (var one : pick(seen)) {
+    for (var message : pick(seen)) {
       json.array()
-          .value(Math.max(0, TimeUnit.NANOSECONDS.toMillis(one.nanos() - nanos)))
-          .value(String.valueOf(one.kind()))
-          .value(String.valueOf(one.from()))
-          .value(String.valueOf(one.to()))
-          .value(one.arrived() ? 1L : 0L)
+          .value(Math.max(0, TimeUnit.NANOSECONDS.toMillis(message.nanos() - nanos)))
+          .value(String.valueOf(message.kind()))
+          .value(String.valueOf(message.from()))
+          .value(String.valueOf(message.to()))
+          .value(message.arrived() ? 1L : 0L)
           .endArray();
     }
     return json.endArray().endObject().toString();
   }
 
-  static List<Sighting> pick(List<Sighting> seen) {
-    var picked = new ArrayList<Sighting>();
-    seen.stream().filter(Sighting::matters).limit(MOST).forEach(picked::add);
-    var rest = new ArrayList<>(seen.stream().filter(one -> !one.matters()).toList());
-    rest.sort(Comparator.comparing(Sighting::kind).thenComparing(Sighting::nanos));
-    int places = Math.min(MOST - picked.size(), rest.size());
-    for (int i = 0; i < places; i++) {
-      picked.add(rest.get((int) ((i + 0.5) * rest.size() / places)));
+  static List<ObservedMessage> pick(List<ObservedMessage> seen) {
+    var picked = new ArrayList<ObservedMessage>();
+    seen.stream().filter(ObservedMessage::hasPriority).limit(MAX_MESSAGES).forEach(picked::add);
+    var rest = new ArrayList<>(seen.stream().filter(message -> !message.hasPriority()).toList());
+    rest.sort(Comparator.comparing(ObservedMessage::kind).thenComparing(ObservedMessage::nanos));
+    int slots = Math.min(MAX_MESSAGES - picked.size(), rest.size());
+    for (int i = 0; i < slots; i++) {
+      picked.add(rest.get((int) ((i + 0.5) * rest.size() / slots)));
     }
-    picked.sort(Comparator.comparing(Sighting::nanos));
+    picked.sort(Comparator.comparing(ObservedMessage::nanos));
     return picked;
   }
 }

@@ -28,7 +28,7 @@ public final class UiHub {
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.ui");
   private static final long TICK_MILLIS = 250;
   private static final int TICKS_PER_SECOND = 4;
-  private static final int ABORTS = 10;
+  private static final int MAX_ABORT_ATTEMPTS = 10;
 
   private final ClusterViews views;
   private final Recorders recorders;
@@ -40,18 +40,18 @@ public final class UiHub {
 
   private final Object lock = new Object();
   private final List<PageClient> clients = new ArrayList<>();
-  private final List<PageClient> cutOff = new ArrayList<>();
-  private @Nullable Running running;
+  private final List<PageClient> aborting = new ArrayList<>();
+  private @Nullable Threads running;
   private boolean stopped;
 
   private final Map<String, ViewFeed> feeds = new LinkedHashMap<>();
-  private final Traffic traffic = new Traffic();
+  private final TrafficMonitor traffic = new TrafficMonitor();
   private final FrameRing ring = new FrameRing();
   private long seq;
   private int ticks;
 
   /** The threads that exist while a page is open. */
-  private record Running(ScheduledExecutorService ticker, ExecutorService writers) {}
+  private record Threads(ScheduledExecutorService ticker, ExecutorService writers) {}
 
   /**
    * A hub without pages.
@@ -95,19 +95,20 @@ public final class UiHub {
       }
       var threads = running == null ? start() : running;
       running = threads;
-      var client = new PageClient(known(view), traffic, sink, threads.writers(), clock.millis());
+      var client =
+          new PageClient(viewNameOrLocal(view), traffic, sink, threads.writers(), clock.millis());
       clients.add(client);
-      threads.ticker().execute(() -> welcome(client, lastEventId));
+      threads.ticker().execute(() -> initialize(client, lastEventId));
       return true;
     }
   }
 
-  private Running start() {
-    var name = "memberlist-" + own().name() + "-ui";
+  private Threads start() {
+    var name = "memberlist-" + localView().name() + "-ui";
     var ticker = Executors.newSingleThreadScheduledExecutor(task -> thread(name, task));
     var writers = Executors.newCachedThreadPool(task -> thread(name + "-writer", task));
     ticker.scheduleAtFixedRate(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
-    return new Running(ticker, writers);
+    return new Threads(ticker, writers);
   }
 
   private static Thread thread(String name, Runnable task) {
@@ -116,19 +117,19 @@ public final class UiHub {
     return thread;
   }
 
-  private ClusterViews.View own() {
+  private ClusterViews.View localView() {
     return views.views().get(0);
   }
 
-  private String known(@Nullable String view) {
+  private String viewNameOrLocal(@Nullable String view) {
     return views.views().stream()
         .map(ClusterViews.View::name)
         .filter(name -> name.equals(view))
         .findFirst()
-        .orElseGet(() -> own().name());
+        .orElseGet(() -> localView().name());
   }
 
-  private void welcome(PageClient client, @Nullable String lastEventId) {
+  private void initialize(PageClient client, @Nullable String lastEventId) {
     long now = clock.millis();
     var first = new ArrayList<Frame>();
     first.add(new Frame(id(), "hello", head.json(instance, now, views)));
@@ -139,7 +140,7 @@ public final class UiHub {
     } else {
       first.addAll(missed);
     }
-    client.begin(first, now);
+    client.sendInitial(first, now);
   }
 
   private String id() {
@@ -164,32 +165,35 @@ public final class UiHub {
         name ->
             new ViewFeed(
                 recorders.of(name),
-                new Rates(view.memberlist(), now),
-                sections(
-                    view, view.memberlist().allNodes(), new Snapshot.Written(), views.shared())));
+                new MessageRates(view.memberlist(), now),
+                readState(
+                    view,
+                    view.memberlist().allNodes(),
+                    new PageStateReader.JsonCache(),
+                    views.shared())));
   }
 
-  private Sections sections(
+  private PageState readState(
       ClusterViews.View view,
       List<Node> nodes,
-      Snapshot.Written written,
+      PageStateReader.JsonCache cache,
       Map<String, Object> shared) {
-    var sections = Snapshot.of(view, nodes, scores(), written);
-    if (view.name().equals(own().name())) {
-      sections.fields().put("join", JoinJson.of(join.get()));
+    var pageState = PageStateReader.read(view, nodes, scores(), cache);
+    if (view.name().equals(localView().name())) {
+      pageState.fields().put("join", JoinJson.of(join.get()));
     }
     var recorder = recorders.of(view.name());
     if (!nodes.isEmpty()) {
       recorder.missing(
           view.memberlist().missing().stream().map(Node::name).collect(Collectors.toSet()));
     }
-    var restless = recorder.restless();
-    if (!restless.isEmpty()) {
-      sections.fields().put("restless", new JsonWriter().any(restless).toString());
+    var flapping = recorder.flapping();
+    if (!flapping.isEmpty()) {
+      pageState.fields().put("restless", new JsonWriter().any(flapping).toString());
     }
     shared.forEach(
-        (name, value) -> sections.fields().put(name, new JsonWriter().any(value).toString()));
-    return sections;
+        (name, value) -> pageState.fields().put(name, new JsonWriter().any(value).toString()));
+    return pageState;
   }
 
   /** Health scores of the nodes whose views these are, as far as they look. */
@@ -204,16 +208,19 @@ public final class UiHub {
   /** The state of a view as one JSON object, for {@code GET state}. */
   public String stateJson(@Nullable String view) {
     long now = clock.millis();
-    var chosen = view(known(view));
+    var chosen = view(viewNameOrLocal(view));
     if (chosen == null) {
       return "{}";
     }
     var recorder = recorders.of(chosen.name());
     return new ViewFeed(
             recorder,
-            new Rates(chosen.memberlist(), now),
-            sections(
-                chosen, chosen.memberlist().allNodes(), new Snapshot.Written(), views.shared()))
+            new MessageRates(chosen.memberlist(), now),
+            readState(
+                chosen,
+                chosen.memberlist().allNodes(),
+                new PageStateReader.JsonCache(),
+                views.shared()))
         .state(chosen.name(), now);
   }
 
@@ -221,28 +228,28 @@ public final class UiHub {
     try {
       long now = clock.millis();
       boolean second = ++ticks % TICKS_PER_SECOND == 0;
-      var current = current();
+      var current = openClients();
       var idle = current.stream().filter(PageClient::idle).toList();
       var shared = views.shared();
       if (head.traffic()) {
-        showTraffic(current, idle, now);
+        publishTraffic(current, idle, now);
       }
       for (var name : current.stream().map(PageClient::view).distinct().toList()) {
         publish(name, current, shared, now);
         if (second) {
-          rate(name, idle, now);
+          publishRates(name, idle, now);
         }
       }
-      cutOff.removeIf(client -> !client.stuck());
-      cutOff.forEach(PageClient::abort);
-      current.forEach(client -> look(client, now));
+      aborting.removeIf(client -> !client.stuck());
+      aborting.forEach(PageClient::abort);
+      current.forEach(client -> checkClient(client, now));
       stopIfUnwatched();
     } catch (Throwable e) { // or there would be no further tick
       log.error("Failed to update the live page", e);
     }
   }
 
-  private List<PageClient> current() {
+  private List<PageClient> openClients() {
     synchronized (lock) {
       clients.removeIf(PageClient::closed);
       return List.copyOf(clients);
@@ -250,7 +257,7 @@ public final class UiHub {
   }
 
   /** Tells of single messages those who want to see them and have read all they were sent. */
-  private void showTraffic(List<PageClient> current, List<PageClient> idle, long now) {
+  private void publishTraffic(List<PageClient> current, List<PageClient> idle, long now) {
     boolean wanted = current.stream().anyMatch(PageClient::traffic);
     traffic.watch(views, wanted);
     traffic.failures().forEach(recorders::unanswered);
@@ -262,11 +269,11 @@ public final class UiHub {
   }
 
   /** Tells how many messages there were in the last second. */
-  private void rate(String name, List<PageClient> idle, long now) {
+  private void publishRates(String name, List<PageClient> idle, long now) {
     var feed = feeds.get(name);
     if (feed != null) {
       var rates = new Frame(null, "rates", feed.rates().sample(now));
-      of(name, idle).forEach(client -> client.offer(rates, now));
+      watching(name, idle).forEach(client -> client.offer(rates, now));
     }
   }
 
@@ -278,13 +285,13 @@ public final class UiHub {
     }
     var feed = feed(view, now);
     var nodes = view.memberlist().allNodes();
-    feed.noteConfirmations(view, nodes, now);
-    var sections = sections(view, nodes, feed.written(), shared);
+    feed.recordConfirmations(view, nodes, now);
+    var pageState = readState(view, nodes, feed.jsonCache(), shared);
     sendAll(name, current, "log", feed.log(name, now), now);
-    for (var story : feed.changedStories()) {
-      sendAll(name, current, "story", story, now);
+    for (var incident : feed.changedIncidents()) {
+      sendAll(name, current, "story", incident, now);
     }
-    sendAll(name, current, "patch", feed.patch(sections, now), now);
+    sendAll(name, current, "patch", feed.patch(pageState, now), now);
   }
 
   private void sendAll(
@@ -295,21 +302,21 @@ public final class UiHub {
     seq++;
     var frame = new Frame(id(), event, data);
     ring.add(seq, view, frame);
-    of(view, current).forEach(client -> client.offer(frame, now));
+    watching(view, current).forEach(client -> client.offer(frame, now));
   }
 
-  private static List<PageClient> of(String view, List<PageClient> clients) {
+  private static List<PageClient> watching(String view, List<PageClient> clients) {
     return clients.stream().filter(client -> client.view().equals(view)).toList();
   }
 
-  private void look(PageClient client, long now) {
-    if (client.old(now)) {
+  private void checkClient(PageClient client, long now) {
+    if (client.expired(now)) {
       client.renew(now);
     }
     if (client.tooSlow(now)) {
-      client.dismiss(now);
+      client.disconnectSlow(now);
       if (client.closed()) {
-        cutOff.add(client);
+        aborting.add(client);
       }
     } else if (client.caughtUp()) {
       client.offer(state(client.view(), now), now);
@@ -321,15 +328,15 @@ public final class UiHub {
   private void stopIfUnwatched() {
     synchronized (lock) {
       clients.removeIf(PageClient::closed);
-      if (clients.isEmpty() && cutOff.isEmpty()) {
-        end();
+      if (clients.isEmpty() && aborting.isEmpty()) {
+        stopThreads();
       }
     }
   }
 
-  private void end() {
+  private void stopThreads() {
     if (running != null) {
-      running.ticker().execute(traffic::end); // after the tick that may be running
+      running.ticker().execute(traffic::stop); // after the tick that may be running
       running.ticker().shutdown();
       running.writers().shutdown();
       running = null;
@@ -347,18 +354,18 @@ public final class UiHub {
       clients.clear();
       writers = running == null ? null : running.writers();
       var bye = new Frame(null, "bye", "{\"reason\":\"shutdown\"}");
-      open.forEach(client -> client.end(bye, clock.millis()));
-      end();
+      open.forEach(client -> client.closeAfter(bye, clock.millis()));
+      stopThreads();
     }
     if (writers != null) {
-      awaitEnd(writers, open);
+      awaitWriters(writers, open);
     }
   }
 
-  private static void awaitEnd(ExecutorService writers, List<PageClient> open) {
+  private static void awaitWriters(ExecutorService writers, List<PageClient> open) {
     try {
       boolean ended = writers.awaitTermination(1, TimeUnit.SECONDS);
-      for (int i = 0; i < ABORTS && !ended; i++) {
+      for (int i = 0; i < MAX_ABORT_ATTEMPTS && !ended; i++) {
         open.forEach(PageClient::abort);
         ended = writers.awaitTermination(50, TimeUnit.MILLISECONDS);
       }

@@ -13,26 +13,26 @@ import org.jspecify.annotations.Nullable;
 final class ViewFeed {
 
   private final ViewRecorder recorder;
-  private final Rates rates;
-  private final Snapshot.Written written = new Snapshot.Written();
-  private Sections last;
+  private final MessageRates rates;
+  private final PageStateReader.JsonCache jsonCache = new PageStateReader.JsonCache();
+  private PageState last;
   private long lastEntry;
   private Map<String, Accusation> accusations = Map.of();
 
   private record Accusation(List<String> accusers, long millisLeft) {}
 
-  ViewFeed(ViewRecorder recorder, Rates rates, Sections first) {
+  ViewFeed(ViewRecorder recorder, MessageRates rates, PageState first) {
     this.recorder = recorder;
     this.rates = rates;
     last = first;
-    lastEntry = recorder.newest();
+    lastEntry = recorder.lastSequence();
   }
 
-  Snapshot.Written written() {
-    return written;
+  PageStateReader.JsonCache jsonCache() {
+    return jsonCache;
   }
 
-  Rates rates() {
+  MessageRates rates() {
     return rates;
   }
 
@@ -53,7 +53,7 @@ final class ViewFeed {
   }
 
   /** Tells the recorder who has joined the accusers since the last look. */
-  void noteConfirmations(ClusterViews.View view, List<Node> nodes, long now) {
+  void recordConfirmations(ClusterViews.View view, List<Node> nodes, long now) {
     var current = new LinkedHashMap<String, Accusation>();
     for (var node : nodes) {
       if (node.state() != NodeState.SUSPECT) {
@@ -74,7 +74,7 @@ final class ViewFeed {
         (name, accusation) -> {
           var before = accusations.get(name);
           if (before == null) {
-            recorder.timed(name, unconfirmed(view.memberlist()));
+            recorder.suspicionTimeout(name, unconfirmedTimeoutMillis(view.memberlist()));
           } else {
             var added = new TreeSet<>(accusation.accusers());
             before.accusers().forEach(added::remove);
@@ -86,18 +86,18 @@ final class ViewFeed {
   }
 
   /** How long a suspicion lasts that nobody confirms, milliseconds. */
-  private static long unconfirmed(Memberlist memberlist) {
+  private static long unconfirmedTimeoutMillis(Memberlist memberlist) {
     var bounds = SuspicionBounds.of(memberlist.config(), memberlist.allNodes().size());
-    return (bounds.wanted() > 0 ? bounds.max() : bounds.min()).toMillis();
+    return (bounds.confirmations() > 0 ? bounds.max() : bounds.min()).toMillis();
   }
 
-  List<String> changedStories() {
-    return recorder.changedStories();
+  List<String> changedIncidents() {
+    return recorder.changedIncidents();
   }
 
   /** Data of a {@code patch} event; null if nothing changed. Of a stopped node records stay. */
-  @Nullable String patch(Sections read, long now) {
-    var current = read.members().isEmpty() ? new Sections(read.fields(), last.members()) : read;
+  @Nullable String patch(PageState read, long now) {
+    var current = read.members().isEmpty() ? new PageState(read.fields(), last.members()) : read;
     var patch = current.patch(last, now);
     last = current;
     return patch;
@@ -105,10 +105,10 @@ final class ViewFeed {
 
   /** Data of a {@code state} event: what was told so far, and the past. */
   String state(String view, long now) {
-    var further = new LinkedHashMap<String, String>();
-    further.put("log", LogEntry.json(recorder.since(0), view));
-    further.put("stories", "[" + String.join(",", recorder.allStories()) + "]");
-    further.put("series", rates.series());
-    return last.state(now, further);
+    var extraFields = new LinkedHashMap<String, String>();
+    extraFields.put("log", LogEntry.json(recorder.since(0), view));
+    extraFields.put("stories", "[" + String.join(",", recorder.allIncidents()) + "]");
+    extraFields.put("series", rates.series());
+    return last.state(now, extraFields);
   }
 }

@@ -19,17 +19,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ViewRecorder implements EventDelegate, ConflictDelegate {
 
-  private static final int ENTRIES = 100;
+  private static final int MAX_ENTRIES = 100;
 
   /** Of these there may be many at once, which push nothing else out. */
   private static final Set<String> ROUTINE = Set.of("joined", "updated", "reaped", "event");
 
   private final Clock clock;
   private final Deque<LogEntry> entries = new ArrayDeque<>();
-  private final Stories stories = new Stories();
-  private final Restless restless = new Restless();
+  private final IncidentTracker incidents = new IncidentTracker();
+  private final FlappingDetector flapping = new FlappingDetector();
   private final Deque<Change> changes = new ArrayDeque<>();
-  private long number;
+  private long sequence;
 
   /**
    * A change of a member as this view learned of it.
@@ -91,13 +91,13 @@ public final class ViewRecorder implements EventDelegate, ConflictDelegate {
 
   private synchronized void add(String kind, Node node, List<String> by) {
     long now = clock.millis();
-    append(new LogEntry(++number, now, kind, node.name(), by, null));
-    stories.on(kind, node, by, now);
+    append(new LogEntry(++sequence, now, kind, node.name(), by, null));
+    incidents.onEvent(kind, node, by, now);
     if (kind.equals("suspected")) {
-      restless.suspected(node.name(), now);
+      flapping.suspected(node.name(), now);
     }
     changes.addLast(new Change(node, kind, System.nanoTime()));
-    if (changes.size() > ENTRIES) {
+    if (changes.size() > MAX_ENTRIES) {
       changes.removeFirst(); // nobody watches
     }
   }
@@ -111,17 +111,17 @@ public final class ViewRecorder implements EventDelegate, ConflictDelegate {
    */
   public synchronized void note(String kind, @Nullable String node, @Nullable String text) {
     long now = clock.millis();
-    append(new LogEntry(++number, now, kind, node, List.of(), text));
+    append(new LogEntry(++sequence, now, kind, node, List.of(), text));
     if (kind.equals("control") && node != null) {
-      stories.control(node, text == null ? "" : text, now);
+      incidents.control(node, text == null ? "" : text, now);
     }
   }
 
   private void append(LogEntry entry) {
     entries.addLast(entry);
-    if (entries.size() > ENTRIES) {
+    if (entries.size() > MAX_ENTRIES) {
       long routine = entries.stream().filter(ViewRecorder::isRoutine).count();
-      if (routine > ENTRIES / 2) {
+      if (routine > MAX_ENTRIES / 2) {
         entries.remove(entries.stream().filter(ViewRecorder::isRoutine).findFirst().orElseThrow());
       } else {
         entries.removeFirst();
@@ -135,32 +135,32 @@ public final class ViewRecorder implements EventDelegate, ConflictDelegate {
 
   synchronized void network(String text) {
     note("control", null, text);
-    stories.network(text, clock.millis());
+    incidents.network(text, clock.millis());
   }
 
   /** Who is missing still; an incident is over when nobody in it is. */
   synchronized void missing(Set<String> names) {
-    stories.missing(names, clock.millis());
+    incidents.missing(names, clock.millis());
   }
 
   /** Members that were suspected several times in the last minute, and how often. */
-  synchronized Map<String, Object> restless() {
-    return restless.counts(clock.millis());
+  synchronized Map<String, Object> flapping() {
+    return flapping.counts(clock.millis());
   }
 
   /** More accusers than before were seen in the table. */
   synchronized void confirmed(String node, String by, long fromMillis, long toMillis) {
-    stories.confirmed(node, by, fromMillis, toMillis, clock.millis());
+    incidents.confirmed(node, by, fromMillis, toMillis, clock.millis());
   }
 
   /** How long a suspicion that has just begun will last if nobody confirms it. */
-  synchronized void timed(String node, long millis) {
-    stories.amend(node, "ms", millis);
+  synchronized void suspicionTimeout(String node, long millis) {
+    incidents.amend(node, "ms", millis);
   }
 
   /** A probe was not answered by anybody. */
-  synchronized void unanswered(Traffic.Failure failure) {
-    stories.unanswered(failure.by(), failure.trace(), failure.end());
+  synchronized void unanswered(TrafficMonitor.FailedProbe failure) {
+    incidents.unanswered(failure.by(), failure.trace(), failure.end());
   }
 
   /**
@@ -171,7 +171,7 @@ public final class ViewRecorder implements EventDelegate, ConflictDelegate {
    * @param atMillis when the last one heard of it, perhaps a while ago
    */
   public synchronized void everybodyKnows(String node, Map<String, ?> details, long atMillis) {
-    stories.everybodyKnows(node, details, atMillis);
+    incidents.everybodyKnows(node, details, atMillis);
   }
 
   /**
@@ -180,24 +180,24 @@ public final class ViewRecorder implements EventDelegate, ConflictDelegate {
    * @param told for each who told it, who heard it, and how many milliseconds after the first
    */
   public synchronized void told(String node, List<?> told) {
-    stories.amend(node, "told", told);
+    incidents.amend(node, "told", told);
   }
 
   synchronized List<LogEntry> since(long seen) {
     return entries.stream().filter(entry -> entry.number() > seen).toList();
   }
 
-  synchronized long newest() {
-    return number;
+  synchronized long lastSequence() {
+    return sequence;
   }
 
   /** Stories that changed since the last call, as JSON. */
-  synchronized List<String> changedStories() {
-    return stories.changed();
+  synchronized List<String> changedIncidents() {
+    return incidents.changed();
   }
 
-  synchronized List<String> allStories() {
-    return stories.all();
+  synchronized List<String> allIncidents() {
+    return incidents.all();
   }
 
   /** Changes since the last call, for who measures how they spread. */

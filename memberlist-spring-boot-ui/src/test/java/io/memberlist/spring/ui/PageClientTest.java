@@ -65,7 +65,7 @@ class PageClientTest {
 
   @Test
   void whatAStreamBeginsWithIsNeverDropped() {
-    client.begin(List.of(frame("hello"), frame("x".repeat(300_000))), 0);
+    client.sendInitial(List.of(frame("hello"), frame("x".repeat(300_000))), 0);
     behind(0);
     write();
 
@@ -102,7 +102,7 @@ class PageClientTest {
   void whoIsTooSlowReadsAGoodbyeInsteadOfWhatWasMissed() {
     behind(0);
     assertThat(client.tooSlow(15_001)).isTrue();
-    client.dismiss(15_001);
+    client.disconnectSlow(15_001);
     client.offer(frame("too late"), 15_002);
 
     assertThat(client.closed()).isFalse();
@@ -116,11 +116,11 @@ class PageClientTest {
   void whoDoesNotReadTheGoodbyeEitherIsCutOff15SecondsLater() {
     behind(0);
     assertThat(client.tooSlow(15_001)).isTrue();
-    client.dismiss(15_001);
+    client.disconnectSlow(15_001);
 
     assertThat(client.tooSlow(30_001)).isFalse();
     assertThat(client.tooSlow(30_002)).isTrue();
-    client.dismiss(30_002);
+    client.disconnectSlow(30_002);
     assertThat(client.closed()).isTrue();
     assertThat(client.tooSlow(60_000)).isFalse();
     write();
@@ -212,7 +212,7 @@ class PageClientTest {
   @Test
   void afterGoodbyeItCloses() {
     client.offer(frame("1"), 0);
-    client.end(new Frame(null, "bye", "bye"), 0);
+    client.closeAfter(new Frame(null, "bye", "bye"), 0);
     client.offer(frame("too late"), 0);
     write();
 

@@ -12,9 +12,9 @@ import org.junit.jupiter.api.Test;
 
 class TrafficSampleTest {
 
-  private static Sighting seen(int millis, char kind, boolean arrived) {
+  private static ObservedMessage seen(int millis, char kind, boolean arrived) {
     long nanos = TimeUnit.MILLISECONDS.toNanos(millis);
-    return new Sighting(nanos, kind, "a", "b", null, false, arrived);
+    return new ObservedMessage(nanos, kind, "a", "b", null, false, arrived);
   }
 
   @Test
@@ -33,7 +33,7 @@ class TrafficSampleTest {
 
   @Test
   void ofManyTheLostAndIndirectOnesComeFirstAndTheRestInProportion() {
-    var many = new ArrayList<Sighting>();
+    var many = new ArrayList<ObservedMessage>();
     for (int i = 0; i < 90; i++) {
       many.add(seen(i, i % 3 == 0 ? 'p' : 'g', true));
     }
@@ -43,12 +43,12 @@ class TrafficSampleTest {
 
     var picked = TrafficSample.pick(many);
 
-    assertThat(picked).hasSize(TrafficSample.MOST);
-    assertThat(picked).filteredOn(Sighting::matters).hasSize(3);
+    assertThat(picked).hasSize(TrafficSample.MAX_MESSAGES);
+    assertThat(picked).filteredOn(ObservedMessage::hasPriority).hasSize(3);
     var byKind =
         picked.stream()
-            .filter(one -> !one.matters())
-            .collect(groupingBy(Sighting::kind, counting()));
+            .filter(one -> !one.hasPriority())
+            .collect(groupingBy(ObservedMessage::kind, counting()));
     assertThat(byKind).isEqualTo(Map.of('p', 4L, 'g', 8L));
   }
 }

@@ -31,30 +31,30 @@ final class ConfigReport {
   }
 
   Configuration describe() {
-    var shown = new LinkedHashMap<String, Object>();
+    var settings = new LinkedHashMap<String, Object>();
     var preset = properties.getPreset();
-    shown.put("preset", new Setting(preset.name().toLowerCase(Locale.ROOT), source("preset")));
+    settings.put("preset", new Setting(preset.name().toLowerCase(Locale.ROOT), source("preset")));
     var presets = preset.builder().name("preset").build();
     for (var setting : Config.settings()) {
       var name = DataObjectPropertyName.toDashedForm(setting);
       if (!SecretNames.matches("memberlist." + name)) {
-        shown.put(name, describe(setting, name, presets));
+        settings.put(name, describe(setting, name, presets));
       }
     }
     var secret = properties.getSecretKey();
-    shown.put("secret-key", new Secret(secret != null && !secret.isEmpty()));
-    shown.put("encryption.keys", new Secret(!properties.getEncryption().getKeys().isEmpty()));
-    return new Configuration(shown);
+    settings.put("secret-key", new Secret(secret != null && !secret.isEmpty()));
+    settings.put("encryption.keys", new Secret(!properties.getEncryption().getKeys().isEmpty()));
+    return new Configuration(settings);
   }
 
   private Setting describe(String setting, String name, Config preset) {
     var value = memberlist.config().value(setting);
-    var wanted = properties.value(setting);
-    var expected = wanted == null ? preset.value(setting) : wanted;
+    var configured = properties.value(setting);
+    var expected = configured == null ? preset.value(setting) : configured;
     // the name has a default of its own, and port 0 becomes a real one
     boolean chosenAtStart =
-        name.equals("name") && wanted == null
-            || name.equals("bind-port") && Objects.equals(wanted, 0);
+        name.equals("name") && configured == null
+            || name.equals("bind-port") && Objects.equals(configured, 0);
     boolean changed = !Objects.equals(value, expected) && !chosenAtStart;
     boolean none = "".equals(value) || name.equals("advertise-port") && Objects.equals(value, 0);
     return new Setting(

@@ -50,7 +50,7 @@ public record EventDescriptor(
     var joined = event instanceof JoinSucceededEvent success ? success : null;
     return new EventDescriptor(
         event.getSequence(),
-        Iso.text(Instant.ofEpochMilli(event.getTimestamp())),
+        IsoInstants.format(Instant.ofEpochMilli(event.getTimestamp())),
         event.getClass().getSimpleName(),
         node == null ? null : node.name(),
         node == null ? null : node.addressText(),

@@ -22,21 +22,21 @@ final class KeyOperations {
 
   private final Memberlist memberlist;
 
-  private final Consumer<Keyring> changed;
+  private final Consumer<Keyring> onChange;
 
   /** Calls {@code changed} after every change to the keyring. */
-  KeyOperations(Memberlist memberlist, Consumer<Keyring> changed) {
+  KeyOperations(Memberlist memberlist, Consumer<Keyring> onChange) {
     this.memberlist = memberlist;
-    this.changed = changed;
+    this.onChange = onChange;
   }
 
   Keys keys() {
     var keys = memberlist.keyring().map(Keyring::keys).orElse(List.of());
-    var shown = new ArrayList<Key>();
+    var described = new ArrayList<Key>();
     for (var key : keys) {
-      shown.add(new Key(fingerprint(key), key.length * Byte.SIZE, shown.isEmpty()));
+      described.add(new Key(fingerprint(key), key.length * Byte.SIZE, described.isEmpty()));
     }
-    return new Keys(!shown.isEmpty(), shown);
+    return new Keys(!described.isEmpty(), described);
   }
 
   /** Adds a key in base64. */
@@ -46,9 +46,9 @@ final class KeyOperations {
         memberlist
             .keyring()
             .orElseThrow(
-                () -> RefusalException.conflict("This node was configured without a keyring."));
+                () -> EndpointException.conflict("This node was configured without a keyring."));
     if (ring.size() == 0 && memberlist.config().gossipVerifyIncoming()) {
-      throw RefusalException.conflict(
+      throw EndpointException.conflict(
           "Encryption was off when this node started: a key would cut it off from all members that"
               + " have none. Set 'memberlist.gossip-verify-incoming' to false everywhere first.");
     }
@@ -56,14 +56,14 @@ final class KeyOperations {
     if (primary) {
       ring.use(key);
     }
-    changed.accept(ring);
+    onChange.accept(ring);
     return keys();
   }
 
   Keys use(String fingerprint) {
     var ring = ring();
     ring.use(find(ring, fingerprint));
-    changed.accept(ring);
+    onChange.accept(ring);
     return keys();
   }
 
@@ -72,38 +72,38 @@ final class KeyOperations {
     var key = find(ring, fingerprint);
     try {
       ring.remove(key);
-      changed.accept(ring);
+      onChange.accept(ring);
     } catch (IllegalArgumentException e) {
-      throw RefusalException.conflict(
+      throw EndpointException.conflict(
           "The primary key cannot be removed; make another key primary first.");
     }
   }
 
   private Keyring ring() {
-    return memberlist.keyring().orElseThrow(KeyOperations::unknown);
+    return memberlist.keyring().orElseThrow(KeyOperations::unknownKey);
   }
 
   private static byte[] find(Keyring ring, String fingerprint) {
     return ring.keys().stream()
         .filter(key -> fingerprint(key).equalsIgnoreCase(fingerprint))
         .findFirst()
-        .orElseThrow(KeyOperations::unknown);
+        .orElseThrow(KeyOperations::unknownKey);
   }
 
   /** Does not echo the fingerprint, in case the caller passed the key by mistake. */
-  private static RefusalException unknown() {
-    return RefusalException.notFound("There is no key with this fingerprint.");
+  private static EndpointException unknownKey() {
+    return EndpointException.notFound("There is no key with this fingerprint.");
   }
 
   private static byte[] decode(@Nullable String text) {
     if (text == null || text.isBlank()) {
-      throw RefusalException.badRequest("A base64-encoded key is required.", "key");
+      throw EndpointException.badRequest("A base64-encoded key is required.", "key");
     }
     try {
       return Keyring.parseKey(text);
     } catch (InvalidKeyException e) {
       var problem = StringUtils.capitalize(String.valueOf(e.getMessage())) + ".";
-      throw RefusalException.badRequest(problem, "key");
+      throw EndpointException.badRequest(problem, "key");
     }
   }
 

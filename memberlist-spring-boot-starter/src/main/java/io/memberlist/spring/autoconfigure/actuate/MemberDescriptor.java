@@ -110,7 +110,7 @@ public record MemberDescriptor(
   }
 
   /** A node with everything that is known about it. */
-  static MemberDescriptor whole(Node node, Memberlist memberlist) {
+  static MemberDescriptor detailed(Node node, Memberlist memberlist) {
     if (!node.name().equals(memberlist.config().name())) {
       var details = memberlist.details(node.name()).orElse(null);
       return of(
@@ -133,11 +133,12 @@ public record MemberDescriptor(
   }
 
   private static Probe probe(NodeDetails details) {
-    return new Probe(Iso.instant(details.lastAck()), details.failedProbes(), details.streamOnly());
+    return new Probe(
+        IsoInstants.formatOrNull(details.lastAck()), details.failedProbes(), details.streamOnly());
   }
 
   private static Suspicion suspicion(NodeDetails details) {
-    return new Suspicion(details.accusers(), Iso.instant(details.suspicionDeadline()));
+    return new Suspicion(details.accusers(), IsoInstants.formatOrNull(details.suspicionDeadline()));
   }
 
   private static MemberDescriptor of(
@@ -156,7 +157,7 @@ public record MemberDescriptor(
         node.state().name(),
         local,
         node.incarnation(),
-        Iso.text(node.stateChange()),
+        IsoInstants.format(node.stateChange()),
         rtt == null ? null : rtt.toString(),
         tagged ? node.tags() : null,
         node.meta().length == 0 ? null : meta(node.meta(), tagged),

@@ -149,18 +149,20 @@ public record MemberlistDescriptor(
         Stream.concat(
                 memberlist.problems().stream(),
                 publishers.stream().flatMap(each -> each.problems().stream()))
-            .map(each -> new Trouble(each.code().name(), each.text(), Iso.text(each.since())))
+            .map(
+                each ->
+                    new Trouble(each.code().name(), each.text(), IsoInstants.format(each.since())))
             .toList();
-    boolean runs = memberlist.status() != Memberlist.Status.STOPPED && !members.isEmpty();
+    boolean running = memberlist.status() != Memberlist.Status.STOPPED && !members.isEmpty();
     return new MemberlistDescriptor(
-        (runs ? memberlist.status() : Memberlist.Status.STOPPED).name(),
+        (running ? memberlist.status() : Memberlist.Status.STOPPED).name(),
         memberlist.config().name(),
-        cluster(memberlist, runs ? states(members) : null),
-        runs && coordinator != null ? coordinator.peek().orElse(null) : null,
+        cluster(memberlist, running ? states(members) : null),
+        running && coordinator != null ? coordinator.peek().orElse(null) : null,
         join(memberlist, join, seeds),
-        runs ? queues(memberlist, publishers) : null,
-        runs ? members : List.of(),
-        runs && !missing.isEmpty() ? missing : null,
+        running ? queues(memberlist, publishers) : null,
+        running ? members : List.of(),
+        running && !missing.isEmpty() ? missing : null,
         problems.isEmpty() ? null : problems);
   }
 
@@ -192,9 +194,9 @@ public record MemberlistDescriptor(
         seeds,
         status.joined() || memberlist.numMembers() > 1,
         status.attempts(),
-        Iso.instant(status.lastSuccess()),
-        failedAt == null ? null : new Failure(Iso.text(failedAt), status.failures()),
-        Iso.instant(status.nextAttempt()));
+        IsoInstants.formatOrNull(status.lastSuccess()),
+        failedAt == null ? null : new Failure(IsoInstants.format(failedAt), status.failures()),
+        IsoInstants.formatOrNull(status.nextAttempt()));
   }
 
   private static Queues queues(Memberlist memberlist, List<MemberlistEventPublisher> publishers) {

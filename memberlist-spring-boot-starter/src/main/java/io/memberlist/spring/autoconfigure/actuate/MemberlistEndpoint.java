@@ -32,7 +32,7 @@ public class MemberlistEndpoint {
   private final ConfigReport config;
   private final KeyOperations keys;
   private final NodeOperations node;
-  private final LastEvents events;
+  private final EventHistory events;
 
   MemberlistEndpoint(
       Memberlist memberlist,
@@ -40,7 +40,7 @@ public class MemberlistEndpoint {
       ConfigReport config,
       NodeOperations node,
       KeyOperations keys,
-      LastEvents events) {
+      EventHistory events) {
     this.memberlist = memberlist;
     this.cluster = cluster;
     this.config = config;
@@ -65,7 +65,7 @@ public class MemberlistEndpoint {
       case "members" -> new Members(MemberDescriptor.all(memberlist, states(state)));
       case "keys" -> keys.keys();
       case "config" -> config.describe();
-      case "events" -> new Events(events.last());
+      case "events" -> new Events(events.recent());
       default -> throw unknown(section);
     };
   }
@@ -78,8 +78,8 @@ public class MemberlistEndpoint {
     var wanted = join(name);
     return memberlist
         .node(wanted)
-        .map(member -> MemberDescriptor.whole(member, memberlist))
-        .orElseThrow(() -> RefusalException.notFound("There is no member '" + wanted + "'."));
+        .map(member -> MemberDescriptor.detailed(member, memberlist))
+        .orElseThrow(() -> EndpointException.notFound("There is no member '" + wanted + "'."));
   }
 
   /**
@@ -112,7 +112,7 @@ public class MemberlistEndpoint {
   /** Sets a tag by name ({@code tags}) or makes a key primary by fingerprint ({@code keys}). */
   public Object change(String section, String[] name, @Nullable String value) {
     return switch (section) {
-      case "tags" -> node.setTag(join(name), value, NodeOperations.USUAL_LIMIT);
+      case "tags" -> node.setTag(join(name), value, NodeOperations.DEFAULT_TIMEOUT);
       case "keys" -> keys.use(join(name));
       default -> throw unknown(section);
     };
@@ -147,7 +147,7 @@ public class MemberlistEndpoint {
         .findFirst()
         .orElseThrow(
             () ->
-                RefusalException.badRequest(
+                EndpointException.badRequest(
                     "'%s' is not a valid state; expected one of: %s."
                         .formatted(
                             name,
@@ -162,7 +162,7 @@ public class MemberlistEndpoint {
     return String.join("/", segments);
   }
 
-  private static RefusalException unknown(String what) {
-    return RefusalException.notFound("There is no '" + what + "' here.");
+  private static EndpointException unknown(String what) {
+    return EndpointException.notFound("There is no '" + what + "' here.");
   }
 }

@@ -82,8 +82,8 @@ public final class MemberlistEndpointAutoConfiguration {
     /** Not lazy even if everything else is: it sees the first event of the node. */
     @Bean
     @Lazy(false)
-    static LastEvents memberlistEventHistory() {
-      return new LastEvents();
+    static EventHistory memberlistEventHistory() {
+      return new EventHistory();
     }
 
     @Bean
@@ -100,7 +100,7 @@ public final class MemberlistEndpointAutoConfiguration {
         ObjectProvider<NodeTags> tags,
         ObjectProvider<KeyringFile> keyringFile,
         ObjectProvider<MemberlistCoordinator> coordinator,
-        LastEvents events) {
+        EventHistory events) {
       return new MemberlistEndpoint(
           memberlist,
           () ->

@@ -51,7 +51,7 @@ public class MemberlistEndpointWebExtension {
       @Nullable Boolean primary,
       @Nullable String value) {
     return switch (path.length) {
-      case 0 -> refused(nothing());
+      case 0 -> error(missingOperation());
       case 1 -> operate(path[0], seeds, timeout, key, primary);
       default -> change(path[0], rest(path), value);
     };
@@ -60,12 +60,12 @@ public class MemberlistEndpointWebExtension {
   /** Dispatches to {@link #remove}. */
   @DeleteOperation
   public WebEndpointResponse<Object> delete(@Selector(match = Match.ALL_REMAINING) String... path) {
-    return path.length == 0 ? refused(nothing()) : remove(path[0], rest(path));
+    return path.length == 0 ? error(missingOperation()) : remove(path[0], rest(path));
   }
 
-  private static RefusalException nothing() {
-    return RefusalException.because(
-        RefusalException.METHOD_NOT_ALLOWED,
+  private static EndpointException missingOperation() {
+    return EndpointException.of(
+        EndpointException.METHOD_NOT_ALLOWED,
         "The path must name an operation, as in '/memberlist/join'.",
         null);
   }
@@ -106,24 +106,24 @@ public class MemberlistEndpointWebExtension {
 
   private WebEndpointResponse<Object> respond(Supplier<@Nullable Object> operation) {
     try {
-      return answer(operation.get());
-    } catch (RefusalException e) {
-      return refused(e);
+      return success(operation.get());
+    } catch (EndpointException e) {
+      return error(e);
     } catch (IllegalStateException e) {
       if (memberlist.status() == Memberlist.Status.RUNNING) {
         throw e;
       }
-      return refused(RefusalException.status(memberlist.status())); // it went down meanwhile
+      return error(EndpointException.status(memberlist.status())); // it went down meanwhile
     }
   }
 
-  private static WebEndpointResponse<Object> answer(@Nullable Object body) {
+  private static WebEndpointResponse<Object> success(@Nullable Object body) {
     return body == null
         ? new WebEndpointResponse<>(WebEndpointResponse.STATUS_NO_CONTENT)
         : new WebEndpointResponse<>(body);
   }
 
-  private static WebEndpointResponse<Object> refused(RefusalException e) {
+  private static WebEndpointResponse<Object> error(EndpointException e) {
     return new WebEndpointResponse<>(e.body(), e.status());
   }
 }

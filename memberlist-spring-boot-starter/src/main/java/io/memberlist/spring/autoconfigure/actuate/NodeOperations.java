@@ -29,8 +29,8 @@ import org.springframework.beans.factory.ObjectProvider;
 /** The endpoint's operations on the node and its tags. Timeouts are capped at 60 s. */
 final class NodeOperations {
 
-  static final Duration USUAL_LIMIT = Duration.ofSeconds(10);
-  private static final Duration LONGEST_LIMIT = Duration.ofSeconds(60);
+  static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration MAX_TIMEOUT = Duration.ofSeconds(60);
   private static final String NOT_AN_ADDRESS = "not an address";
 
   private final Memberlist memberlist;
@@ -62,37 +62,38 @@ final class NodeOperations {
     requireStarted();
     var seeds = text == null || text.isBlank() ? configuredSeeds.get() : split(text);
     if (seeds.isEmpty()) {
-      throw RefusalException.badRequest("No seeds were given, and none are configured.", "seeds");
+      throw EndpointException.badRequest("No seeds were given, and none are configured.", "seeds");
     }
     try {
-      var result = memberlist.join(seeds, limit(timeout));
+      var result = memberlist.join(seeds, effectiveTimeout(timeout));
       if (result.nameTaken().isPresent()) {
-        throw nobody(result.failures(), result.nameTaken().get());
+        throw joinFailed(result.failures(), result.nameTaken().get());
       }
-      refuseBadAddress(result.failures());
+      rejectInvalidAddress(result.failures());
       return new Joined(result.others(), null);
     } catch (NoSeedReachableException e) {
-      throw nobody(e.failures(), e);
+      throw joinFailed(e.failures(), e);
     } catch (ProtocolMismatchException e) {
       var reason = "incompatible protocol version";
-      throw nobody(seeds.stream().map(seed -> new SeedFailure(seed, null, reason, e)).toList(), e);
+      throw joinFailed(
+          seeds.stream().map(seed -> new SeedFailure(seed, null, reason, e)).toList(), e);
     }
   }
 
-  private static void refuseBadAddress(List<SeedFailure> failures) {
+  private static void rejectInvalidAddress(List<SeedFailure> failures) {
     for (var failure : failures) {
       if (failure.reason().startsWith(NOT_AN_ADDRESS)) {
-        throw RefusalException.badRequest(failure.seed() + ": " + failure.reason(), "seeds");
+        throw EndpointException.badRequest(failure.seed() + ": " + failure.reason(), "seeds");
       }
     }
   }
 
-  private static RefusalException nobody(List<SeedFailure> failures, MemberlistException e) {
-    refuseBadAddress(failures);
+  private static EndpointException joinFailed(List<SeedFailure> failures, MemberlistException e) {
+    rejectInvalidAddress(failures);
     var reasons = new LinkedHashMap<String, String>();
     failures.forEach(failure -> reasons.put(failure.seed(), failure.reason()));
-    return new RefusalException(
-        RefusalException.BAD_GATEWAY, new Joined(0, reasons), String.valueOf(e.getMessage()));
+    return new EndpointException(
+        EndpointException.BAD_GATEWAY, new Joined(0, reasons), String.valueOf(e.getMessage()));
   }
 
   private static List<String> split(String text) {
@@ -105,7 +106,7 @@ final class NodeOperations {
   /** Leaves the cluster while the application keeps running. */
   Left leave(@Nullable Duration timeout) {
     requireStarted();
-    var limit = limit(timeout);
+    var limit = effectiveTimeout(timeout);
     lifecycle.ifUnique(MemberlistLifecycle::cancelJoin);
     try {
       memberlist.leave(limit);
@@ -117,7 +118,7 @@ final class NodeOperations {
 
   Status start() {
     if (memberlist.status() == Memberlist.Status.RUNNING) {
-      throw RefusalException.conflict("The node is already running.");
+      throw EndpointException.conflict("The node is already running.");
     }
     if (memberlist.status() != Memberlist.Status.STOPPED) {
       shutdown.ifUnique(MemberlistShutdownLifecycle::stop);
@@ -132,18 +133,18 @@ final class NodeOperations {
 
   void sync() {
     requireRunning();
-    if (memberlist.members().stream().noneMatch(this::other)) {
-      throw RefusalException.conflict("There is no other member to exchange state with.");
+    if (memberlist.members().stream().noneMatch(this::isLivePeer)) {
+      throw EndpointException.conflict("There is no other member to exchange state with.");
     }
     try {
       memberlist.sync();
     } catch (MemberlistException e) {
-      throw RefusalException.because(
-          RefusalException.BAD_GATEWAY, String.valueOf(e.getMessage()), null);
+      throw EndpointException.of(
+          EndpointException.BAD_GATEWAY, String.valueOf(e.getMessage()), null);
     }
   }
 
-  private boolean other(Node node) {
+  private boolean isLivePeer(Node node) {
     return node.state() == NodeState.ALIVE && !node.name().equals(memberlist.config().name());
   }
 
@@ -154,10 +155,10 @@ final class NodeOperations {
       known = memberlist.forget(name);
     } catch (IllegalStateException e) {
       requireStarted();
-      throw RefusalException.conflict("Member '" + name + "' is alive or suspect.");
+      throw EndpointException.conflict("Member '" + name + "' is alive or suspect.");
     }
     if (!known) {
-      throw RefusalException.notFound("There is no member '" + name + "'.");
+      throw EndpointException.notFound("There is no member '" + name + "'.");
     }
   }
 
@@ -165,26 +166,26 @@ final class NodeOperations {
   synchronized OwnTags setTag(String name, @Nullable String value, Duration limit) {
     var announced = announcedTags();
     if (value == null) {
-      throw RefusalException.badRequest("A tag needs a value.", "value");
+      throw EndpointException.badRequest("A tag needs a value.", "value");
     }
-    refuseReserved(name, RefusalException.BAD_REQUEST);
+    rejectReserved(name, EndpointException.BAD_REQUEST);
     announce(announced, name, announced.put(name, value), limit);
     return new OwnTags(new TreeMap<>(announced.application()));
   }
 
   synchronized void removeTag(String name) {
     var announced = announcedTags();
-    refuseReserved(name, RefusalException.CONFLICT);
+    rejectReserved(name, EndpointException.CONFLICT);
     var before = announced.remove(name);
     if (before == null) {
-      throw RefusalException.notFound("This node has no tag '" + name + "'.");
+      throw EndpointException.notFound("This node has no tag '" + name + "'.");
     }
-    announce(announced, name, before, USUAL_LIMIT);
+    announce(announced, name, before, DEFAULT_TIMEOUT);
   }
 
-  private static void refuseReserved(String name, int status) {
+  private static void rejectReserved(String name, int status) {
     if (name.startsWith(NodeTags.RESERVED)) {
-      throw RefusalException.because(status, "Tag '" + name + "' is reserved.", "name");
+      throw EndpointException.of(status, "Tag '" + name + "' is reserved.", "name");
     }
   }
 
@@ -192,8 +193,8 @@ final class NodeOperations {
     try {
       memberlist.updateNode(limit);
     } catch (OperationTimeoutException e) {
-      throw RefusalException.because(
-          RefusalException.GATEWAY_TIMEOUT, String.valueOf(e.getMessage()), null);
+      throw EndpointException.of(
+          EndpointException.GATEWAY_TIMEOUT, String.valueOf(e.getMessage()), null);
     } catch (RuntimeException e) {
       if (before == null) {
         announced.remove(name);
@@ -201,7 +202,7 @@ final class NodeOperations {
         announced.put(name, before);
       }
       throw e instanceof NodeMetadataException
-          ? RefusalException.badRequest(String.valueOf(e.getMessage()), "value")
+          ? EndpointException.badRequest(String.valueOf(e.getMessage()), "value")
           : e;
     }
   }
@@ -212,7 +213,7 @@ final class NodeOperations {
     if (tags == null
         || tags.replacedByDelegate()
         || !Arrays.equals(Tags.encode(tags.all()), memberlist.localNode().meta())) {
-      throw RefusalException.conflict(
+      throw EndpointException.conflict(
           "This node's metadata comes from the application's own delegate, not from tags.");
     }
     return tags;
@@ -221,23 +222,23 @@ final class NodeOperations {
   /** Neither stopped nor left. */
   private void requireRunning() {
     if (memberlist.status() != Memberlist.Status.RUNNING) {
-      throw RefusalException.status(memberlist.status());
+      throw EndpointException.status(memberlist.status());
     }
   }
 
   private void requireStarted() {
     if (memberlist.status() == Memberlist.Status.STOPPED) {
-      throw RefusalException.status(Memberlist.Status.STOPPED);
+      throw EndpointException.status(Memberlist.Status.STOPPED);
     }
   }
 
-  private static Duration limit(@Nullable Duration wanted) {
-    if (wanted == null) {
-      return USUAL_LIMIT;
+  private static Duration effectiveTimeout(@Nullable Duration requested) {
+    if (requested == null) {
+      return DEFAULT_TIMEOUT;
     }
-    if (wanted.isZero() || wanted.isNegative()) {
-      throw RefusalException.badRequest("The time limit must be greater than 0.", "timeout");
+    if (requested.isZero() || requested.isNegative()) {
+      throw EndpointException.badRequest("The time limit must be greater than 0.", "timeout");
     }
-    return wanted.compareTo(LONGEST_LIMIT) > 0 ? LONGEST_LIMIT : wanted;
+    return requested.compareTo(MAX_TIMEOUT) > 0 ? MAX_TIMEOUT : requested;
   }
 }

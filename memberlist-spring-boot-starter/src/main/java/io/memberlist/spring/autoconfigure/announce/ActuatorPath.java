@@ -10,7 +10,7 @@ import org.springframework.util.ClassUtils;
 /** The path of the actuator on its web server, for clients that would look for the usual one. */
 final class ActuatorPath {
 
-  private static final String USUAL = "/actuator";
+  private static final String DEFAULT_PATH = "/actuator";
 
   private ActuatorPath() {}
 
@@ -18,16 +18,16 @@ final class ActuatorPath {
    * Context path and base path; null for the usual one, or without an actuator.
    *
    * @param context of an application with a web server
-   * @param ownPort whether the actuator has a web server of its own
+   * @param separatePort whether the actuator has a web server of its own
    */
-  static @Nullable String of(ApplicationContext context, boolean ownPort) {
+  static @Nullable String of(ApplicationContext context, boolean separatePort) {
     if (!ClassUtils.isPresent(
         "org.springframework.boot.actuate.endpoint.web.WebEndpointResponse",
         context.getClassLoader())) {
       return null;
     }
     var parts =
-        ownPort
+        separatePort
             ? Stream.of("management.server.base-path")
             : context instanceof ReactiveWebServerApplicationContext
                 ? Stream.of("spring.webflux.base-path")
@@ -35,13 +35,14 @@ final class ActuatorPath {
     var environment = context.getEnvironment();
     var path =
         parts
-                .map(name -> withoutEnd(environment.getProperty(name, "")))
+                .map(name -> stripTrailingSlash(environment.getProperty(name, "")))
                 .collect(Collectors.joining())
-            + withoutEnd(environment.getProperty("management.endpoints.web.base-path", USUAL));
-    return path.equals(USUAL) ? null : path.isEmpty() ? "/" : path;
+            + stripTrailingSlash(
+                environment.getProperty("management.endpoints.web.base-path", DEFAULT_PATH));
+    return path.equals(DEFAULT_PATH) ? null : path.isEmpty() ? "/" : path;
   }
 
-  private static String withoutEnd(String path) {
+  private static String stripTrailingSlash(String path) {
     return path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
   }
 }

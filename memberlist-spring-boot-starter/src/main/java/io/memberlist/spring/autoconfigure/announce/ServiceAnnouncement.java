@@ -53,7 +53,7 @@ public final class ServiceAnnouncement
     this.memberlist = memberlist;
     this.environment = context.getEnvironment();
     this.context = context;
-    tags.beforeAnnouncing(this::describe);
+    tags.beforeAnnouncing(this::refreshTags);
   }
 
   /**
@@ -101,7 +101,7 @@ public final class ServiceAnnouncement
     return !outOfService && (accepting || !properties.isFollowReadiness());
   }
 
-  private void describe() {
+  private void refreshTags() {
     setTags();
     if (isStarting()) {
       tags.announce(ServiceTags.SINCE, Long.toString(Instant.now().toEpochMilli()));
@@ -126,15 +126,17 @@ public final class ServiceAnnouncement
         properties.getManagementPort() != null
             ? properties.getManagementPort()
             : listeningPort("management", reportedManagementPort);
-    boolean ownPort = management > 0 && management != port;
+    boolean separatePort = management > 0 && management != port;
     boolean changed = tags.announce(ServiceTags.APP, serviceId());
     changed |= tags.announce(ServiceTags.PORT, port > 0 ? String.valueOf(port) : null);
     changed |= tags.announce(ServiceTags.SECURE, isSecure() ? "1" : null);
     changed |=
-        tags.announce(ServiceTags.MANAGEMENT_PORT, ownPort ? String.valueOf(management) : null);
+        tags.announce(
+            ServiceTags.MANAGEMENT_PORT, separatePort ? String.valueOf(management) : null);
     changed |=
         tags.announce(
-            ServiceTags.MANAGEMENT_PATH, webPort > 0 ? ActuatorPath.of(context, ownPort) : null);
+            ServiceTags.MANAGEMENT_PATH,
+            webPort > 0 ? ActuatorPath.of(context, separatePort) : null);
     changed |= tags.announce(ServiceTags.HOST, properties.getHostname());
     changed |= tags.announce(ServiceTags.ZONE, zone());
     changed |= tags.announce(ServiceTags.UP, isUp() ? null : "0");
@@ -149,25 +151,29 @@ public final class ServiceAnnouncement
   }
 
   private String serviceId() {
-    var own = properties.getServiceId();
-    return own != null ? own : environment.getProperty("spring.application.name", "application");
+    var configured = properties.getServiceId();
+    return configured != null
+        ? configured
+        : environment.getProperty("spring.application.name", "application");
   }
 
   private @Nullable String zone() {
-    var own = properties.getZone();
-    return own != null ? own : environment.getProperty("spring.cloud.loadbalancer.zone");
+    var configured = properties.getZone();
+    return configured != null
+        ? configured
+        : environment.getProperty("spring.cloud.loadbalancer.zone");
   }
 
   private boolean isSecure() {
-    var own = properties.getSecure();
-    if (own != null) {
-      return own;
+    var configured = properties.getSecure();
+    if (configured != null) {
+      return configured;
     }
-    boolean configured =
+    boolean hasCertificate =
         environment.containsProperty("server.ssl.bundle")
             || environment.containsProperty("server.ssl.key-store")
             || environment.containsProperty("server.ssl.certificate");
-    return configured && environment.getProperty("server.ssl.enabled", Boolean.class, true);
+    return hasCertificate && environment.getProperty("server.ssl.enabled", Boolean.class, true);
   }
 
   private void update() {

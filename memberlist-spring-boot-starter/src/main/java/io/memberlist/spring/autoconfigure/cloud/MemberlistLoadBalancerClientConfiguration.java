@@ -43,7 +43,7 @@ public class MemberlistLoadBalancerClientConfiguration {
         instances,
         zone(environment, properties),
         properties.isNearestFirst() ? memberlist.config().name() : null,
-        others(context));
+        fallbackSupplier(context));
   }
 
   /**
@@ -71,17 +71,19 @@ public class MemberlistLoadBalancerClientConfiguration {
     if (!prefersZone(environment)) {
       return null;
     }
-    var own = properties.getZone();
-    return own != null ? own : environment.getProperty("spring.cloud.loadbalancer.zone");
+    var configured = properties.getZone();
+    return configured != null
+        ? configured
+        : environment.getProperty("spring.cloud.loadbalancer.zone");
   }
 
   /** Spring Cloud's usual supplier, which finds what other discovery clients know. */
-  private static @Nullable ServiceInstanceListSupplier others(
+  private static @Nullable ServiceInstanceListSupplier fallbackSupplier(
       ConfigurableApplicationContext context) {
     var builder = ServiceInstanceListSupplier.builder();
-    if (has(context, DiscoveryClient.class)) {
+    if (hasBean(context, DiscoveryClient.class)) {
       builder.withBlockingDiscoveryClient();
-    } else if (has(context, ReactiveDiscoveryClient.class)) {
+    } else if (hasBean(context, ReactiveDiscoveryClient.class)) {
       builder.withDiscoveryClient();
     } else {
       return null;
@@ -93,7 +95,7 @@ public class MemberlistLoadBalancerClientConfiguration {
     return builder.build(context);
   }
 
-  private static boolean has(BeanFactory beans, Class<?> type) {
+  private static boolean hasBean(BeanFactory beans, Class<?> type) {
     return beans.getBeanProvider(type).stream().findAny().isPresent();
   }
 }

@@ -12,11 +12,11 @@ final class KnownImages {
   /** The program that does nothing but gossip: whoever runs it wants it joined. */
   private static final String SERF = "/serf";
 
-  private static final int USUAL_PORT = 7946;
+  private static final int DEFAULT_PORT = 7946;
 
   /** By the end of an image's name, for their owners vary. */
   private static final Map<String, Integer> PORTS =
-      Map.of(SERF, USUAL_PORT, "/consul", 8301, "prom/alertmanager", 9094);
+      Map.of(SERF, DEFAULT_PORT, "/consul", 8301, "prom/alertmanager", 9094);
 
   private KnownImages() {}
 
@@ -26,14 +26,14 @@ final class KnownImages {
   }
 
   /** Whether an image without tag is for gossip alone, unlike a registry or a monitoring system. */
-  static boolean isOnlyMember(String name) {
+  static boolean joinsByDefault(String name) {
     return name.endsWith(SERF);
   }
 
   /** The TCP port of an image without tag, inside its container. */
   static int port(String name) {
     var known = PORTS.keySet().stream().filter(name::endsWith).findFirst();
-    return known.map(PORTS::get).orElse(USUAL_PORT);
+    return known.map(PORTS::get).orElse(DEFAULT_PORT);
   }
 
   /** A published port as a seed. */

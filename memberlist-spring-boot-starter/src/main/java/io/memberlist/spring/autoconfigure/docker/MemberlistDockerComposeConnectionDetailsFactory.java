@@ -28,7 +28,7 @@ final class MemberlistDockerComposeConnectionDetailsFactory
   private static boolean isMember(RunningService service) {
     var label = service.labels().get(LABEL);
     return label == null
-        ? KnownImages.isOnlyMember(service.image().getName())
+        ? KnownImages.joinsByDefault(service.image().getName())
         : label.equals(KnownImages.CONNECTION);
   }
 

@@ -39,7 +39,7 @@ public final class MemberlistHealthContributorAutoConfiguration {
       ObjectProvider<MemberlistProperties> properties,
       ObjectProvider<JoinBoard> board,
       ObjectProvider<MemberlistEventPublisher> publisher) {
-    Supplier<List<Problem>> ofListeners =
+    Supplier<List<Problem>> listenerProblems =
         () -> publisher.stream().flatMap(each -> each.problems().stream()).toList();
     var indicators = new LinkedHashMap<String, HealthContributor>();
     var join = board.getIfAvailable();
@@ -52,7 +52,7 @@ public final class MemberlistHealthContributorAutoConfiguration {
                   indicators.put(
                       name,
                       new MemberlistHealthIndicator(
-                          node, settings, join, ofListeners, InstantSource.system())));
+                          node, settings, join, listenerProblems, InstantSource.system())));
     }
     return switch (indicators.size()) {
       case 0 -> (HealthIndicator) () -> Health.unknown().build();

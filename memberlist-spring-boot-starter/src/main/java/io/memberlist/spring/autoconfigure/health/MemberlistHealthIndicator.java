@@ -25,23 +25,23 @@ final class MemberlistHealthIndicator extends AbstractHealthIndicator {
   private final Memberlist memberlist;
   private final MemberlistProperties.Health settings;
   private final JoinBoard board;
-  private final Supplier<List<Problem>> ofListeners;
+  private final Supplier<List<Problem>> listenerProblems;
   private final InstantSource clock;
 
   /** Start of the life that has settled; null if none has. */
-  private volatile @Nullable Instant settled;
+  private volatile @Nullable Instant settledStart;
 
   MemberlistHealthIndicator(
       Memberlist memberlist,
       MemberlistProperties.Health settings,
       JoinBoard board,
-      Supplier<List<Problem>> ofListeners,
+      Supplier<List<Problem>> listenerProblems,
       InstantSource clock) {
     super("The memberlist health check failed");
     this.memberlist = memberlist;
     this.settings = settings;
     this.board = board;
-    this.ofListeners = ofListeners;
+    this.listenerProblems = listenerProblems;
     this.clock = clock;
   }
 
@@ -55,7 +55,7 @@ final class MemberlistHealthIndicator extends AbstractHealthIndicator {
     var members = memberlist.members();
     var local = memberlist.node(memberlist.config().name()).orElse(null);
     var problems = new ArrayList<>(memberlist.problems());
-    problems.addAll(ofListeners.get());
+    problems.addAll(listenerProblems.get());
     if (!problems.isEmpty()) {
       builder.withDetail("problems", problems.stream().map(Problem::text).toList());
     }
@@ -110,14 +110,14 @@ final class MemberlistHealthIndicator extends AbstractHealthIndicator {
   /** Once no state has changed for {@code settle-time}, until the node starts anew. */
   private boolean isSettled(Node local) {
     var time = settings.getSettleTime();
-    if (time.isZero() || local.stateChange().equals(settled)) {
+    if (time.isZero() || local.stateChange().equals(settledStart)) {
       return true;
     }
     var quietSince = clock.instant().minus(time);
     boolean quiet =
         memberlist.allNodes().stream().noneMatch(node -> node.stateChange().isAfter(quietSince));
     if (quiet) {
-      settled = local.stateChange();
+      settledStart = local.stateChange();
     }
     return quiet;
   }

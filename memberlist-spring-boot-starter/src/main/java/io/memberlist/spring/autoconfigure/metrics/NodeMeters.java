@@ -18,14 +18,14 @@ import org.springframework.beans.factory.ListableBeanFactory;
  */
 final class NodeMeters implements MeterBinder, MetricsListener, AutoCloseable {
 
-  private static final String OWN = "memberlist";
+  private static final String DEFAULT_BEAN_NAME = "memberlist";
 
   private final ListableBeanFactory beans;
   private final Map<String, String> labels;
   private final boolean referenceNames;
   private final LongSupplier pendingEvents;
   private final Map<String, MemberlistMetrics> meters = new ConcurrentHashMap<>();
-  private volatile @Nullable MemberlistMetrics own;
+  private volatile @Nullable MemberlistMetrics primary;
 
   NodeMeters(
       ListableBeanFactory beans,
@@ -44,21 +44,21 @@ final class NodeMeters implements MeterBinder, MetricsListener, AutoCloseable {
     var nodes = beans.getBeansOfType(Memberlist.class);
     nodes.forEach(
         (name, node) -> {
-          boolean isOwn = name.equals(OWN) || nodes.size() == 1;
-          var bound = meters.computeIfAbsent(name, key -> meters(key, node, isOwn));
+          boolean isPrimary = name.equals(DEFAULT_BEAN_NAME) || nodes.size() == 1;
+          var bound = meters.computeIfAbsent(name, key -> meters(key, node, isPrimary));
           bound.bindTo(registry);
-          if (isOwn) {
-            own = bound;
+          if (isPrimary) {
+            primary = bound;
           }
         });
   }
 
-  private MemberlistMetrics meters(String name, Memberlist node, boolean isOwn) {
+  private MemberlistMetrics meters(String name, Memberlist node, boolean isPrimary) {
     var statistics = node.statistics();
     LongSupplier waiting = () -> statistics.get(Metric.EVENTS_PENDING) + pendingEvents.getAsLong();
     return new MemberlistMetrics(
         () -> statistics,
-        isOwn ? Map.of(Metric.EVENTS_PENDING, waiting) : Map.of(),
+        isPrimary ? Map.of(Metric.EVENTS_PENDING, waiting) : Map.of(),
         name,
         labels,
         referenceNames);
@@ -66,7 +66,7 @@ final class NodeMeters implements MeterBinder, MetricsListener, AutoCloseable {
 
   @Override
   public void timer(Metric metric, long nanos) {
-    var target = own;
+    var target = primary;
     if (target != null) {
       target.timer(metric, nanos);
     }
@@ -74,7 +74,7 @@ final class NodeMeters implements MeterBinder, MetricsListener, AutoCloseable {
 
   @Override
   public void sample(Metric metric, long value) {
-    var target = own;
+    var target = primary;
     if (target != null) {
       target.sample(metric, value);
     }
@@ -84,6 +84,6 @@ final class NodeMeters implements MeterBinder, MetricsListener, AutoCloseable {
   public synchronized void close() {
     meters.values().forEach(MemberlistMetrics::close);
     meters.clear();
-    own = null;
+    primary = null;
   }
 }

@@ -9,7 +9,7 @@ public final class Durations {
 
   private Durations() {}
 
-  public static String text(Duration value) {
+  public static String format(Duration value) {
     var unit = value.toMillis() % 1000 == 0 ? ChronoUnit.SECONDS : ChronoUnit.MILLIS;
     return DurationStyle.SIMPLE.print(value, unit);
   }

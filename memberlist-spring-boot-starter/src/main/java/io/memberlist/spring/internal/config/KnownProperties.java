@@ -27,7 +27,7 @@ final class KnownProperties {
       Pattern.compile("\"name\": \"(memberlist\\.[^\"]+)\",\\s*\"type\": \"([^\"]+)\"");
 
   /** More would clutter the warning. */
-  private static final int MOST_SUGGESTIONS = 3;
+  private static final int MAX_SUGGESTIONS = 3;
 
   private final Map<String, String> types;
 
@@ -38,11 +38,11 @@ final class KnownProperties {
   /** Those of the starter; none where there is no metadata, as in a native image. */
   static KnownProperties ofStarter() throws IOException {
     var path = KnownProperties.class.getName().replace('.', '/') + ".class";
-    var self = String.valueOf(loader().getResource(path));
-    if (!self.endsWith(path)) {
+    var classUrl = String.valueOf(loader().getResource(path));
+    if (!classUrl.endsWith(path)) {
       return new KnownProperties(Map.of());
     }
-    var root = self.substring(0, self.length() - path.length());
+    var root = classUrl.substring(0, classUrl.length() - path.length());
     return new KnownProperties(read(URI.create(root + METADATA).toURL()));
   }
 
@@ -79,17 +79,19 @@ final class KnownProperties {
   /**
    * The property that a name stands for, in whatever spelling Boot takes; null if there is none.
    *
-   * @param variable whether it is one of the environment, where dots and hyphens have no sign
+   * @param environmentVariable whether it is one of the environment, where dots and hyphens have no
+   *     sign
    */
-  @Nullable String find(String name, boolean variable) {
+  @Nullable String find(String name, boolean environmentVariable) {
     if (types.containsKey(name)) {
       return name; // the usual case, which need not normalize every known name
     }
-    var wanted = folded(name, variable);
+    var wanted = normalize(name, environmentVariable);
     for (var known : types.entrySet()) {
-      var folded = folded(known.getKey(), variable);
+      var normalized = normalize(known.getKey(), environmentVariable);
       boolean map = known.getValue().startsWith("java.util.Map");
-      if (wanted.equals(folded) || map && wanted.startsWith(variable ? folded : folded + ".")) {
+      if (wanted.equals(normalized)
+          || map && wanted.startsWith(environmentVariable ? normalized : normalized + ".")) {
         return known.getKey();
       }
     }
@@ -98,21 +100,21 @@ final class KnownProperties {
 
   /** Whether properties are below this name. */
   boolean isGroup(String name) {
-    var group = folded(name, false) + ".";
-    return types.keySet().stream().anyMatch(known -> folded(known, false).startsWith(group));
+    var group = normalize(name, false) + ".";
+    return types.keySet().stream().anyMatch(known -> normalize(known, false).startsWith(group));
   }
 
   boolean isDuration(String property) {
     return "java.time.Duration".equals(types.get(property));
   }
 
-  private static String folded(String name, boolean variable) {
-    var folded = name.toLowerCase(Locale.ROOT).replaceAll("\\[.*|(_\\d+_?)+$", "");
-    return folded.replaceAll(variable ? "[-_.]" : "[-_]", "");
+  private static String normalize(String name, boolean environmentVariable) {
+    var normalized = name.toLowerCase(Locale.ROOT).replaceAll("\\[.*|(_\\d+_?)+$", "");
+    return normalized.replaceAll(environmentVariable ? "[-_.]" : "[-_]", "");
   }
 
   /** Maps a name that is common elsewhere to our property; empty if there is none. */
-  private static String meant(String word) {
+  private static String alias(String word) {
     return switch (word) {
       case "port" -> "memberlist.bind-port";
       case "host" -> "memberlist.bind-addr";
@@ -125,11 +127,11 @@ final class KnownProperties {
   }
 
   /** The names that are nearest to one that does not exist; empty if none is near. */
-  List<String> near(String name, boolean variable) {
-    var wanted = variable ? name.replaceAll("(_\\d+_?)+$", "").replace('_', '.') : name;
-    var word = folded(wanted.replaceFirst("(?i)^memberlist\\.(join\\.)?", ""), true);
-    if (types.containsKey(meant(word))) {
-      return List.of(meant(word));
+  List<String> suggestions(String name, boolean environmentVariable) {
+    var wanted = environmentVariable ? name.replaceAll("(_\\d+_?)+$", "").replace('_', '.') : name;
+    var word = normalize(wanted.replaceFirst("(?i)^memberlist\\.(join\\.)?", ""), true);
+    if (types.containsKey(alias(word))) {
+      return List.of(alias(word));
     }
     var nearest =
         types.keySet().stream()
@@ -137,35 +139,35 @@ final class KnownProperties {
             .firstEntry();
     return nearest.getKey() == Integer.MAX_VALUE
         ? List.of()
-        : nearest.getValue().stream().limit(MOST_SUGGESTIONS).toList();
+        : nearest.getValue().stream().limit(MAX_SUGGESTIONS).toList();
   }
 
   /** Most mistakes misspell the last segment or put the property in the wrong group. */
   private static int distance(String wanted, String known) {
-    if (folded(wanted, true).equals(folded(known, true))) {
+    if (normalize(wanted, true).equals(normalize(known, true))) {
       return 0; // but for a dot
     }
-    var last = last(wanted);
-    var other = last(known);
+    var last = lastSegment(wanted);
+    var other = lastSegment(known);
     int group = group(wanted).equals(group(known)) ? 0 : 1;
-    int edits = edits(last, other);
+    int edits = editDistance(last, other);
     if (edits <= Math.min(2, last.length() / 3)) {
       return 2 * edits + group;
     }
-    boolean part = last.length() > 2 && (other.contains(last) || last.contains(other));
-    return part ? 5 + group : Integer.MAX_VALUE;
+    boolean overlaps = last.length() > 2 && (other.contains(last) || last.contains(other));
+    return overlaps ? 5 + group : Integer.MAX_VALUE;
   }
 
   private static String group(String name) {
-    return folded(name.substring(0, Math.max(0, name.lastIndexOf('.'))), false);
+    return normalize(name.substring(0, Math.max(0, name.lastIndexOf('.'))), false);
   }
 
-  private static String last(String name) {
-    return folded(name.substring(name.lastIndexOf('.') + 1), false).replace("address", "addr");
+  private static String lastSegment(String name) {
+    return normalize(name.substring(name.lastIndexOf('.') + 1), false).replace("address", "addr");
   }
 
   /** Levenshtein's distance. */
-  private static int edits(String a, String b) {
+  private static int editDistance(String a, String b) {
     var row = new int[b.length() + 1];
     for (int j = 0; j <= b.length(); j++) {
       row[j] = j;

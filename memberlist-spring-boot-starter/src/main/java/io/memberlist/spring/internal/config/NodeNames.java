@@ -22,11 +22,11 @@ public final class NodeNames {
 
   public static String defaultName(String host, int bindPort) {
     if (host.isEmpty()) {
-      return "node-" + random();
+      return "node-" + randomSuffix();
     }
     return switch (bindPort) {
       case DEFAULT_PORT -> host;
-      case 0 -> host + "-" + random();
+      case 0 -> host + "-" + randomSuffix();
       default -> host + "-" + bindPort;
     };
   }
@@ -40,7 +40,7 @@ public final class NodeNames {
     }
   }
 
-  private static String random() {
+  private static String randomSuffix() {
     return String.format(Locale.ROOT, "%08x", ThreadLocalRandom.current().nextInt());
   }
 }

@@ -25,11 +25,11 @@ public final class PropertyAdvice {
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.lifecycle");
 
   /** Variables that Kubernetes injects if the namespace has a service named memberlist. */
-  private static final Pattern OF_KUBERNETES =
+  private static final Pattern KUBERNETES_VARIABLE =
       Pattern.compile("memberlist_(.*_)?(service_(host|port.*)|port|port_\\d+_.*)");
 
   /** What {@code memberlist-spring-boot-starter-test} sets. */
-  private static final String OF_TESTS = "memberlist.test.";
+  private static final String TEST_PREFIX = "memberlist.test.";
 
   private static final Pattern SMALL_NUMBER = Pattern.compile("0*[1-9]\\d{0,2}");
 
@@ -37,11 +37,11 @@ public final class PropertyAdvice {
   private static final Pattern PLACEHOLDER =
       Pattern.compile("\\$(?:\\{([^:{}]+)}|\\(([\\w.-]+)\\))");
 
-  private static final Pattern OTHER_PREFIX =
+  private static final Pattern WRONG_PREFIX =
       Pattern.compile("spring\\.(cloud\\.)?(?=memberlist\\.)");
 
   /** Properties for which a small number of milliseconds is plausible. */
-  private static final Set<String> SHORT =
+  private static final Set<String> SUBSECOND_PROPERTIES =
       Set.of(
           "memberlist.gossip-interval",
           "memberlist.probe-interval",
@@ -51,7 +51,7 @@ public final class PropertyAdvice {
 
   private final Environment environment;
   private final KnownProperties known;
-  private final Set<String> said = new LinkedHashSet<>();
+  private final Set<String> loggedOnce = new LinkedHashSet<>();
 
   private PropertyAdvice(Environment environment, KnownProperties known) {
     this.environment = environment;
@@ -62,16 +62,16 @@ public final class PropertyAdvice {
   public static void log(Environment environment) {
     try {
       var known = KnownProperties.ofStarter();
-      if (environment instanceof ConfigurableEnvironment all && !known.isEmpty()) {
-        new PropertyAdvice(environment, known).check(all);
+      if (environment instanceof ConfigurableEnvironment configurable && !known.isEmpty()) {
+        new PropertyAdvice(environment, known).check(configurable);
       }
     } catch (IOException e) {
       log.debug("Could not read the configuration metadata; skipping the property checks", e);
     }
   }
 
-  private void check(ConfigurableEnvironment all) throws IOException {
-    for (var source : all.getPropertySources()) {
+  private void check(ConfigurableEnvironment configurable) throws IOException {
+    for (var source : configurable.getPropertySources()) {
       if (source instanceof EnumerablePropertySource<?> enumerable) {
         for (var name : enumerable.getPropertyNames()) {
           check(enumerable, name);
@@ -81,30 +81,33 @@ public final class PropertyAdvice {
   }
 
   private void check(PropertySource<?> source, String name) throws IOException {
-    boolean variable = source instanceof SystemEnvironmentPropertySource && name.indexOf('.') < 0;
-    var folded = name.toLowerCase(Locale.ROOT);
-    var prefix = OTHER_PREFIX.matcher(folded);
+    boolean environmentVariable =
+        source instanceof SystemEnvironmentPropertySource && name.indexOf('.') < 0;
+    var lowerCase = name.toLowerCase(Locale.ROOT);
+    var prefix = WRONG_PREFIX.matcher(lowerCase);
     if (prefix.lookingAt()) {
-      unknown(source, name, known.near(name.substring(prefix.end()), false));
+      warnUnknown(source, name, known.suggestions(name.substring(prefix.end()), false));
       return;
     }
-    if (!folded.startsWith(variable ? "memberlist_" : "memberlist.")
-        || folded.startsWith(OF_TESTS)
-        || variable && OF_KUBERNETES.matcher(folded).matches() && !isPort(source, name)) {
+    if (!lowerCase.startsWith(environmentVariable ? "memberlist_" : "memberlist.")
+        || lowerCase.startsWith(TEST_PREFIX)
+        || environmentVariable
+            && KUBERNETES_VARIABLE.matcher(lowerCase).matches()
+            && !isPort(source, name)) {
       return;
     }
-    var property = known.find(name, variable);
+    var property = known.find(name, environmentVariable);
     if (property == null) {
-      unknown(source, name, variable);
+      warnUnknown(source, name, environmentVariable);
       return;
     }
-    placeholder(source, name);
+    checkPlaceholder(source, name);
     if (known.isDuration(property)) {
-      duration(source, name, property);
+      checkDuration(source, name, property);
     } else if (property.equals("memberlist.label")) {
-      label(source, name);
+      checkLabel(source, name);
     } else if (property.equals("memberlist.cidrs-allowed")) {
-      networks(source, name);
+      checkAllowedNetworks(source, name);
     }
   }
 
@@ -114,81 +117,84 @@ public final class PropertyAdvice {
         && String.valueOf(source.getProperty(name)).matches("\\d+");
   }
 
-  private void unknown(PropertySource<?> source, String name, boolean variable) throws IOException {
-    var near = known.near(name, variable);
-    if (variable && near.isEmpty() // anybody's
+  private void warnUnknown(PropertySource<?> source, String name, boolean environmentVariable)
+      throws IOException {
+    var suggestions = known.suggestions(name, environmentVariable);
+    if (environmentVariable && suggestions.isEmpty() // anybody's
         || known.isGroup(name) // without anything in it
-        || KnownProperties.ofAll().find(name, variable) != null) {
+        || KnownProperties.ofAll().find(name, environmentVariable) != null) {
       return;
     }
-    unknown(source, name, near);
+    warnUnknown(source, name, suggestions);
   }
 
-  private void unknown(PropertySource<?> source, String name, List<String> near) {
-    if (said.add(name)) {
+  private void warnUnknown(PropertySource<?> source, String name, List<String> suggestions) {
+    if (loggedOnce.add(name)) {
       log.warn(
           "Unknown property {}, set in {}{}",
           name,
-          place(source, name),
-          near.isEmpty() ? "" : "; did you mean " + String.join(" or ", near) + "?");
+          origin(source, name),
+          suggestions.isEmpty() ? "" : "; did you mean " + String.join(" or ", suggestions) + "?");
     }
   }
 
   /** An unresolved placeholder gives every instance the same name or label. */
-  private void placeholder(PropertySource<?> source, String name) {
-    var open = PLACEHOLDER.matcher(text(source, name));
-    if (open.find() && said.add(name)) {
+  private void checkPlaceholder(PropertySource<?> source, String name) {
+    var unresolved = PLACEHOLDER.matcher(value(source, name));
+    if (unresolved.find() && loggedOnce.add(name)) {
       log.warn(
           "{} contains the unresolved placeholder {}; is {} defined and exported? (set in {})",
           name,
-          open.group(),
-          open.group(1) != null ? open.group(1) : open.group(2),
-          place(source, name));
+          unresolved.group(),
+          unresolved.group(1) != null ? unresolved.group(1) : unresolved.group(2),
+          origin(source, name));
     }
   }
 
-  private void duration(PropertySource<?> source, String name, String property) {
-    var text = text(source, name).strip();
-    if (SMALL_NUMBER.matcher(text).matches() && !SHORT.contains(property) && said.add(property)) {
+  private void checkDuration(PropertySource<?> source, String name, String property) {
+    var text = value(source, name).strip();
+    if (SMALL_NUMBER.matcher(text).matches()
+        && !SUBSECOND_PROPERTIES.contains(property)
+        && loggedOnce.add(property)) {
       log.warn(
           "{} = {} means {} milliseconds; write {}s for seconds (set in {})",
           property,
           text,
           text,
           text,
-          place(source, name));
+          origin(source, name));
     }
   }
 
   /** Other implementations may keep the whitespace and end up in a different cluster. */
-  private void label(PropertySource<?> source, String name) {
-    var text = text(source, name);
+  private void checkLabel(PropertySource<?> source, String name) {
+    var text = value(source, name);
     var plain = SettingText.plain(text);
-    if (!plain.equals(text) && said.add(name)) {
+    if (!plain.equals(text) && loggedOnce.add(name)) {
       log.info(
           "memberlist.label is \"{}\" after removing the surrounding whitespace or quotes from the"
               + " value in {}",
           plain,
-          place(source, name));
+          origin(source, name));
     }
   }
 
   /** An empty value probably comes from an unset variable. */
-  private void networks(PropertySource<?> source, String name) {
-    if (text(source, name).isBlank() && said.add(name)) {
+  private void checkAllowedNetworks(PropertySource<?> source, String name) {
+    if (value(source, name).isBlank() && loggedOnce.add(name)) {
       log.warn(
           "memberlist.cidrs-allowed is set but empty, so members from any network are accepted (set"
               + " in {})",
-          place(source, name));
+          origin(source, name));
     }
   }
 
   /** {@link Environment#getProperty} fails if a placeholder has no value. */
-  private String text(PropertySource<?> source, String name) {
+  private String value(PropertySource<?> source, String name) {
     return environment.resolvePlaceholders(String.valueOf(source.getProperty(name)));
   }
 
-  private static String place(PropertySource<?> source, String name) {
+  private static String origin(PropertySource<?> source, String name) {
     var origin = OriginLookup.getOrigin(source, name);
     return origin != null ? origin.toString() : source.getName();
   }

@@ -20,7 +20,7 @@ public final class PropertyNames {
   }
 
   /** A violation of a setting as one of the property. */
-  public static Violation translated(Violation violation) {
+  public static Violation toPropertyViolation(Violation violation) {
     var reason = SETTING.matcher(violation.reason()).replaceAll(name -> of(name.group()));
     return new Violation(of(violation.field()), violation.value(), reason);
   }

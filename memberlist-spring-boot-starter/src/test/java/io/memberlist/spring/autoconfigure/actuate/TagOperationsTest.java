@@ -75,7 +75,7 @@ class TagOperationsTest {
 
       var refused =
           catchThrowableOfType(
-              RefusalException.class, () -> tags.setTag("colour", "red", Duration.ofMillis(50)));
+              EndpointException.class, () -> tags.setTag("colour", "red", Duration.ofMillis(50)));
 
       assertThat(refused.status()).isEqualTo(504);
       assertThat(node.localNode().tags()).containsEntry("colour", "red");

@@ -24,7 +24,7 @@ import org.springframework.core.env.Environment;
 /** What the live page knows; its routes are in the configurations for MVC and WebFlux. */
 @AutoConfiguration(afterName = "io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration")
 @ConditionalOnWebApplication
-@Conditional(OnPageWanted.class)
+@Conditional(OnUiEnabledCondition.class)
 @ConditionalOnSingleCandidate(Memberlist.class)
 @EnableConfigurationProperties(MemberlistUiProperties.class)
 public final class MemberlistUiAutoConfiguration {

@@ -77,13 +77,13 @@ final class MvcRoutes {
     var view = request.param("view").orElse(null);
     boolean traffic = request.param("traffic").filter("1"::equals).isPresent();
     var header = request.headers().firstHeader("Last-Event-ID");
-    var seen = header == null ? request.param("after").orElse(null) : header;
+    var lastEventId = header == null ? request.param("after").orElse(null) : header;
     return ServerResponse.sse(
         sse -> {
           var sink = new Sink(sse);
           sse.onComplete(sink::ended);
           sse.onError(error -> sink.ended());
-          if (!hub.open(view, traffic, seen, sink)) {
+          if (!hub.open(view, traffic, lastEventId, sink)) {
             sse.complete();
           }
         },

@@ -48,11 +48,11 @@ final class SecuredResponse implements ServerResponse {
       throws ServletException, IOException {
     UiPaths.HEADERS.forEach(target::setHeader);
     target.setHeader(HttpHeaders.CACHE_CONTROL, cacheControl);
-    return response.writeTo(request, new OwnCaching(target), context);
+    return response.writeTo(request, new FixedCacheControl(target), context);
   }
 
-  private static final class OwnCaching extends HttpServletResponseWrapper {
-    OwnCaching(HttpServletResponse response) {
+  private static final class FixedCacheControl extends HttpServletResponseWrapper {
+    FixedCacheControl(HttpServletResponse response) {
       super(response);
     }
 

@@ -43,8 +43,8 @@ final class WebFluxRoutes {
   RouterFunction<ServerResponse> routes() {
     return RouterFunctions.nest(
         request -> {
-          var asked = request.exchange().getApplicationContext();
-          return asked == null || asked == application;
+          var requestContext = request.exchange().getApplicationContext();
+          return requestContext == null || requestContext == application;
         },
         all());
   }
@@ -99,11 +99,11 @@ final class WebFluxRoutes {
     var view = request.queryParam("view").orElse(null);
     boolean traffic = request.queryParam("traffic").filter("1"::equals).isPresent();
     var header = request.headers().firstHeader("Last-Event-ID");
-    var seen = header == null ? request.queryParam("after").orElse(null) : header;
+    var lastEventId = header == null ? request.queryParam("after").orElse(null) : header;
     Flux<ServerSentEvent<String>> events =
         Flux.<ServerSentEvent<String>>create(
                 emitter -> {
-                  if (!hub.open(view, traffic, seen, new Sink(emitter))) {
+                  if (!hub.open(view, traffic, lastEventId, new Sink(emitter))) {
                     emitter.complete();
                   }
                 },
@@ -119,7 +119,7 @@ final class WebFluxRoutes {
   /** One response; waits for the connection's demand, so that nothing piles up. */
   private static final class Sink implements PageSink {
 
-    private static final int MOST_PERMITS = 1 << 20;
+    private static final int MAX_PERMITS = 1 << 20;
 
     private final FluxSink<ServerSentEvent<String>> emitter;
     private final Semaphore demand = new Semaphore(0);
@@ -127,8 +127,8 @@ final class WebFluxRoutes {
 
     Sink(FluxSink<ServerSentEvent<String>> emitter) {
       this.emitter = emitter;
-      emitter.onRequest(n -> demand.release((int) Math.min(n, MOST_PERMITS)));
-      emitter.onDispose(() -> demand.release(MOST_PERMITS));
+      emitter.onRequest(n -> demand.release((int) Math.min(n, MAX_PERMITS)));
+      emitter.onDispose(() -> demand.release(MAX_PERMITS));
     }
 
     @Override

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The section {@code events} of the endpoint (7.1). */
-class LastEventsTest {
+class EventHistoryTest {
 
   private static final String PATH = "/actuator/memberlist/events";
 

@@ -4,7 +4,7 @@ import io.memberlist.Memberlist;
 import org.jspecify.annotations.Nullable;
 
 /** The endpoint cannot do what it was asked for; the body says why. */
-final class RefusalException extends RuntimeException {
+final class EndpointException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
   static final int BAD_REQUEST = 400;
@@ -18,32 +18,32 @@ final class RefusalException extends RuntimeException {
   private final int status;
   private final transient Object body;
 
-  RefusalException(int status, Object body, String message) {
+  EndpointException(int status, Object body, String message) {
     super(message);
     this.status = status;
     this.body = body;
   }
 
-  static RefusalException because(int status, String error, @Nullable String property) {
-    return new RefusalException(status, new OperationDescriptors.Failure(error, property), error);
+  static EndpointException of(int status, String error, @Nullable String property) {
+    return new EndpointException(status, new OperationDescriptors.Failure(error, property), error);
   }
 
-  static RefusalException badRequest(String error, String property) {
-    return because(BAD_REQUEST, error, property);
+  static EndpointException badRequest(String error, String property) {
+    return of(BAD_REQUEST, error, property);
   }
 
-  static RefusalException notFound(String error) {
-    return because(NOT_FOUND, error, null);
+  static EndpointException notFound(String error) {
+    return of(NOT_FOUND, error, null);
   }
 
-  static RefusalException conflict(String error) {
-    return because(CONFLICT, error, null);
+  static EndpointException conflict(String error) {
+    return of(CONFLICT, error, null);
   }
 
   /** The node is not in the state that the operation needs. */
-  static RefusalException status(Memberlist.Status status) {
+  static EndpointException status(Memberlist.Status status) {
     int code = status == Memberlist.Status.STOPPED ? UNAVAILABLE : CONFLICT;
-    return new RefusalException(
+    return new EndpointException(
         code, new OperationDescriptors.Status(status.name()), "the node is " + status);
   }
 

@@ -11,7 +11,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.core.type.ClassMetadata;
 
 /** Asks what an application has excluded from its auto-configurations. */
-final class NotExcluded extends SpringBootCondition {
+final class OnNotExcludedCondition extends SpringBootCondition {
 
   @Override
   public ConditionOutcome getMatchOutcome(

@@ -13,33 +13,36 @@ import org.jspecify.annotations.Nullable;
  * @param fields JSON of every field but {@code members}
  * @param members JSON of each record
  */
-record Sections(Map<String, String> fields, Map<String, String> members) {
+record PageState(Map<String, String> fields, Map<String, String> members) {
 
   /** Everything, with what only a whole state has. */
-  String state(long now, Map<String, String> further) {
+  String state(long now, Map<String, String> extraFields) {
     var json = new JsonWriter().object().field("t", now);
     fields.forEach((name, value) -> json.name(name).raw(value));
     json.name("members").array();
     members.values().forEach(json::raw);
     json.endArray();
-    further.forEach((name, value) -> json.name(name).raw(value));
+    extraFields.forEach((name, value) -> json.name(name).raw(value));
     return json.endObject().toString();
   }
 
   /** What is new since {@code before}; null if nothing is. */
-  @Nullable String patch(Sections before, long now) {
+  @Nullable String patch(PageState before, long now) {
     var changedFields = changed(before.fields, fields);
     var changedMembers = changed(before.members, members);
     var gone = new ArrayList<>(before.members.keySet());
     gone.removeAll(members.keySet());
-    List<String> ended = new ArrayList<>(before.fields.keySet());
-    ended.removeAll(fields.keySet());
-    if (changedFields.isEmpty() && changedMembers.isEmpty() && gone.isEmpty() && ended.isEmpty()) {
+    List<String> removedFields = new ArrayList<>(before.fields.keySet());
+    removedFields.removeAll(fields.keySet());
+    if (changedFields.isEmpty()
+        && changedMembers.isEmpty()
+        && gone.isEmpty()
+        && removedFields.isEmpty()) {
       return null;
     }
     var json = new JsonWriter().object().field("t", now);
     changedFields.forEach((name, value) -> json.name(name).raw(value));
-    ended.forEach(name -> json.name(name).raw("null"));
+    removedFields.forEach(name -> json.name(name).raw("null"));
     if (!changedMembers.isEmpty()) {
       json.name("members").array();
       changedMembers.values().forEach(json::raw);

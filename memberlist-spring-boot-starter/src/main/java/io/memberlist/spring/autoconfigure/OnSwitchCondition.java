@@ -12,7 +12,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /** The condition of {@link ConditionalOnSwitch}. */
-final class OnSwitch extends SpringBootCondition {
+final class OnSwitchCondition extends SpringBootCondition {
 
   @Override
   public ConditionOutcome getMatchOutcome(

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Sees the messages of the nodes of this process while somebody watches, and picks some of them for
  * the picture. While nobody watches, the nodes have no observer.
  */
-final class Traffic {
+final class TrafficMonitor {
 
   /** What the picture lets pass between the parts of a probe that failed. */
   private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(450);
@@ -31,11 +31,11 @@ final class Traffic {
    *
    * @param end epoch milliseconds
    */
-  record Failure(String by, ProbeTrace trace, long end) {}
+  record FailedProbe(String by, ProbeTrace trace, long end) {}
 
-  private final Sightings sightings = new Sightings();
-  private final Queue<Failure> failures = new ConcurrentLinkedQueue<>();
-  private final Map<Memberlist, Watcher> watched = new IdentityHashMap<>();
+  private final MessageBuffer messages = new MessageBuffer();
+  private final Queue<FailedProbe> failures = new ConcurrentLinkedQueue<>();
+  private final Map<Memberlist, NodeObserver> watched = new IdentityHashMap<>();
   private volatile boolean sampling;
   private long lastNanos = System.nanoTime();
 
@@ -46,10 +46,10 @@ final class Traffic {
    */
   synchronized void watch(ClusterViews views, boolean sample) {
     sampling = sample;
-    var current = new IdentityHashMap<Memberlist, Watcher>();
+    var current = new IdentityHashMap<Memberlist, NodeObserver>();
     for (var view : views.views()) {
       var known = watched.remove(view.memberlist());
-      var watcher = known == null ? new Watcher(view.name(), views.all()) : known;
+      var watcher = known == null ? new NodeObserver(view.name(), views.all()) : known;
       if (known == null) {
         view.memberlist().observe(watcher);
       }
@@ -61,21 +61,21 @@ final class Traffic {
   }
 
   /** Nobody watches any more. */
-  synchronized void end() {
+  synchronized void stop() {
     sampling = false;
     watched.keySet().forEach(memberlist -> memberlist.observe(null));
     watched.clear();
-    sightings.take();
+    messages.drain();
     failures.clear();
   }
 
   /** Probes nobody answered since the last call. */
-  List<Failure> failures() {
-    var taken = new ArrayList<Failure>();
+  List<FailedProbe> failures() {
+    var drained = new ArrayList<FailedProbe>();
     for (var failure = failures.poll(); failure != null; failure = failures.poll()) {
-      taken.add(failure);
+      drained.add(failure);
     }
-    return taken;
+    return drained;
   }
 
   /**
@@ -87,33 +87,34 @@ final class Traffic {
     long nanos = System.nanoTime();
     long begin = lastNanos;
     lastNanos = nanos;
-    var taken = sightings.take();
-    var shown = named(taken.kept(), views);
+    var drained = messages.drain();
+    var shown = resolveNames(drained.kept(), views);
     if (shown.isEmpty()) {
       return null;
     }
     long beginMillis = now - TimeUnit.NANOSECONDS.toMillis(nanos - begin);
-    return TrafficSample.json(beginMillis, begin, shown.size() + taken.lost(), shown);
+    return TrafficSample.json(beginMillis, begin, shown.size() + drained.lost(), shown);
   }
 
   /** Both ends by name, each message once; what comes from strangers is left out. */
-  private static List<Sighting> named(List<Sighting> seen, ClusterViews views) {
+  private static List<ObservedMessage> resolveNames(
+      List<ObservedMessage> seen, ClusterViews views) {
     var own = views.views().stream().map(ClusterViews.View::name).toList();
-    var names = new Names(views.views().get(0).memberlist().allNodes());
+    var names = new AddressIndex(views.views().get(0).memberlist().allNodes());
     return seen.stream()
-        .map(one -> one.named(names.of(one)))
-        .filter(one -> one.from() != null && one.to() != null)
-        .filter(one -> !one.heard() || !own.contains(one.from()))
+        .map(message -> message.withPeerName(names.of(message)))
+        .filter(message -> message.from() != null && message.to() != null)
+        .filter(message -> !message.inbound() || !own.contains(message.from()))
         .toList();
   }
 
   /** Who has which address. */
-  private static final class Names {
+  private static final class AddressIndex {
 
     private final Map<InetSocketAddress, String> byAddress = new HashMap<>();
     private final Map<InetAddress, List<String>> byHost = new HashMap<>();
 
-    Names(List<Node> nodes) {
+    AddressIndex(List<Node> nodes) {
       for (var node : nodes) {
         byAddress.put(node.address(), node.name());
         byHost
@@ -123,13 +124,13 @@ final class Traffic {
     }
 
     /** A stream has a port of its own: it is the member's that is the only one of its host. */
-    @Nullable String of(Sighting seen) {
+    @Nullable String of(ObservedMessage seen) {
       var address = seen.address();
       if (address == null) {
         return null;
       }
       var name = byAddress.get(address);
-      if (name != null || !seen.heard() || seen.kind() != Sighting.EXCHANGE) {
+      if (name != null || !seen.inbound() || seen.kind() != ObservedMessage.EXCHANGE) {
         return name;
       }
       var ofHost = byHost.getOrDefault(address.getAddress(), List.of());
@@ -138,22 +139,22 @@ final class Traffic {
   }
 
   /** Writes down what one node sees, on its threads. */
-  private final class Watcher implements TrafficObserver {
+  private final class NodeObserver implements TrafficObserver {
 
-    private final String own;
-    private final boolean all;
+    private final String localName;
+    private final boolean allViews;
 
-    Watcher(String own, boolean all) {
-      this.own = own;
-      this.all = all;
+    NodeObserver(String own, boolean all) {
+      this.localName = own;
+      this.allViews = all;
     }
 
     @Override
     public void sent(Kind kind, @Nullable String peer, InetSocketAddress to, int bytes) {
       switch (kind) {
-        case GOSSIP -> add(Sighting.GOSSIP, own, peer, to, false);
-        case EXCHANGE -> add(Sighting.EXCHANGE, own, peer, to, false);
-        case APPLICATION -> add(Sighting.USER, own, peer, to, false);
+        case GOSSIP -> add(ObservedMessage.GOSSIP, localName, peer, to, false);
+        case EXCHANGE -> add(ObservedMessage.EXCHANGE, localName, peer, to, false);
+        case APPLICATION -> add(ObservedMessage.USER, localName, peer, to, false);
         default -> {} // the trace of the probe tells it, with its outcome
       }
     }
@@ -161,11 +162,11 @@ final class Traffic {
     @Override
     public void received(Kind kind, @Nullable String peer, InetSocketAddress from, int bytes) {
       switch (kind) {
-        case PING -> add(Sighting.PING, peer, own, from, true);
-        case INDIRECT_PING -> add(Sighting.INDIRECT, peer, own, from, true);
-        case GOSSIP -> add(Sighting.GOSSIP, peer, own, from, true);
-        case EXCHANGE -> add(Sighting.EXCHANGE, peer, own, from, true);
-        case APPLICATION -> add(Sighting.USER, peer, own, from, true);
+        case PING -> add(ObservedMessage.PING, peer, localName, from, true);
+        case INDIRECT_PING -> add(ObservedMessage.INDIRECT, peer, localName, from, true);
+        case GOSSIP -> add(ObservedMessage.GOSSIP, peer, localName, from, true);
+        case EXCHANGE -> add(ObservedMessage.EXCHANGE, peer, localName, from, true);
+        case APPLICATION -> add(ObservedMessage.USER, peer, localName, from, true);
         default -> {}
       }
     }
@@ -177,7 +178,7 @@ final class Traffic {
         InetSocketAddress address,
         boolean heard) {
       if (sampling) {
-        sightings.add(new Sighting(System.nanoTime(), kind, from, to, address, heard, true));
+        messages.add(new ObservedMessage(System.nanoTime(), kind, from, to, address, heard, true));
       }
     }
 
@@ -185,22 +186,27 @@ final class Traffic {
     public void probed(ProbeTrace trace) {
       long now = System.nanoTime();
       if (trace.outcome() == Outcome.UNANSWERED) {
-        failures.add(new Failure(own, trace, System.currentTimeMillis()));
+        failures.add(new FailedProbe(localName, trace, System.currentTimeMillis()));
       }
       if (!sampling || trace.outcome() == Outcome.NOT_SENT) {
         return;
       }
-      probe(now, Sighting.PING, own, trace.target(), trace.outcome() == Outcome.ANSWERED);
+      probe(
+          now,
+          ObservedMessage.PING,
+          localName,
+          trace.target(),
+          trace.outcome() == Outcome.ANSWERED);
       for (var helper : trace.helpers()) {
-        probe(now + STEP_NANOS, Sighting.INDIRECT, own, helper, true);
-        if (all && trace.outcome() == Outcome.UNANSWERED) {
-          probe(now + 2 * STEP_NANOS, Sighting.INDIRECT, helper, trace.target(), false);
+        probe(now + STEP_NANOS, ObservedMessage.INDIRECT, localName, helper, true);
+        if (allViews && trace.outcome() == Outcome.UNANSWERED) {
+          probe(now + 2 * STEP_NANOS, ObservedMessage.INDIRECT, helper, trace.target(), false);
         }
       }
     }
 
     private void probe(long nanos, char kind, String from, String to, boolean arrived) {
-      sightings.add(new Sighting(nanos, kind, from, to, null, false, arrived));
+      messages.add(new ObservedMessage(nanos, kind, from, to, null, false, arrived));
     }
   }
 }

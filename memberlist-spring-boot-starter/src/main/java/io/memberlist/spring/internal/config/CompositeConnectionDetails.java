@@ -10,24 +10,24 @@ import org.springframework.beans.factory.ObjectProvider;
  * Several connection details as one: Docker Compose and Testcontainers make some for each
  * container.
  */
-public record JoinedConnectionDetails(List<MemberlistConnectionDetails> all)
+public record CompositeConnectionDetails(List<MemberlistConnectionDetails> delegates)
     implements MemberlistConnectionDetails {
 
   /** The only or primary bean, else all of them together. */
   public static MemberlistConnectionDetails of(ObjectProvider<MemberlistConnectionDetails> beans) {
-    var only = beans.getIfUnique();
-    return only != null ? only : new JoinedConnectionDetails(beans.orderedStream().toList());
+    var unique = beans.getIfUnique();
+    return unique != null ? unique : new CompositeConnectionDetails(beans.orderedStream().toList());
   }
 
   @Override
   public List<String> getSeeds() {
-    return all.stream().flatMap(details -> details.getSeeds().stream()).distinct().toList();
+    return delegates.stream().flatMap(details -> details.getSeeds().stream()).distinct().toList();
   }
 
   /** Of the first that has one. */
   @Override
   public @Nullable String getLabel() {
-    return all.stream()
+    return delegates.stream()
         .map(MemberlistConnectionDetails::getLabel)
         .filter(Objects::nonNull)
         .findFirst()
@@ -36,12 +36,12 @@ public record JoinedConnectionDetails(List<MemberlistConnectionDetails> all)
 
   @Override
   public List<String> getKeys() {
-    return all.stream().flatMap(details -> details.getKeys().stream()).distinct().toList();
+    return delegates.stream().flatMap(details -> details.getKeys().stream()).distinct().toList();
   }
 
   /** Keys are secret. */
   @Override
   public String toString() {
-    return "MemberlistConnectionDetails[" + all.size() + " together]";
+    return "MemberlistConnectionDetails[" + delegates.size() + " together]";
   }
 }

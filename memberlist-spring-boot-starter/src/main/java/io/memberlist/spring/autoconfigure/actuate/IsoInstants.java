@@ -7,19 +7,19 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Instants as texts with milliseconds, so that the JSON depends on no mapper's settings. */
-final class Iso {
+final class IsoInstants {
 
   private static final DateTimeFormatter MILLIS =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
 
-  private Iso() {}
+  private IsoInstants() {}
 
-  static String text(Instant instant) {
+  static String format(Instant instant) {
     return MILLIS.format(instant);
   }
 
-  static @Nullable String instant(@Nullable Instant instant) {
-    return instant == null ? null : text(instant);
+  static @Nullable String formatOrNull(@Nullable Instant instant) {
+    return instant == null ? null : format(instant);
   }
 }

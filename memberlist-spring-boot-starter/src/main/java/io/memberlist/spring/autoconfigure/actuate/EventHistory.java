@@ -9,9 +9,9 @@ import java.util.List;
 import org.springframework.context.ApplicationListener;
 
 /** The last events, other than messages, for the endpoint. */
-final class LastEvents implements ApplicationListener<MemberlistEvent> {
+final class EventHistory implements ApplicationListener<MemberlistEvent> {
 
-  private static final int MOST = 100;
+  private static final int MAX_EVENTS = 100;
 
   private final Deque<EventDescriptor> newestFirst = new ArrayDeque<>();
 
@@ -24,13 +24,13 @@ final class LastEvents implements ApplicationListener<MemberlistEvent> {
 
   private synchronized void add(EventDescriptor event) {
     newestFirst.addFirst(event);
-    if (newestFirst.size() > MOST) {
+    if (newestFirst.size() > MAX_EVENTS) {
       newestFirst.removeLast();
     }
   }
 
   /** Newest first; at most 100. */
-  synchronized List<EventDescriptor> last() {
+  synchronized List<EventDescriptor> recent() {
     return new ArrayList<>(newestFirst);
   }
 }

@@ -19,12 +19,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-class TrafficTest {
+class TrafficMonitorTest {
 
   private static final InetSocketAddress B = new InetSocketAddress("127.0.0.1", 2);
   private static final InetSocketAddress STRANGER = new InetSocketAddress("127.0.0.1", 99);
 
-  private final Traffic traffic = new Traffic();
+  private final TrafficMonitor traffic = new TrafficMonitor();
   private final AtomicReference<@Nullable TrafficObserver> observer = new AtomicReference<>();
   private final Memberlist memberlist = node(observer);
 
@@ -32,7 +32,7 @@ class TrafficTest {
   private static Memberlist node(AtomicReference<@Nullable TrafficObserver> observer) {
     return (Memberlist)
         Proxy.newProxyInstance(
-            TrafficTest.class.getClassLoader(),
+            TrafficMonitorTest.class.getClassLoader(),
             new Class<?>[] {Memberlist.class},
             (proxy, method, arguments) -> {
               switch (method.getName()) {
@@ -111,7 +111,7 @@ class TrafficTest {
     traffic.watch(views(), false);
     assertThat(observer.get()).isSameAs(first);
 
-    traffic.end();
+    traffic.stop();
     assertThat(observer.get()).isNull();
   }
 
@@ -183,11 +183,11 @@ class TrafficTest {
     observer.get().probed(trace(Outcome.UNANSWERED, "c"));
 
     assertThat(shown(views())).containsExactly("p,a,b,0", "i,a,c,1");
-    assertThat(traffic.failures()).extracting(Traffic.Failure::by).containsExactly("a");
+    assertThat(traffic.failures()).extracting(TrafficMonitor.FailedProbe::by).containsExactly("a");
     assertThat(traffic.failures()).isEmpty();
 
     var all = new All(new ClusterViews.View("a", memberlist, true));
-    traffic.end();
+    traffic.stop();
     traffic.watch(all, true);
     observer.get().probed(trace(Outcome.UNANSWERED, "c"));
     assertThat(shown(all)).containsExactly("p,a,b,0", "i,a,c,1", "i,c,b,0");

@@ -23,25 +23,25 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Reads one node's view of the cluster: a few lock-free snapshots, never waits. */
-final class Snapshot {
+final class PageStateReader {
 
   private static final int HEX_BYTES = 64;
 
-  private Snapshot() {}
+  private PageStateReader() {}
 
   /**
    * What one view knows.
    *
    * @param nodes all that the view's memberlist knows
    * @param scores health scores of the nodes of this process: others do not announce theirs
-   * @param written records as they were written for this view last time; brought up to date
+   * @param cache records as they were written for this view last time; brought up to date
    */
-  static Sections of(
-      ClusterViews.View view, List<Node> nodes, Map<String, Integer> scores, Written written) {
+  static PageState read(
+      ClusterViews.View view, List<Node> nodes, Map<String, Integer> scores, JsonCache cache) {
     var memberlist = view.memberlist();
     var fields = new LinkedHashMap<String, String>();
-    fields.put("view", text(view.name()));
-    fields.put("status", text(memberlist.status().name()));
+    fields.put("view", quote(view.name()));
+    fields.put("status", quote(memberlist.status().name()));
     fields.put("healthScore", Integer.toString(memberlist.healthScore()));
     fields.put("keys", Integer.toString(memberlist.keyring().map(Keyring::size).orElse(0)));
     fields.put("broadcasts", Integer.toString(memberlist.queues().broadcasts()));
@@ -49,14 +49,14 @@ final class Snapshot {
     int members = memberlist.numMembers();
     fields.put("expected", Long.toString(ExpectedSpread.millis(memberlist.config(), members)));
     fields.put("missing", missing(memberlist));
-    return new Sections(fields, members(memberlist, nodes, scores, written));
+    return new PageState(fields, members(memberlist, nodes, scores, cache));
   }
 
   /** Records of members that failed and are missed since, however long ago that was. */
   private static String missing(Memberlist memberlist) {
     var json = new JsonWriter().array();
-    var own = memberlist.config().name();
-    memberlist.missing().forEach(node -> json.raw(member(node, own, memberlist, null)));
+    var localName = memberlist.config().name();
+    memberlist.missing().forEach(node -> json.raw(member(node, localName, memberlist, null)));
     return json.endArray().toString();
   }
 
@@ -71,8 +71,8 @@ final class Snapshot {
   }
 
   private static Map<String, String> members(
-      Memberlist memberlist, List<Node> nodes, Map<String, Integer> scores, Written written) {
-    var own = memberlist.config().name();
+      Memberlist memberlist, List<Node> nodes, Map<String, Integer> scores, JsonCache cache) {
+    var localName = memberlist.config().name();
     var records = new LinkedHashMap<String, String>();
     nodes.stream()
         .sorted(Comparator.comparing(Node::name))
@@ -81,14 +81,14 @@ final class Snapshot {
               var score = scores.get(node.name());
               records.put(
                   node.name(),
-                  written.json(node, score, () -> member(node, own, memberlist, score)));
+                  cache.json(node, score, () -> member(node, localName, memberlist, score)));
             });
-    written.forgetOthers(records.keySet());
+    cache.retainOnly(records.keySet());
     return records;
   }
 
   /** What was written of members that are alive: of most of them there is nothing new. */
-  static final class Written {
+  static final class JsonCache {
 
     private record Entry(Node node, @Nullable Duration rtt, @Nullable Integer score, String json) {}
 
@@ -111,14 +111,14 @@ final class Snapshot {
       return json;
     }
 
-    private void forgetOthers(Set<String> names) {
+    private void retainOnly(Set<String> names) {
       entries.keySet().retainAll(names);
     }
   }
 
   private static String member(
-      Node node, String own, Memberlist memberlist, @Nullable Integer score) {
-    boolean self = node.name().equals(own);
+      Node node, String localName, Memberlist memberlist, @Nullable Integer score) {
+    boolean self = node.name().equals(localName);
     var json =
         new JsonWriter()
             .object()
@@ -177,7 +177,7 @@ final class Snapshot {
     json.name("suspicion")
         .object()
         .field("accusers", details.accusers())
-        .field("wanted", bounds.wanted())
+        .field("wanted", bounds.confirmations())
         .field("started", details.node().stateChange().toEpochMilli())
         .field("deadline", deadline.toEpochMilli())
         .field("min", bounds.min().toMillis())
@@ -185,7 +185,7 @@ final class Snapshot {
         .endObject();
   }
 
-  static String text(String value) {
+  static String quote(String value) {
     return new JsonWriter().value(value).toString();
   }
 }

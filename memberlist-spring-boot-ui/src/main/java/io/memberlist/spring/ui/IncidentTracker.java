@@ -2,7 +2,7 @@ package io.memberlist.spring.ui;
 
 import io.memberlist.Node;
 import io.memberlist.ProbeTrace;
-import io.memberlist.spring.ui.Incident.Fate;
+import io.memberlist.spring.ui.Incident.Status;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -17,17 +17,17 @@ import org.jspecify.annotations.Nullable;
  * The last incidents, newest first. What happens to a member belongs to the incident it is in; what
  * happens to others at the same time belongs there, too, so that a partition is one incident.
  */
-final class Stories {
+final class IncidentTracker {
 
-  private static final int KEPT = 20;
-  private static final int DOUBTS = 64;
-  private static final long DOUBT_MILLIS = 10_000;
+  private static final int MAX_INCIDENTS = 20;
+  private static final int MAX_PENDING_PROBES = 64;
+  private static final long PROBE_EXPIRY_MILLIS = 10_000;
 
   /** Trouble of another member within this time has the same cause, as far as one can tell. */
   private static final long SAME_CAUSE_MILLIS = 10_000;
 
   /** A member that is in trouble again within this time comes and goes. */
-  private static final long AGAIN_MILLIS = 60_000;
+  private static final long RECURRENCE_MILLIS = 60_000;
 
   /** A command for the network is the cause of what begins within this time. */
   private static final long COMMAND_MILLIS = 30_000;
@@ -37,26 +37,26 @@ final class Stories {
    *
    * @param end epoch milliseconds
    */
-  private record Doubt(String by, ProbeTrace trace, long end) {}
+  private record UnansweredProbe(String by, ProbeTrace trace, long end) {}
 
   private record Command(String text, long at) {}
 
   private final Deque<Incident> incidents = new ArrayDeque<>();
   private final Set<Incident> changed = new LinkedHashSet<>();
-  private final Map<String, Doubt> doubts = new LinkedHashMap<>();
+  private final Map<String, UnansweredProbe> pendingProbes = new LinkedHashMap<>();
   private @Nullable Command command;
-  private int ids;
+  private int lastId;
 
-  void on(String kind, Node node, List<String> by, long now) {
+  void onEvent(String kind, Node node, List<String> by, long now) {
     var name = node.name();
     var incarnation = Map.of("incarnation", node.incarnation());
     switch (kind) {
       case "suspected" -> {
-        var incident = troubled(name, now);
-        incident.fate(name, Fate.SUSPECT);
-        var doubt = doubts.remove(name);
-        if (doubt != null && now - doubt.end < DOUBT_MILLIS) {
-          doubted(incident, doubt);
+        var incident = findOrBegin(name, now);
+        incident.status(name, Status.SUSPECT);
+        var probe = pendingProbes.remove(name);
+        if (probe != null && now - probe.end < PROBE_EXPIRY_MILLIS) {
+          addProbeSteps(incident, probe);
         }
         var details = new LinkedHashMap<String, Object>();
         details.put("by", by);
@@ -64,27 +64,27 @@ final class Stories {
         step(incident, now, kind, name, details);
       }
       case "failed" -> {
-        var incident = troubled(name, now);
-        incident.fate(name, Fate.MISSING);
+        var incident = findOrBegin(name, now);
+        incident.status(name, Status.MISSING);
         step(incident, now, kind, name, Map.of());
       }
       case "left" -> {
         var incident = find(name, now);
         incident = incident == null ? begin() : incident;
-        incident.fate(name, Fate.LEFT);
+        incident.status(name, Status.LEFT);
         step(incident, now, kind, name, Map.of());
       }
-      case "refuted" -> back(name, "refuted", incarnation, now);
-      case "joined" -> back(name, "returned", incarnation, now);
+      case "refuted" -> recovered(name, "refuted", incarnation, now);
+      case "joined" -> recovered(name, "returned", incarnation, now);
       default -> {}
     }
   }
 
-  private void back(String name, String kind, Map<String, ?> details, long now) {
+  private void recovered(String name, String kind, Map<String, ?> details, long now) {
     for (var incident : incidents) {
-      if (incident.troubles(name)
-          || (incident.fate(name) == Fate.LEFT && kind.equals("returned"))) {
-        incident.fate(name, Fate.BACK);
+      if (incident.isOpenFor(name)
+          || (incident.status(name) == Status.LEFT && kind.equals("returned"))) {
+        incident.status(name, Status.BACK);
         step(incident, now, kind, name, details);
         return;
       }
@@ -100,7 +100,7 @@ final class Stories {
   /** Somebody did something to the network: the cause of what begins now, or the end of it. */
   void network(String text, long now) {
     var last = incidents.peekFirst();
-    if (last != null && last.open() && last.commanded()) {
+    if (last != null && last.open() && last.causedByNetworkCommand()) {
       step(last, now, "control", null, Map.of("text", text));
     } else {
       command = new Command(text, now);
@@ -109,26 +109,26 @@ final class Stories {
 
   /** The first steps of an incident that has begun, or of one that may. */
   void unanswered(String by, ProbeTrace trace, long end) {
-    var doubt = new Doubt(by, trace, end);
-    var incident = troubling(trace.target());
+    var probe = new UnansweredProbe(by, trace, end);
+    var incident = findOpen(trace.target());
     if (incident != null) {
-      doubted(incident, doubt);
+      addProbeSteps(incident, probe);
       return;
     }
-    doubts.put(trace.target(), doubt);
-    if (doubts.size() > DOUBTS) {
-      doubts.remove(doubts.keySet().iterator().next());
+    pendingProbes.put(trace.target(), probe);
+    if (pendingProbes.size() > MAX_PENDING_PROBES) {
+      pendingProbes.remove(pendingProbes.keySet().iterator().next());
     }
   }
 
-  private void doubted(Incident incident, Doubt doubt) {
-    var trace = doubt.trace;
+  private void addProbeSteps(Incident incident, UnansweredProbe probe) {
+    var trace = probe.trace;
     if (incident.has("ping-unanswered", trace.target())) {
       return;
     }
-    long began = doubt.end - trace.took().toMillis();
+    long began = probe.end - trace.took().toMillis();
     long waited = trace.waited().toMillis();
-    step(incident, began, "ping-unanswered", trace.target(), details("by", doubt.by, "ms", waited));
+    step(incident, began, "ping-unanswered", trace.target(), details("by", probe.by, "ms", waited));
     step(
         incident,
         began + waited,
@@ -139,14 +139,14 @@ final class Stories {
 
   /** Adds something to the last suspicion of that member. */
   void amend(String node, String name, Object value) {
-    var incident = troubling(node);
+    var incident = findOpen(node);
     if (incident != null && incident.amend("suspected", node, name, value)) {
       changed.add(incident);
     }
   }
 
   void confirmed(String node, String by, long fromMillis, long toMillis, long now) {
-    var incident = troubling(node);
+    var incident = findOpen(node);
     if (incident != null) {
       step(incident, now, "confirmed", node, details("by", by, "from", fromMillis, "to", toMillis));
     }
@@ -154,7 +154,7 @@ final class Stories {
 
   void everybodyKnows(String node, Map<String, ?> details, long atMillis) {
     for (var incident : incidents) {
-      if (incident.fate(node) == Fate.MISSING || incident.fate(node) == Fate.LEFT) {
+      if (incident.status(node) == Status.MISSING || incident.status(node) == Status.LEFT) {
         step(incident, atMillis, "everybody-knows", node, details);
         return;
       }
@@ -165,23 +165,23 @@ final class Stories {
   void missing(Set<String> names, long now) {
     for (var incident : incidents) {
       for (var name : incident.missing()) {
-        if (!names.contains(name) && now - incident.last(name) > SAME_CAUSE_MILLIS) {
-          incident.fate(name, Fate.DISMISSED);
+        if (!names.contains(name) && now - incident.lastStepTime(name) > SAME_CAUSE_MILLIS) {
+          incident.status(name, Status.DISMISSED);
           step(incident, now, "dismissed", name, Map.of());
         }
       }
     }
   }
 
-  private @Nullable Incident troubling(String node) {
-    return incidents.stream().filter(incident -> incident.troubles(node)).findFirst().orElse(null);
+  private @Nullable Incident findOpen(String node) {
+    return incidents.stream().filter(incident -> incident.isOpenFor(node)).findFirst().orElse(null);
   }
 
   /** The incident that the member is in, or was in a moment ago. */
   private @Nullable Incident find(String node, long now) {
     for (var incident : incidents) {
-      if (incident.troubles(node)
-          || (incident.concerns(node) && now - incident.last(node) < AGAIN_MILLIS)) {
+      if (incident.isOpenFor(node)
+          || (incident.concerns(node) && now - incident.lastStepTime(node) < RECURRENCE_MILLIS)) {
         return incident;
       }
     }
@@ -189,7 +189,7 @@ final class Stories {
   }
 
   /** The incident for a member that is suspected or has failed. */
-  private Incident troubled(String node, long now) {
+  private Incident findOrBegin(String node, long now) {
     var known = find(node, now);
     if (known != null) {
       return known;
@@ -200,7 +200,7 @@ final class Stories {
     if (cause == null
         && last != null
         && last.open()
-        && now - last.lastTrouble() < SAME_CAUSE_MILLIS) {
+        && now - last.lastFailureTime() < SAME_CAUSE_MILLIS) {
       return last;
     }
     var incident = begin();
@@ -211,17 +211,17 @@ final class Stories {
   }
 
   private Incident begin() {
-    if (incidents.size() == KEPT) {
+    if (incidents.size() == MAX_INCIDENTS) {
       // every leave is an incident, and a rolling restart must not push out an ongoing failure
       var oldest =
           incidents.stream()
-              .filter(one -> !one.open())
+              .filter(candidate -> !candidate.open())
               .reduce((newer, older) -> older)
               .orElse(incidents.getLast());
       incidents.remove(oldest);
       changed.remove(oldest);
     }
-    var incident = new Incident(++ids);
+    var incident = new Incident(++lastId);
     incidents.addFirst(incident);
     return incident;
   }

@@ -13,42 +13,42 @@ import org.slf4j.LoggerFactory;
  * cannot start or soon fails again. Runs on the caller's thread, because there may not be enough
  * memory for a new one.
  */
-final class Restart {
+final class NodeRestarter {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.lifecycle");
-  private static final long SOON_NANOS = TimeUnit.MINUTES.toNanos(10);
-  private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
-  private static final long END_MILLIS = 5000;
+  private static final long BACKOFF_RESET_NANOS = TimeUnit.MINUTES.toNanos(10);
+  private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long CANCEL_TIMEOUT_MILLIS = 5000;
 
-  private final MemberlistProperties.Join.Retry pauses;
+  private final MemberlistProperties.Join.Retry retry;
   private final Runnable start;
   private int attempt;
-  private long lastNanos = System.nanoTime();
-  private @Nullable Thread waiting;
+  private long lastAttemptNanos = System.nanoTime();
+  private @Nullable Thread restartingThread;
   private CountDownLatch cancelled = new CountDownLatch(1);
 
   /** Calls {@code start}, which throws if the node cannot start yet. */
-  Restart(MemberlistProperties.Join.Retry pauses, Runnable start) {
-    this.pauses = pauses;
+  NodeRestarter(MemberlistProperties.Join.Retry retry, Runnable start) {
+    this.retry = retry;
     this.start = start;
   }
 
   /** Blocks until the node has started or the restart is cancelled. */
-  void untilStarted() {
-    var end = new CountDownLatch(1);
+  void restart() {
+    var cancellation = new CountDownLatch(1);
     synchronized (this) {
-      waiting = Thread.currentThread();
-      cancelled = end;
+      restartingThread = Thread.currentThread();
+      cancelled = cancellation;
     }
-    if (System.nanoTime() - lastNanos > SOON_NANOS) {
+    if (System.nanoTime() - lastAttemptNanos > BACKOFF_RESET_NANOS) {
       attempt = 0;
     }
     while (true) {
       try {
-        lastNanos = System.nanoTime();
-        var pause = RetryPauses.after(++attempt, pauses);
-        log.info("Restarting the node in {}", Durations.text(pause));
-        if (!end.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {
+        lastAttemptNanos = System.nanoTime();
+        var pause = RetryPauses.after(++attempt, retry);
+        log.info("Restarting the node in {}", Durations.format(pause));
+        if (!cancellation.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {
           start.run();
         }
         return;
@@ -56,16 +56,16 @@ final class Restart {
         Thread.currentThread().interrupt();
         return;
       } catch (RuntimeException | Error e) {
-        tell(e);
+        logFailure(e);
       }
     }
   }
 
-  private static void tell(Throwable failure) {
+  private static void logFailure(Throwable failure) {
     try {
       log.warn("Could not restart the node: {}", failure.toString());
     } catch (Error e) {
-      LockSupport.parkNanos(SECOND); // there is no memory yet, not even to say so
+      LockSupport.parkNanos(SECOND_NANOS); // there is no memory yet, not even to say so
     }
   }
 
@@ -74,14 +74,14 @@ final class Restart {
     Thread thread;
     synchronized (this) {
       cancelled.countDown();
-      thread = waiting;
-      waiting = null;
+      thread = restartingThread;
+      restartingThread = null;
     }
     if (thread == null || thread == Thread.currentThread()) {
       return;
     }
     try {
-      thread.join(END_MILLIS);
+      thread.join(CANCEL_TIMEOUT_MILLIS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class SectionsTest {
+class PageStateTest {
 
-  private final Sections before =
-      new Sections(
+  private final PageState before =
+      new PageState(
           Map.of("status", "\"RUNNING\"", "spread", "{}"),
           Map.of("a", "{\"n\":\"a\"}", "b", "{\"n\":\"b\"}"));
 
@@ -20,7 +20,7 @@ class SectionsTest {
   @Test
   void aPatchHasOnlyWhatChanged() {
     var now =
-        new Sections(Map.of("status", "\"RUNNING\""), Map.of("a", "{\"n\":\"a\",\"s\":\"DEAD\"}"));
+        new PageState(Map.of("status", "\"RUNNING\""), Map.of("a", "{\"n\":\"a\",\"s\":\"DEAD\"}"));
 
     assertThat(now.patch(before, 5))
         .isEqualTo(

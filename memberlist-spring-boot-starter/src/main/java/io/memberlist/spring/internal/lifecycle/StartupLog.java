@@ -13,11 +13,11 @@ import org.slf4j.LoggerFactory;
  * The one line about a start: who this node is, whom it joins, what keeps strangers out. The core
  * warns if nothing does.
  */
-public final class StartLine {
+public final class StartupLog {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.lifecycle");
 
-  private StartLine() {}
+  private StartupLog() {}
 
   /**
    * Logs it.

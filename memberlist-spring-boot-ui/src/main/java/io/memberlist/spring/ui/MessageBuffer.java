@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
  * The last messages seen, overwriting. Written by threads of the library without waiting, read by
  * the hub's thread.
  */
-final class Sightings {
+final class MessageBuffer {
 
   private static final int SLOTS = 1024;
 
@@ -19,29 +19,29 @@ final class Sightings {
    * @param kept messages that were not overwritten
    * @param lost how many were
    */
-  record Taken(List<Sighting> kept, long lost) {}
+  record Drained(List<ObservedMessage> kept, long lost) {}
 
-  private final AtomicReferenceArray<Sighting> slots = new AtomicReferenceArray<>(SLOTS);
+  private final AtomicReferenceArray<ObservedMessage> slots = new AtomicReferenceArray<>(SLOTS);
   private final AtomicLong written = new AtomicLong();
   private long read;
 
-  void add(Sighting sighting) {
-    slots.set((int) (written.getAndIncrement() % SLOTS), sighting);
+  void add(ObservedMessage message) {
+    slots.set((int) (written.getAndIncrement() % SLOTS), message);
   }
 
   /** What came since the last call; one that is being written at this moment may be left out. */
-  Taken take() {
+  Drained drain() {
     long end = written.get();
     long begin = Math.max(read, end - SLOTS);
     long lost = begin - read;
     read = end;
-    var kept = new ArrayList<Sighting>();
+    var kept = new ArrayList<ObservedMessage>();
     for (long i = begin; i < end; i++) {
-      var sighting = slots.getAndSet((int) (i % SLOTS), null);
-      if (sighting != null) {
-        kept.add(sighting);
+      var message = slots.getAndSet((int) (i % SLOTS), null);
+      if (message != null) {
+        kept.add(message);
       }
     }
-    return new Taken(kept, lost);
+    return new Drained(kept, lost);
   }
 }

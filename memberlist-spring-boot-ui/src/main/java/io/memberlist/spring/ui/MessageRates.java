@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /** Messages per second by kind, from the counters every node has; only while somebody watches. */
-final class Rates {
+final class MessageRates {
 
-  private static final int SAMPLES = 120;
+  private static final int MAX_SAMPLES = 120;
   private static final List<Metric> DROPPED =
       Arrays.stream(Metric.values())
           .filter(metric -> metric.name().startsWith("PACKETS_DROPPED"))
@@ -26,7 +26,7 @@ final class Rates {
   private final Deque<Sample> samples = new ArrayDeque<>();
   private Sample totals;
 
-  Rates(Memberlist memberlist, long now) {
+  MessageRates(Memberlist memberlist, long now) {
     this.memberlist = memberlist;
     totals = totals(now);
   }
@@ -57,7 +57,7 @@ final class Rates {
             current.dropped - totals.dropped);
     totals = current;
     samples.addLast(sample);
-    if (samples.size() > SAMPLES) {
+    if (samples.size() > MAX_SAMPLES) {
       samples.removeFirst();
     }
     var json =
@@ -75,10 +75,10 @@ final class Rates {
   }
 
   private void writeRtt(JsonWriter json) {
-    var own = memberlist.config().name();
+    var localName = memberlist.config().name();
     var millis =
         memberlist.members().stream()
-            .filter(node -> !node.name().equals(own))
+            .filter(node -> !node.name().equals(localName))
             .map(Node::lastRtt)
             .filter(rtt -> rtt != null)
             .mapToDouble(rtt -> rtt.toNanos() / 1e6)

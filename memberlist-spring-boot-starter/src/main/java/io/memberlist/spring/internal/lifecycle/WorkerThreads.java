@@ -6,9 +6,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
 
 /** Threads for work that blocks: virtual ones if the application wants them. */
-public final class WorkThreads {
+public final class WorkerThreads {
 
-  private WorkThreads() {}
+  private WorkerThreads() {}
 
   /** Daemon threads named {@code memberlist-<node>-<role>}. */
   public static ThreadFactory of(Environment environment, String node, String role) {

@@ -11,7 +11,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
  * Matches if there is to be a page. Boot's own condition takes {@code yes}, {@code on} and {@code
  * 1} for off, which its binder reads as on.
  */
-final class OnPageWanted extends SpringBootCondition {
+final class OnUiEnabledCondition extends SpringBootCondition {
 
   @Override
   public ConditionOutcome getMatchOutcome(

@@ -11,16 +11,16 @@ import org.jspecify.annotations.Nullable;
  *     for gossip, {@code s} for a state exchange, {@code u} for a message of the application
  * @param from name of the sender
  * @param to name of the receiver
- * @param heard whether the receiver saw it, not the sender
+ * @param inbound whether the receiver saw it, not the sender
  * @param arrived false if it, or its answer, was lost
  */
-record Sighting(
+record ObservedMessage(
     long nanos,
     char kind,
     @Nullable String from,
     @Nullable String to,
     @Nullable InetSocketAddress address,
-    boolean heard,
+    boolean inbound,
     boolean arrived) {
 
   static final char PING = 'p';
@@ -30,12 +30,12 @@ record Sighting(
   static final char USER = 'u';
 
   /** Whether it is shown before others if there are too many. */
-  boolean matters() {
+  boolean hasPriority() {
     return !arrived || kind == INDIRECT;
   }
 
-  Sighting named(@Nullable String name) {
-    return new Sighting(
-        nanos, kind, from == null ? name : from, to == null ? name : to, address, heard, arrived);
+  ObservedMessage withPeerName(@Nullable String name) {
+    return new ObservedMessage(
+        nanos, kind, from == null ? name : from, to == null ? name : to, address, inbound, arrived);
   }
 }

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class StoriesTest {
+class IncidentTrackerTest {
 
   private long now = 1000;
   private final ViewRecorder recorder =
@@ -62,7 +62,7 @@ class StoriesTest {
     failed("b");
     recorder.everybodyKnows("b", Map.of("last", "d"), 1000);
 
-    assertThat(recorder.allStories())
+    assertThat(recorder.allIncidents())
         .containsExactly(
             """
             {"id":1,"n":"b","open":true,"members":{"b":"MISSING"},"steps":[\
@@ -77,12 +77,12 @@ class StoriesTest {
   void aSuspicionSaysHowLongItWillLast() {
     suspected("b", "a");
     recorder.confirmed("b", "c", 24_000, 11_381);
-    recorder.changedStories();
+    recorder.changedIncidents();
 
-    recorder.timed("b", 24_000);
-    recorder.timed("unknown", 1);
+    recorder.suspicionTimeout("b", 24_000);
+    recorder.suspicionTimeout("unknown", 1);
 
-    assertThat(recorder.changedStories())
+    assertThat(recorder.changedIncidents())
         .singleElement()
         .asString()
         .contains("\"k\":\"suspected\",\"by\":[\"a\"],\"incarnation\":1,\"ms\":24000,\"n\":\"b\"}");
@@ -94,7 +94,7 @@ class StoriesTest {
     suspected("b", "a");
     recorder.unanswered(failure("d"));
 
-    assertThat(recorder.allStories())
+    assertThat(recorder.allIncidents())
         .containsExactly(
             """
             {"id":1,"n":"b","open":true,"members":{"b":"SUSPECT"},"steps":[\
@@ -109,7 +109,7 @@ class StoriesTest {
     suspected("b", "a");
     recorder.unanswered(failure("a"));
 
-    assertThat(recorder.allStories().get(0))
+    assertThat(recorder.allIncidents().get(0))
         .containsSubsequence("ping-unanswered", "asked-others", "suspected");
   }
 
@@ -117,16 +117,16 @@ class StoriesTest {
   void anUnansweredProbeAloneIsNoIncident() {
     recorder.unanswered(failure("a"));
 
-    assertThat(recorder.allStories()).isEmpty();
+    assertThat(recorder.allIncidents()).isEmpty();
     recorder.notifyLeave(node("b", NodeState.LEFT, 1));
-    assertThat(recorder.allStories().get(0)).doesNotContain("ping-unanswered");
+    assertThat(recorder.allIncidents().get(0)).doesNotContain("ping-unanswered");
   }
 
-  private static Traffic.Failure failure(String by) {
+  private static TrafficMonitor.FailedProbe failure(String by) {
     var trace =
         new ProbeTrace(
             "b", Outcome.UNANSWERED, ofMillis(1000), ofMillis(500), List.of("c", "d"), 1, true);
-    return new Traffic.Failure(by, trace, 1000);
+    return new TrafficMonitor.FailedProbe(by, trace, 1000);
   }
 
   @Test
@@ -136,7 +136,7 @@ class StoriesTest {
     pass(3600);
     back("b");
 
-    assertThat(recorder.allStories())
+    assertThat(recorder.allIncidents())
         .singleElement()
         .asString()
         .contains("\"open\":false", "\"k\":\"returned\"");
@@ -147,11 +147,11 @@ class StoriesTest {
     failed("b");
     pass(3600);
     recorder.missing(Set.of("b"));
-    assertThat(recorder.allStories().get(0)).contains("\"open\":true");
+    assertThat(recorder.allIncidents().get(0)).contains("\"open\":true");
 
     recorder.missing(Set.of());
 
-    assertThat(recorder.allStories().get(0)).contains("\"open\":false", "dismissed");
+    assertThat(recorder.allIncidents().get(0)).contains("\"open\":false", "dismissed");
   }
 
   @Test
@@ -163,7 +163,7 @@ class StoriesTest {
       failed("n" + i);
     }
 
-    assertThat(recorder.allStories())
+    assertThat(recorder.allIncidents())
         .singleElement()
         .asString()
         .containsSubsequence(
@@ -178,8 +178,8 @@ class StoriesTest {
     recorder.network("cut the network");
     failed("c");
 
-    assertThat(recorder.allStories()).hasSize(2);
-    assertThat(recorder.allStories().get(0))
+    assertThat(recorder.allIncidents()).hasSize(2);
+    assertThat(recorder.allIncidents().get(0))
         .containsSubsequence("cut the network", "\"k\":\"failed\",\"n\":\"c\"");
   }
 
@@ -189,7 +189,7 @@ class StoriesTest {
     pass(60);
     failed("c");
 
-    assertThat(recorder.allStories()).hasSize(2);
+    assertThat(recorder.allIncidents()).hasSize(2);
   }
 
   @Test
@@ -200,10 +200,10 @@ class StoriesTest {
       pass(5);
     }
 
-    assertThat(recorder.allStories()).hasSize(1);
-    assertThat(recorder.restless()).containsExactly(entry("b", 11));
+    assertThat(recorder.allIncidents()).hasSize(1);
+    assertThat(recorder.flapping()).containsExactly(entry("b", 11));
     pass(60);
-    assertThat(recorder.restless()).isEmpty();
+    assertThat(recorder.flapping()).isEmpty();
   }
 
   @Test
@@ -227,9 +227,9 @@ class StoriesTest {
       failed("n" + i);
     }
 
-    assertThat(recorder.allStories()).hasSize(20);
+    assertThat(recorder.allIncidents()).hasSize(20);
     assertThat(recorder.since(0)).hasSize(100);
-    assertThat(recorder.newest()).isEqualTo(120);
+    assertThat(recorder.lastSequence()).isEqualTo(120);
   }
 
   @Test
