@@ -9,8 +9,10 @@ import java.lang.annotation.Target;
 /**
  * Marks a type that is public only so that other packages of this library can reach it.
  *
- * <p>Such a type is not meant for applications and is left out of the Javadoc, together with its
- * nested types. Code that already uses it keeps working within a major version.
+ * <p>Such a type is not meant for applications. Its comment carries the {@code @hidden} tag, which
+ * leaves it out of the Javadoc together with its nested types. Code that already uses it keeps
+ * working within a major version, except in {@code memberlist-simulator}, which can change at any
+ * time.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

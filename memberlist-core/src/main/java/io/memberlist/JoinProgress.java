@@ -5,7 +5,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The progress of joining a cluster, intended for display. */
+/**
+ * The progress of joining a cluster, intended for display.
+ *
+ * @hidden
+ */
+@Internal
 public interface JoinProgress {
 
   /** Returns the addresses to try, as configured. */

@@ -1,5 +1,6 @@
 package io.memberlist.spring.test;
 
+import io.memberlist.Internal;
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.MemberlistConnectionDetails;
@@ -14,7 +15,12 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
-/** Auto-configuration for an in-memory cluster that contains the context's node. */
+/**
+ * Auto-configuration for an in-memory cluster that contains the context's node.
+ *
+ * @hidden
+ */
+@Internal
 @AutoConfiguration(before = MemberlistAutoConfiguration.class)
 public final class MemberlistTestAutoConfiguration {
 

@@ -12,6 +12,7 @@ import org.springframework.context.ApplicationListener;
  *
  * @deprecated {@link ServiceAnnouncement} reads both ports from the environment; retained for
  *     applications that inject this bean
+ * @hidden
  */
 @Internal
 @Deprecated(since = "1.0")
