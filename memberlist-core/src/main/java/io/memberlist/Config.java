@@ -72,7 +72,7 @@ public final class Config {
 
   /** Returns the names of all settings that {@link Builder#set} accepts. */
   public static List<String> settings() {
-    return Setting.texts().map(setting -> setting.name).toList();
+    return Setting.withTextForm().map(setting -> setting.name).toList();
   }
 
   /**
@@ -94,7 +94,7 @@ public final class Config {
    * False for the default name and for one set with {@code nameUnlessTaken}.
    */
   public static boolean keepsName(Config config) {
-    return config.get(Setting.KEEPS_NAME);
+    return config.get(Setting.NAME_IS_EXPLICIT);
   }
 
   /** Name of the node, unique in the cluster: 1 to 255 bytes of UTF-8. Default: the host name. */
@@ -401,7 +401,7 @@ public final class Config {
   @Override
   public String toString() {
     int keys = keyring() == null ? 0 : keyring().size();
-    return Setting.texts()
+    return Setting.withTextForm()
         .map(
             setting ->
                 setting == Setting.SECRET_KEY
@@ -428,23 +428,23 @@ public final class Config {
     var within = "must be within delegateProtocolMin..delegateProtocolMax, which is " + range;
     boolean outside = version < delegateProtocolMin() || version > delegateProtocolMax();
     return Stream.concat(
-        Setting.texts().flatMap(setting -> setting.check(values).stream()),
+        Setting.withTextForm().flatMap(setting -> setting.check(values).stream()),
         Stream.of(new Violation("delegateProtocolVersion", String.valueOf(version), within))
             .filter(violation -> outside));
   }
 
-  private boolean leavesNoTimeForHelpers() {
+  private boolean leavesNoTimeForIndirectProbes() {
     return !probeInterval().isZero() && probeTimeout().compareTo(probeInterval()) >= 0;
   }
 
   /** A builder for {@link Config}. Settings are validated by {@link #build()}. Not thread-safe. */
   public static final class Builder extends ConfigSettings<Builder> {
-    private final List<Violation> misread = new ArrayList<>();
+    private final List<Violation> parseErrors = new ArrayList<>();
     private final boolean warned;
 
     private Builder(Object[] values) {
       super(values);
-      warned = new Config(values).leavesNoTimeForHelpers();
+      warned = new Config(values).leavesNoTimeForIndirectProbes();
     }
 
     @Override
@@ -466,10 +466,10 @@ public final class Config {
       try {
         var known = Setting.named(setting);
         field = known.name;
-        known.read(values, PlainText.of(value));
+        known.parse(values, PlainText.of(value));
       } catch (IllegalArgumentException | InvalidKeyException e) {
         var shown = field.equals(Setting.SECRET_KEY.name) ? "(hidden)" : value;
-        misread.add(new Violation(field, shown, String.valueOf(e.getMessage())));
+        parseErrors.add(new Violation(field, shown, String.valueOf(e.getMessage())));
       }
       return this;
     }
@@ -494,14 +494,14 @@ public final class Config {
      * @throws InvalidKeyException unless the secret key has 16, 24 or 32 bytes
      */
     public Config build() {
-      var violations = new ArrayList<>(misread);
+      var violations = new ArrayList<>(parseErrors);
       new Config(values).violations().forEach(violations::add);
       if (!violations.isEmpty()) {
         throw new ConfigException(violations);
       }
       var config = new Config(values.clone());
       config.useSecretKey();
-      if (!warned && config.leavesNoTimeForHelpers()) {
+      if (!warned && config.leavesNoTimeForIndirectProbes()) {
         log.warn(
             "probeTimeout, {} ms, is not below probeInterval, {} ms: no time is left for indirect"
                 + " probes",

@@ -49,7 +49,7 @@ abstract class ConfigSettings<B extends ConfigSettings<B>> {
    */
   public B nameUnlessTaken(String name) {
     name(name);
-    return set(Setting.KEEPS_NAME, false);
+    return set(Setting.NAME_IS_EXPLICIT, false);
   }
 
   /** Sets {@link Config#transportFactory()}. */

@@ -47,7 +47,12 @@ final class Setting<T> {
       new Setting<>(
           "advertiseAddr", String.class, SettingText::address, Setting::reachable, (String) null);
   static final Setting<List<String>> ADVERTISE_NETWORK =
-      new Setting<>("advertiseNetwork", List.class, PlainText::words, Setting::places, List.of());
+      new Setting<>(
+          "advertiseNetwork",
+          List.class,
+          PlainText::words,
+          Setting::networksOrInterfaces,
+          List.of());
   static final Setting<Integer> ADVERTISE_PORT = number("advertisePort", within(0, 65_535), 0);
   static final Setting<Integer> PROTOCOL_VERSION = number("protocolVersion", within(1, 5), 2);
   static final Setting<Duration> TCP_TIMEOUT = positive("tcpTimeout", 10_000, 30_000, 1_000);
@@ -73,7 +78,8 @@ final class Setting<T> {
 
   /** Only until {@code build()}, which hands it to the keyring. */
   static final Setting<byte[]> SECRET_KEY =
-      new Setting<>("secretKey", byte[].class, Keyring::parseKey, any(), new byte[][] {{}});
+      new Setting<>(
+          "secretKey", byte[].class, Keyring::parseKey, noConstraint(), new byte[][] {{}});
 
   static final Setting<Integer> DELEGATE_PROTOCOL_VERSION =
       number("delegateProtocolVersion", within(0, 255), 0);
@@ -91,7 +97,7 @@ final class Setting<T> {
   static final Setting<List<String>> CIDRS_ALLOWED =
       new Setting<>("cidrsAllowed", List.class, PlainText::words, Setting::networks, List.of());
   static final Setting<Map<String, String>> METRIC_LABELS =
-      new Setting<>("metricLabels", Map.class, SettingText::labels, any(), Map.of());
+      new Setting<>("metricLabels", Map.class, SettingText::labels, noConstraint(), Map.of());
   static final Setting<Duration> QUEUE_CHECK_INTERVAL = positive("queueCheckInterval", 30_000);
   static final Setting<Boolean> REJOIN_ENABLED = flag("rejoin.enabled", false);
   static final Setting<Duration> REJOIN_INTERVAL = positive("rejoin.interval", 30_000);
@@ -108,7 +114,7 @@ final class Setting<T> {
   // those that no text can express
 
   /** Whether somebody wants this name and no other. */
-  static final Setting<Boolean> KEEPS_NAME = object(false);
+  static final Setting<Boolean> NAME_IS_EXPLICIT = object(false);
 
   static final Setting<TransportFactory> TRANSPORT_FACTORY = object(NetTransport.factory());
   static final Setting<Predicate<String>> DISABLE_TCP_PINGS_FOR_NODE = object(null);
@@ -125,39 +131,39 @@ final class Setting<T> {
 
   final String name;
   private final Class<?> type;
-  private final @Nullable Function<String, T> reader;
-  private final Function<T, @Nullable String> limit;
+  private final @Nullable Function<String, T> parser;
+  private final Function<T, @Nullable String> validator;
   private final List<T> presets;
-  private final int place = ALL.size();
+  private final int slot = ALL.size();
 
   @SafeVarargs
   @SuppressWarnings("varargs")
   private Setting(
       String name,
       Class<?> type,
-      @Nullable Function<String, T> reader,
-      Function<T, @Nullable String> limit,
+      @Nullable Function<String, T> parser,
+      Function<T, @Nullable String> validator,
       @Nullable T... presets) {
     this.name = name;
     this.type = type;
-    this.reader = reader;
-    this.limit = limit;
+    this.parser = parser;
+    this.validator = validator;
     this.presets = Arrays.asList(presets);
     ALL.add(this);
   }
 
   private static Setting<String> text(
-      String name, Function<String, @Nullable String> limit, String preset) {
-    return new Setting<>(name, String.class, text -> text, limit, preset);
+      String name, Function<String, @Nullable String> validator, String preset) {
+    return new Setting<>(name, String.class, text -> text, validator, preset);
   }
 
   private static Setting<Boolean> flag(String name, boolean preset) {
-    return new Setting<>(name, Boolean.class, SettingText::flag, any(), preset);
+    return new Setting<>(name, Boolean.class, SettingText::flag, noConstraint(), preset);
   }
 
   private static Setting<Integer> number(
-      String name, Function<Integer, @Nullable String> limit, Integer... presets) {
-    return new Setting<>(name, Integer.class, SettingText::number, limit, presets);
+      String name, Function<Integer, @Nullable String> validator, Integer... presets) {
+    return new Setting<>(name, Integer.class, SettingText::number, validator, presets);
   }
 
   private static Setting<Duration> duration(String name, int... millis) {
@@ -169,18 +175,18 @@ final class Setting<T> {
   }
 
   private static Setting<Duration> duration(
-      String name, Function<Duration, @Nullable String> limit, int... millis) {
+      String name, Function<Duration, @Nullable String> validator, int... millis) {
     var presets = Arrays.stream(millis).mapToObj(Duration::ofMillis).toArray(Duration[]::new);
-    return new Setting<>(name, Duration.class, SettingText::duration, limit, presets);
+    return new Setting<>(name, Duration.class, SettingText::duration, validator, presets);
   }
 
   private static <T> Setting<T> object(@Nullable T preset) {
-    return new Setting<>("", Object.class, null, any(), preset);
+    return new Setting<>("", Object.class, null, noConstraint(), preset);
   }
 
   // limits: what is wrong with a value, null if nothing is
 
-  private static <T> Function<T, @Nullable String> any() {
+  private static <T> Function<T, @Nullable String> noConstraint() {
     return value -> null;
   }
 
@@ -237,7 +243,7 @@ final class Setting<T> {
   }
 
   /** Without a slash it is an interface. */
-  private static @Nullable String places(List<String> texts) {
+  private static @Nullable String networksOrInterfaces(List<String> texts) {
     return networks(texts.stream().filter(text -> text.contains("/")).toList());
   }
 
@@ -251,8 +257,8 @@ final class Setting<T> {
   }
 
   /** Those that a text can express. */
-  static Stream<Setting<?>> texts() {
-    return ALL.stream().filter(setting -> setting.reader != null);
+  static Stream<Setting<?>> withTextForm() {
+    return ALL.stream().filter(setting -> setting.parser != null);
   }
 
   /**
@@ -261,9 +267,9 @@ final class Setting<T> {
    * @throws IllegalArgumentException if there is none that a text can express
    */
   static Setting<?> named(String name) {
-    var plain = name.replace("-", "");
-    return texts()
-        .filter(setting -> setting.name.equalsIgnoreCase(plain))
+    var normalized = name.replace("-", "");
+    return withTextForm()
+        .filter(setting -> setting.name.equalsIgnoreCase(normalized))
         .findFirst()
         .orElseThrow(() -> new IllegalArgumentException("there is no such setting"));
   }
@@ -277,7 +283,7 @@ final class Setting<T> {
 
   @SuppressWarnings({"unchecked", "NullAway"}) // callers know which ones can be null
   T get(Object[] values) {
-    return (T) values[place];
+    return (T) values[slot];
   }
 
   /** Sets a value of the right type; null only if that is what the presets have. */
@@ -286,9 +292,9 @@ final class Setting<T> {
     if (value == null && presets.get(0) != null) {
       throw new NullPointerException(name);
     }
-    values[place] = copy(type.cast(value));
-    if (place == NAME.place) {
-      values[KEEPS_NAME.place] = true;
+    values[slot] = copy(type.cast(value));
+    if (slot == NAME.slot) {
+      values[NAME_IS_EXPLICIT.slot] = true;
     }
   }
 
@@ -303,15 +309,15 @@ final class Setting<T> {
   }
 
   /** Sets what a text says; an empty one means null where that is possible. */
-  void read(Object[] values, String text) {
-    boolean none = text.isEmpty() && presets.get(0) == null;
-    put(values, none || reader == null ? null : reader.apply(text));
+  void parse(Object[] values, String text) {
+    boolean unset = text.isEmpty() && presets.get(0) == null;
+    put(values, unset || parser == null ? null : parser.apply(text));
   }
 
   /** What is wrong with the value, if anything is. */
   Optional<Violation> check(Object[] values) {
     return Optional.ofNullable(get(values))
-        .map(limit)
-        .map(wrong -> new Violation(name, SettingText.of(get(values)), wrong));
+        .map(validator)
+        .map(reason -> new Violation(name, SettingText.of(get(values)), reason));
   }
 }
