@@ -37,7 +37,7 @@ public final class Config {
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.probe");
 
   /** The preset for a local network. */
-  static final Config DEFAULTS = new Config(Setting.preset(0));
+  static final Config DEFAULTS = new Config(Setting.defaults(Preset.LAN));
 
   private final Object[] values;
 
@@ -48,21 +48,21 @@ public final class Config {
 
   /** Returns a builder preset for a local network. */
   public static Builder lan() {
-    return preset(0);
+    return preset(Preset.LAN);
   }
 
   /** Returns a builder preset for networks with longer round-trip times. */
   public static Builder wan() {
-    return preset(1);
+    return preset(Preset.WAN);
   }
 
   /** Returns a builder preset for a cluster on a single machine. */
   public static Builder local() {
-    return preset(2);
+    return preset(Preset.LOCAL);
   }
 
-  private static Builder preset(int index) {
-    return new Builder(Setting.preset(index)).nameUnlessTaken(HostName.get());
+  private static Builder preset(Preset preset) {
+    return new Builder(Setting.defaults(preset)).nameUnlessTaken(HostName.get());
   }
 
   /** Returns a builder initialized with these settings. */
@@ -410,18 +410,18 @@ public final class Config {
         .collect(Collectors.joining(", ", "Config[", "]"));
   }
 
-  /** The secret key becomes the first of a keyring. */
+  /** Makes the secret key the primary key of the keyring. */
   private void useSecretKey() {
     var key = get(Setting.SECRET_KEY);
     var ring = keyring();
     if (key.length > 0 && (ring == null || !ring.isPrimary(key))) {
-      // a running node may use the supplied one: it is not changed here
+      // the supplied keyring is copied, because a running node may be using it
       Setting.KEYRING.put(values, Keyring.of(ring == null ? List.of() : ring.keys(), key));
     }
     Setting.SECRET_KEY.put(values, new byte[0]);
   }
 
-  /** All that is wrong, in the order of the settings; keys are checked elsewhere. */
+  /** Returns all violations in the order of the settings. The keyring validates the keys. */
   private Stream<Violation> violations() {
     int version = delegateProtocolVersion();
     var range = delegateProtocolMin() + ".." + delegateProtocolMax();

@@ -13,8 +13,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One method per setting; {@link Config.Builder} adds the rest. Nothing is checked before {@code
- * build()}.
+ * Declares one builder method per setting, and {@link Config.Builder} adds the rest. Values are
+ * validated only in {@code build()}.
  *
  * @param <B> the builder
  */

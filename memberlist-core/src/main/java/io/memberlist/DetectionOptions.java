@@ -1,7 +1,7 @@
 package io.memberlist;
 
 /**
- * Group {@code detection}: additions to failure detection, off in the presets.
+ * The {@code detection} settings: additions to failure detection, which are off in the presets.
  *
  * @param crashEvidence whether a node is dead at once if it closes its standing connection, refuses
  *     a new one and answers no direct or indirect ping

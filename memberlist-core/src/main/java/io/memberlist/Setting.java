@@ -28,10 +28,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table of all settings: name, limits, and the value of every preset or those of lan, wan and
- * local, durations in milliseconds. What a setting is for stands at its getter in {@link Config}.
+ * The table of all settings. Each row has a name, a constraint and the defaults: either one for all
+ * presets, or one for each {@link Preset}. Durations are in milliseconds. The getters of {@link
+ * Config} document what the settings mean.
  *
- * <p>A configuration is an array with a place for each.
+ * <p>A configuration is an array with one slot per setting.
  */
 final class Setting<T> {
 
@@ -76,7 +77,7 @@ final class Setting<T> {
   static final Setting<Boolean> GOSSIP_VERIFY_OUTGOING = flag("gossipVerifyOutgoing", true);
   static final Setting<Boolean> ENABLE_COMPRESSION = flag("enableCompression", true);
 
-  /** Only until {@code build()}, which hands it to the keyring. */
+  /** The builder holds the secret key until {@code build()} moves it to the keyring. */
   static final Setting<byte[]> SECRET_KEY =
       new Setting<>(
           "secretKey", byte[].class, Keyring::parseKey, noConstraint(), new byte[][] {{}});
@@ -111,9 +112,9 @@ final class Setting<T> {
   static final Setting<Integer> LIMITS_STREAMS = number("limits.streams", atLeast(1), 1024);
   static final Setting<Boolean> MAPPED_ADDRESS = flag("interop.mappedAddress", false);
 
-  // those that no text can express
+  // The following settings have no text form.
 
-  /** Whether somebody wants this name and no other. */
+  /** The name was set explicitly, so the node must not replace it after a conflict. */
   static final Setting<Boolean> NAME_IS_EXPLICIT = object(false);
 
   static final Setting<TransportFactory> TRANSPORT_FACTORY = object(NetTransport.factory());
@@ -184,7 +185,7 @@ final class Setting<T> {
     return new Setting<>("", Object.class, null, noConstraint(), preset);
   }
 
-  // limits: what is wrong with a value, null if nothing is
+  // A validator returns the reason why a value is invalid, or null if it is valid.
 
   private static <T> Function<T, @Nullable String> noConstraint() {
     return value -> null;
@@ -198,7 +199,7 @@ final class Setting<T> {
     return value -> value < min ? "must be at least " + min : null;
   }
 
-  /** Nanoseconds of twice as much as the longest still fit into a {@code long}. */
+  /** Also bounds the duration, so that twice its nanoseconds still fit into a {@code long}. */
   private static @Nullable String notNegative(Duration value) {
     return value.isNegative()
         ? "must not be negative"
@@ -214,7 +215,7 @@ final class Setting<T> {
     if (bytes > 255) {
       return "is too long: " + bytes + " bytes, the limit is 255";
     }
-    // half a surrogate pair would arrive as another text than the one sent
+    // an unpaired surrogate would reach the peers as a different character
     return UTF_8.newEncoder().canEncode(text)
         ? null
         : "has characters that cannot be encoded in UTF-8";
@@ -242,7 +243,7 @@ final class Setting<T> {
     }
   }
 
-  /** Without a slash it is an interface. */
+  /** Validates the entries with a slash as networks. The others name interfaces. */
   private static @Nullable String networksOrInterfaces(List<String> texts) {
     return networks(texts.stream().filter(text -> text.contains("/")).toList());
   }
@@ -256,15 +257,15 @@ final class Setting<T> {
     }
   }
 
-  /** Those that a text can express. */
+  /** Returns the settings that can be written as text. */
   static Stream<Setting<?>> withTextForm() {
     return ALL.stream().filter(setting -> setting.parser != null);
   }
 
   /**
-   * The one of that name, ignoring case and hyphens.
+   * Returns the setting with that name, ignoring case and hyphens.
    *
-   * @throws IllegalArgumentException if there is none that a text can express
+   * @throws IllegalArgumentException if no such setting can be written as text
    */
   static Setting<?> named(String name) {
     var normalized = name.replace("-", "");
@@ -274,11 +275,18 @@ final class Setting<T> {
         .orElseThrow(() -> new IllegalArgumentException("there is no such setting"));
   }
 
-  /** All values of a preset: 0 for lan, 1 for wan, 2 for local. */
-  static Object[] preset(int index) {
-    return ALL.stream()
-        .map(setting -> setting.presets.get(setting.presets.size() == 1 ? 0 : index))
-        .toArray();
+  /** Returns a new array with the preset's value of every setting. */
+  static Object[] defaults(Preset preset) {
+    return ALL.stream().map(setting -> setting.defaultFor(preset)).toArray();
+  }
+
+  private @Nullable T defaultFor(Preset preset) {
+    boolean sameInAllPresets = presets.size() == 1;
+    return presets.get(sameInAllPresets ? 0 : preset.ordinal());
+  }
+
+  private boolean isOptional() {
+    return defaultFor(Preset.LAN) == null;
   }
 
   @SuppressWarnings({"unchecked", "NullAway"}) // callers know which ones can be null
@@ -286,10 +294,10 @@ final class Setting<T> {
     return (T) values[slot];
   }
 
-  /** Sets a value of the right type; null only if that is what the presets have. */
+  /** Stores a value, which may be null only if the default is null. */
   @SuppressWarnings("NullAway")
   void put(Object[] values, @Nullable Object value) {
-    if (value == null && presets.get(0) != null) {
+    if (value == null && !isOptional()) {
       throw new NullPointerException(name);
     }
     values[slot] = copy(type.cast(value));
@@ -298,7 +306,7 @@ final class Setting<T> {
     }
   }
 
-  /** What somebody else could still change is copied. */
+  /** Copies mutable values, so that the caller cannot change them afterwards. */
   private static @Nullable Object copy(@Nullable Object value) {
     if (value instanceof Map<?, ?> map) {
       return Collections.unmodifiableMap(new LinkedHashMap<>(map));
@@ -308,13 +316,13 @@ final class Setting<T> {
         : value instanceof List<?> list ? List.copyOf(list) : value;
   }
 
-  /** Sets what a text says; an empty one means null where that is possible. */
+  /** Parses and stores a value. An empty text unsets an optional setting. */
   void parse(Object[] values, String text) {
-    boolean unset = text.isEmpty() && presets.get(0) == null;
+    boolean unset = text.isEmpty() && isOptional();
     put(values, unset || parser == null ? null : parser.apply(text));
   }
 
-  /** What is wrong with the value, if anything is. */
+  /** Returns a violation if the value breaks this setting's constraint. */
   Optional<Violation> check(Object[] values) {
     return Optional.ofNullable(get(values))
         .map(validator)
