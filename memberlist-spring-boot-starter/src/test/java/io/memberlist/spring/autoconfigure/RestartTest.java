@@ -178,7 +178,7 @@ class RestartTest {
   @Test
   void aNodeWithAConfigurationOfTheApplicationStartsAnewAsWell() {
     try (var application =
-        TestApplication.start(
+        TestApplication.startWithoutWeb(
             List.of(Application.class, OwnConfig.class),
             "memberlist.join.retry.delay=10ms",
             "memberlist.join.retry.jitter=0")) {
@@ -192,7 +192,7 @@ class RestartTest {
   @Test
   void aNodeThatHadLeftStaysAway() {
     try (var application =
-        TestApplication.start(
+        TestApplication.startWithoutWeb(
             List.of(Application.class),
             "memberlist.join.retry.delay=1ms",
             "memberlist.join.retry.jitter=0")) {

@@ -67,7 +67,7 @@ class CacheEvictionTest {
     all.add("memberlist.name=" + name);
     all.add("memberlist.cache-eviction.enabled=true");
     all.add("memberlist.cache-eviction.caches=prices");
-    return TestApplication.start(List.of(Caches.class), all.toArray(String[]::new));
+    return TestApplication.startWithoutWeb(List.of(Caches.class), all.toArray(String[]::new));
   }
 
   /** Without telling anybody. */

@@ -48,7 +48,7 @@ class ClusterEventsTest {
     var all = new ArrayList<>(List.of(PACKAGES));
     all.addAll(List.of(properties));
     all.add("memberlist.name=" + name);
-    var application = TestApplication.start(classes, all.toArray(String[]::new));
+    var application = TestApplication.startWithoutWeb(classes, all.toArray(String[]::new));
     started.add(application);
     return application;
   }

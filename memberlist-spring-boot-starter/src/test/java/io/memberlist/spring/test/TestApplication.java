@@ -78,6 +78,18 @@ public final class TestApplication implements AutoCloseable {
             .run(arguments.toArray(String[]::new)));
   }
 
+  /** Starts one without a web server, which is much cheaper, for tests that send no request. */
+  public static TestApplication startWithoutWeb(
+      List<Class<?>> configurations, String... properties) {
+    var all =
+        new ArrayList<>(
+            List.of(
+                "spring.main.web-application-type=none",
+                "management.endpoints.web.exposure.include="));
+    all.addAll(List.of(properties));
+    return start(configurations, all.toArray(String[]::new));
+  }
+
   /** The context. */
   public ConfigurableApplicationContext context() {
     return context;

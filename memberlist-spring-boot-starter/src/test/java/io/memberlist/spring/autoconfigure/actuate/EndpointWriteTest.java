@@ -23,7 +23,7 @@ class EndpointWriteTest {
 
   private static final String ROOT = "/actuator/memberlist";
 
-  /** Of the tests that neither need peers nor end the node. */
+  /** Each test finds its node running, alone, and with the configured tags. */
   private static TestApplication shared;
 
   private final Peers peers = new Peers();
@@ -50,19 +50,25 @@ class EndpointWriteTest {
   @BeforeEach
   void useShared() {
     application = shared;
+    assertThat(node().status()).isEqualTo(Memberlist.Status.RUNNING);
+    assertThat(node().allNodes()).hasSize(1);
   }
 
   @AfterEach
   void end() {
     if (application == shared) {
-      removeNewTags();
+      node().shutdown();
+      peers.close();
+      application.post(ROOT + "/start", "{}");
+      restoreTags();
     } else {
       application.close();
+      peers.close();
     }
-    peers.close();
   }
 
-  private void removeNewTags() {
+  private void restoreTags() {
+    application.post(ROOT + "/tags/colour", "{\"value\":\"blue\"}");
     for (var tag : node().localNode().tags().keySet()) {
       if (!tag.startsWith("boot.") && !tag.equals("colour")) {
         application.delete(ROOT + "/tags/" + tag);
@@ -76,7 +82,7 @@ class EndpointWriteTest {
 
   @Test
   void joinTellsHowManyOthersAnswered() {
-    application = start();
+    application = start(); // the shared one may have joined before
     var one = peers.start("one", c -> c);
     var two = peers.start("two", c -> c);
 
@@ -128,7 +134,6 @@ class EndpointWriteTest {
 
   @Test
   void leavingLeavesTheApplicationRunningAndCanBeRepeated() {
-    application = start();
     var peer = joined("peer");
 
     for (int i = 0; i < 2; i++) {
@@ -165,7 +170,6 @@ class EndpointWriteTest {
 
   @Test
   void startBeginsANewLifeAfterLeaving() {
-    application = start();
     var running = application.post(ROOT + "/start", "{}");
     assertThat(running.status()).isEqualTo(409);
     assertThat(running.fields("")).containsExactly("error");
@@ -180,7 +184,6 @@ class EndpointWriteTest {
 
   @Test
   void whatNeedsARunningNodeAnswers503WithoutOne() {
-    application = start();
     node().shutdown();
 
     for (var path : new String[] {"/join", "/leave", "/sync"}) {
@@ -201,7 +204,6 @@ class EndpointWriteTest {
 
   @Test
   void aTagIsSetAndAnnounced() {
-    application = start();
     var peer = joined("peer");
 
     var set = application.post(ROOT + "/tags/version", "{\"value\":\"7\"}");
@@ -218,7 +220,6 @@ class EndpointWriteTest {
 
   @Test
   void aTagIsRemovedAndThatAnnounced() {
-    application = start();
     var peer = joined("peer");
 
     var removed = application.delete(ROOT + "/tags/colour");
@@ -248,7 +249,6 @@ class EndpointWriteTest {
 
   @Test
   void syncExchangesStateWithAnotherMember() {
-    application = start();
     var alone = application.post(ROOT + "/sync", "{}");
     assertThat(alone.status()).isEqualTo(409);
     assertThat(alone.fields("")).containsExactly("error");
@@ -262,7 +262,6 @@ class EndpointWriteTest {
 
   @Test
   void aMemberThatHasLeftIsForgotten() {
-    application = start();
     var peer = joined("a/b");
     assertThat(application.delete(ROOT + "/members/a/b").status()).isEqualTo(409);
     assertThat(application.delete(ROOT + "/members/nobody").status()).isEqualTo(404);

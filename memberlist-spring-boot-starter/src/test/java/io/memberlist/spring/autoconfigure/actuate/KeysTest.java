@@ -6,7 +6,9 @@ import io.memberlist.spring.test.TestApplication;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The keyring over HTTP (7.4). */
@@ -18,7 +20,10 @@ class KeysTest {
   private static final String FIRST_PRINT = "630dcd2966c43366";
   private static final String SECOND_PRINT = "9f9f5111f7b27a78";
 
-  private TestApplication application;
+  /** Each test finds it with the first key only. */
+  private static TestApplication shared;
+
+  private TestApplication application = shared;
 
   private static byte[] counting(int length) {
     var key = new byte[length];
@@ -32,22 +37,39 @@ class KeysTest {
     return Base64.getEncoder().encodeToString(key);
   }
 
-  private void start(String... properties) {
+  private static TestApplication start(String... properties) {
     var all = Arrays.copyOf(properties, properties.length + 1);
     all[properties.length] = "management.endpoint.memberlist.access=unrestricted";
-    application = TestApplication.start(all);
+    return TestApplication.start(all);
+  }
+
+  @BeforeAll
+  static void startShared() {
+    shared = start("memberlist.secret-key=" + base64(FIRST));
+  }
+
+  @AfterAll
+  static void endShared() {
+    shared.close();
   }
 
   @AfterEach
   void end() {
-    application.close();
+    if (application == shared) {
+      shared.post(KEYS, "{\"key\":\"" + base64(FIRST) + "\",\"primary\":true}");
+      shared.delete(KEYS + "/" + SECOND_PRINT);
+      assertThat(shared.memberlist().keyring().orElseThrow().keys()).containsExactly(FIRST);
+    } else {
+      application.close();
+    }
   }
 
   @Test
   void keysAreShownAsTheDocumentationSays() {
-    start(
-        "memberlist.encryption.keys[0]=" + base64(FIRST),
-        "memberlist.encryption.keys[1]=" + base64(SECOND));
+    application =
+        start(
+            "memberlist.encryption.keys[0]=" + base64(FIRST),
+            "memberlist.encryption.keys[1]=" + base64(SECOND));
 
     assertThat(application.get(KEYS).text())
         .isEqualTo(
@@ -60,8 +82,6 @@ class KeysTest {
 
   @Test
   void keysAreRotated() {
-    start("memberlist.secret-key=" + base64(FIRST));
-
     var added = application.post(KEYS, "{\"key\":\"" + base64(SECOND) + "\"}");
     assertThat(added.status()).isEqualTo(200);
     assertThat(added.json().at("/keys").findValuesAsString("fingerprint"))
@@ -82,8 +102,6 @@ class KeysTest {
 
   @Test
   void aKeyMayBecomePrimaryAtOnce() {
-    start("memberlist.secret-key=" + base64(FIRST));
-
     var added = application.post(KEYS, "{\"key\":\"" + base64(SECOND) + "\",\"primary\":true}");
 
     assertThat(added.json().at("/keys").findValuesAsString("fingerprint"))
@@ -92,8 +110,6 @@ class KeysTest {
 
   @Test
   void aBadKeyIsRefusedAndNotRepeated() {
-    start("memberlist.secret-key=" + base64(FIRST));
-
     var bad = application.post(KEYS, "{\"key\":\"not%base64%secret\"}");
     assertThat(bad.status()).isEqualTo(400);
     assertThat(bad.text()).isEqualTo("{\"error\":\"The key is not base64.\",\"property\":\"key\"}");
@@ -107,7 +123,7 @@ class KeysTest {
 
   @Test
   void aKeyWouldCutOffANodeThatStartedWithout() {
-    start();
+    application = start();
 
     var added = application.post(KEYS, "{\"key\":\"" + base64(SECOND) + "\"}");
 
@@ -117,7 +133,7 @@ class KeysTest {
 
   @Test
   void encryptionIsSwitchedOnWhereUnencryptedInputIsStillAccepted() {
-    start("memberlist.gossip-verify-incoming=false");
+    application = start("memberlist.gossip-verify-incoming=false");
 
     var added = application.post(KEYS, "{\"key\":\"" + base64(SECOND) + "\"}");
 

@@ -53,7 +53,8 @@ class TagOperationsTest {
   @Test
   void spreadingThatIsNotConfirmedInTimeIs504AndTheTagStays() {
     try (var application =
-        TestApplication.start(
+        TestApplication.startWithoutWeb(
+            List.of(),
             "memberlist.discovery.enabled=false",
             "memberlist.gossip-interval=0",
             "memberlist.probe-interval=0",

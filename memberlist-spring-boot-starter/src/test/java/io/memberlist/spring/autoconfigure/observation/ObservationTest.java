@@ -155,7 +155,7 @@ class ObservationTest {
   @Test
   void conventionBeansReplaceTheUsualOnes() {
     try (var application =
-        TestApplication.start(
+        TestApplication.startWithoutWeb(
             List.of(Recorder.class, OwnConvention.class), "memberlist.name=own")) {
       peers.join("peer", application.seed());
       var node = application.memberlist();
