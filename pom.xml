@@ -16,19 +16,17 @@
       <url>https://www.apache.org/licenses/LICENSE-2.0</url>
     </license>
   </licenses>
-  <!-- who owns this domain may publish the group; change the four addresses if the sources are elsewhere -->
-  <url>https://memberlist.io</url>
+  <!-- empty except in a release, which takes both addresses as parameters -->
+  <url>${release.url}</url>
   <scm child.scm.url.inherit.append.path="false" child.scm.connection.inherit.append.path="false"
        child.scm.developerConnection.inherit.append.path="false">
-    <url>https://memberlist.io/source</url>
-    <connection>scm:git:https://memberlist.io/source</connection>
-    <developerConnection>scm:git:https://memberlist.io/source</developerConnection>
+    <url>${release.scm}</url>
+    <connection>${release.connection}</connection>
+    <developerConnection>${release.connection}</developerConnection>
   </scm>
   <developers>
     <developer>
       <name>The maintainers of Memberlist for Java</name>
-      <organization>Memberlist for Java</organization>
-      <organizationUrl>https://memberlist.io</organizationUrl>
     </developer>
   </developers>
 
@@ -62,8 +60,8 @@
     <spring-boot.run.skip>true</spring-boot.run.skip>
     <!-- tests against real peers and browsers: "optional" skips where a program is absent, "required" fails -->
     <externals>optional</externals>
-    <!-- tests that take long have this tag; -Dfull runs them as well -->
-    <excluded.tests>long</excluded.tests>
+    <!-- JUnit tags: "long" takes seconds, "extended" takes minutes; -Dfull runs both -->
+    <excluded.tests>long,extended</excluded.tests>
     <!-- tests provoke thousands of warnings; they go to target/surefire-reports -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- -DskipTests does not compile them either -->
@@ -71,6 +69,9 @@
     <maven.test.skip>${skipTests}</maven.test.skip>
     <!-- the modules with a public API set this to false -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
+    <release.url/>
+    <release.scm/>
+    <release.connection/>
 
     <spring-boot.version>4.2.0</spring-boot.version>
     <!-- the release train for that Spring Boot -->
@@ -302,6 +303,22 @@
           <groupId>org.jacoco</groupId>
           <artifactId>jacoco-maven-plugin</artifactId>
           <version>0.8.14</version>
+          <executions>
+            <execution>
+              <id>agent</id>
+              <configuration>
+                <!-- instrumenting libraries would only cost time -->
+                <includes>
+                  <include>io.memberlist.*</include>
+                </includes>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>flatten-maven-plugin</artifactId>
+          <version>1.7.3</version>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -467,9 +484,52 @@
         <!-- nothing outside of the project changes -->
         <maven.install.skip>true</maven.install.skip>
         <altDeploymentRepository>release::file:${maven.multiModuleProjectDirectory}/target/repository</altDeploymentRepository>
+        <release.connection>scm:git:${release.scm}</release.connection>
+        <release.addresses>-Drelease.url=${release.url} -Drelease.scm=${release.scm}</release.addresses>
       </properties>
       <build>
         <plugins>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>addresses</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireProperty>
+                      <property>release.addresses</property>
+                      <regex>\S+=https?://\S+ \S+=https?://\S+</regex>
+                      <regexMessage>A release needs the addresses of the home page and of the Git repository: pass -Drelease.url=https://HOME_PAGE -Drelease.scm=https://REPOSITORY (given: ${release.addresses}).</regexMessage>
+                    </requireProperty>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- Maven deploys a POM as it is written, so without this the addresses would remain placeholders -->
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>process-resources</phase>
+                <goals>
+                  <goal>flatten</goal>
+                </goals>
+                <configuration>
+                  <flattenMode>resolveCiFriendliesOnly</flattenMode>
+                  <updatePomFile>true</updatePomFile>
+                  <pomElements>
+                    <url>expand</url>
+                    <scm>expand</scm>
+                  </pomElements>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <artifactId>maven-javadoc-plugin</artifactId>
             <executions>
@@ -548,12 +608,6 @@
                 <goals>
                   <goal>prepare-agent</goal>
                 </goals>
-                <configuration>
-                  <!-- not those of libraries, which would take time only -->
-                  <includes>
-                    <include>io.memberlist.*</include>
-                  </includes>
-                </configuration>
               </execution>
               <execution>
                 <id>report</id>

@@ -157,8 +157,8 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- contexts and gossip mostly wait, and the sample waits for them -->
-          <forkCount>3</forkCount>
+          <!-- other modules wait for this one; each further JVM would have to load and warm up Spring again -->
+          <forkCount>2</forkCount>
         </configuration>
       </plugin>
       <plugin>

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Go library has its turn as well; the lines of the table on the page about security are then in
  * {@code target/floods.md}.
  */
-@Tag("long")
+@Tag("extended")
 @Isolated("a flood takes all processor time there is")
 class FloodTest {
 

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -135,6 +136,7 @@ class ManualCommandsTest {
   }
 
   /** Added options cut minutes or hours down to seconds. */
+  @Tag("extended")
   @ParameterizedTest
   @MethodSource("simulations")
   void aSimulationPrintsFigures(String command) {
@@ -148,6 +150,7 @@ class ManualCommandsTest {
     assertThat(shell.run(folder, command + shorter)).containsPattern("\\d\\.\\d");
   }
 
+  @Tag("extended")
   @Test
   @EnabledOnOs(value = OS.LINUX, disabledReason = "uses taskset")
   void theCostOfTheStarterIsMeasured() throws IOException {

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -140,6 +141,7 @@ class ReadmeTest {
    * The measurements take hours, so JUnit only goes through the motions. That still finds a wrong
    * module, profile or class, with which Maven would succeed without measuring anything.
    */
+  @Tag("extended")
   @Test
   void everyMeasurementBuildsAndFindsItsTests() throws Exception {
     var measurements =
@@ -253,10 +255,11 @@ class ReadmeTest {
 
   /** What every new project has. */
   private static final String TEST =
-      """
+"""
       package org.example;
 
-      import org.junit.jupiter.api.Test;
+      import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
       import org.springframework.boot.test.context.SpringBootTest;
 
       @SpringBootTest

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * Three minutes of a {@link Soak}, or {@code -Dsoak.minutes}; {@code -Dsoak.seed} gives another
  * plan. What happened is in {@code target/soak}.
  */
-@Tag("long")
+@Tag("extended")
 @Isolated("members that get no processor time are rightly taken for dead")
 class SoakTest {
 

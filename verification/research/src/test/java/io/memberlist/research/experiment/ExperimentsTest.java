@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The quick profile of all experiments; tables and figures are in {@code target/experiments}. */
-@Tag("long")
+@Tag("extended")
 class ExperimentsTest {
 
   private static final Path OUTPUT = Path.of("target", "experiments");

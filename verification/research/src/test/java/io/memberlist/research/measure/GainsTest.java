@@ -15,13 +15,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The goals of the additions of §21.1; {@code simulate gains} measures the same with more runs. */
-@Tag("long")
+@Tag("extended")
 class GainsTest {
 
   private static final Gains COMPAT = new Gains(false);
   private static final Gains IMPROVED = new Gains(true);
 
-  @Tag("long")
   @Test
   void hundredsOfNodesBootstrapThroughOneSeedInTenSeconds() {
     assertThat(IMPROVED.bootstrap(1, 256, Config::lan, ofSeconds(1))).isLessThan(ofSeconds(10));
@@ -52,7 +51,6 @@ class GainsTest {
     assertThat(times.above(ofSeconds(10))).isPositive();
   }
 
-  @Tag("long")
   @ParameterizedTest
   @ValueSource(strings = {"PT30S", "PT10M", "PT24H"})
   void aCutOfAnyLengthHealsInAMinuteWithoutARefutationStorm(Duration cut) {
@@ -79,7 +77,6 @@ class GainsTest {
     assertThat(times.sorted().get(0)).as("the pause that is survived").isGreaterThan(ofSeconds(4));
   }
 
-  @Tag("long")
   @Test
   void aFirewallThatRefusesStreamsCausesNoFalseDeath() {
     assertThat(IMPROVED.wronglyDead(1, 32, 0.05, ofMinutes(20)))

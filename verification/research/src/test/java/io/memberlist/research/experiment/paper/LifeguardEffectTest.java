@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class LifeguardEffectTest {
 
   /** The hardest situation of E4 for Lifeguard: 16 of 128 are blocked for 16 s again and again. */
-  @Tag("long")
+  @Tag("extended")
   @Test
   void withTheAdditionsBlockedMembersBuryHardlyAnybody() {
     var blocked =

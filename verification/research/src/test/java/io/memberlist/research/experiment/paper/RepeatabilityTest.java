@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Two runs of an experiment with one seed are the same run, to the last packet. */
-@Tag("long")
+@Tag("extended")
 class RepeatabilityTest {
 
   static List<Experiment> experiments() {

@@ -1,0 +1,51 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  linux:
+    strategy:
+      fail-fast: false
+      matrix:
+        script: [run, long]
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    # The scripts install Debian's packages, and some tests create network namespaces.
+    container:
+      image: golang:bookworm
+      options: --privileged --init
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0 # the compatibility check builds the released commits
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: | # the last one is the default
+            25
+            17
+      - run: git config --global --add safe.directory '*'
+      - run: JAVA_HOME_25="$JAVA_HOME_25_X64" .ci/${{ matrix.script }}
+
+  verify:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-latest, macos-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 20
+    steps:
+      - run: git config --global core.autocrlf false
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+      - run: ./mvnw -B -ntp verify
