@@ -11,14 +11,14 @@ public final class SimJoin {
   private long endedAt = -1;
   private Runnable interruption = () -> {};
 
-  void end(JoinResult with, long now) {
+  void complete(JoinResult outcome, long now) {
     if (result == null) {
-      result = with;
+      result = outcome;
       endedAt = now;
     }
   }
 
-  void interruptedBy(Runnable action) {
+  void onInterrupt(Runnable action) {
     interruption = action;
   }
 

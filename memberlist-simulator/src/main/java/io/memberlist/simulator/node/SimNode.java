@@ -57,7 +57,7 @@ public final class SimNode implements NetworkEndpoint {
           Metric.STREAMS_REFUSED_UNSUPPORTED,
           Metric.STREAMS_REFUSED_LIMIT);
 
-  final Stoppage stoppage;
+  final ProcessGate gate;
 
   private final int number;
   private final World world;
@@ -66,7 +66,7 @@ public final class SimNode implements NetworkEndpoint {
   private Behaviour behaviour = Behaviour.DEFAULT;
   private Reach reach = Reach.REFUSING;
   private Measurements measurements;
-  private @Nullable SimRuntime life;
+  private @Nullable SimRuntime currentRuntime;
   private long delegateFailures;
   private int lives;
   private List<String> memory = List.of();
@@ -78,7 +78,7 @@ public final class SimNode implements NetworkEndpoint {
     this.address = address;
     this.config = config;
     measurements = new Measurements(config.metricsListener());
-    stoppage = new Stoppage(this, world);
+    gate = new ProcessGate(this, world);
     publishName();
   }
 
@@ -122,9 +122,9 @@ public final class SimNode implements NetworkEndpoint {
   }
 
   /** Changes what process and machine are like; the clock counts from the next life on. */
-  public void behave(Behaviour with) {
-    behaviour = with;
-    stoppage.behave(with);
+  public void behave(Behaviour newBehaviour) {
+    behaviour = newBehaviour;
+    gate.setBehaviour(newBehaviour);
   }
 
   /** What process and machine are like. */
@@ -134,12 +134,12 @@ public final class SimNode implements NetworkEndpoint {
 
   /** Whether the process runs; a stopped or blocked one does. */
   public boolean running() {
-    return life != null;
+    return currentRuntime != null;
   }
 
   /** Whether the process is paused or blocked. */
   public boolean stopped() {
-    return stoppage.stopped();
+    return gate.stopped();
   }
 
   /** How often it was started. */
@@ -151,43 +151,43 @@ public final class SimNode implements NetworkEndpoint {
    * What an application on this machine holds: the same as everywhere. Its methods that wait let
    * time pass, for all nodes.
    */
-  public Memberlist memberlist(Config with) {
+  public Memberlist memberlist(Config initialConfig) {
     return new DefaultMemberlist(
-        with,
-        (present, counts, onFailure) -> {
+        initialConfig,
+        (present, sharedMeasurements, onFailure) -> {
           config = present;
-          measurements = counts;
-          return new SimSession(this, world, prepare());
+          measurements = sharedMeasurements;
+          return new SimSession(this, world, newRuntime());
         });
   }
 
-  private SimRuntime prepare() {
+  private SimRuntime newRuntime() {
     requireNotRunning();
     return new SimRuntime(this, world, config, behaviour, lives, measurements);
   }
 
   /** Starts the process; it knows nobody. False if its own alive delegate refused it. */
   public boolean start() {
-    var runtime = prepare();
-    if (!begin(runtime).isCompletedExceptionally()) {
+    var runtime = newRuntime();
+    if (!startRuntime(runtime).isCompletedExceptionally()) {
       runtime.deliverRest();
       return true;
     }
-    end(Reach.REFUSING);
+    terminate(Reach.REFUSING);
     return false;
   }
 
   /** The process begins; ends when the application was told of that. */
-  CompletableFuture<Boolean> begin(SimRuntime runtime) {
+  CompletableFuture<Boolean> startRuntime(SimRuntime runtime) {
     world.action(this, "start");
     reach = Reach.LISTENING;
     lives++;
-    life = runtime;
+    currentRuntime = runtime;
     return runtime.start();
   }
 
   private void requireNotRunning() {
-    if (life != null) {
+    if (currentRuntime != null) {
       throw new IllegalStateException(name() + " is running");
     }
   }
@@ -195,24 +195,24 @@ public final class SimNode implements NetworkEndpoint {
   /** The process ends without a goodbye; the machine stays, so connections are refused. */
   public void kill() {
     world.action(this, "kill");
-    end(Reach.REFUSING);
+    terminate(Reach.REFUSING);
   }
 
   /** The machine vanishes: connections time out. */
   public void powerOff() {
     world.action(this, "powerOff");
-    end(Reach.SILENT);
+    terminate(Reach.SILENT);
   }
 
-  private void end(Reach afterwards) {
-    var ended = life;
-    life = null;
-    reach = afterwards;
-    stoppage.clear();
+  private void terminate(Reach reachAfterwards) {
+    var ended = currentRuntime;
+    currentRuntime = null;
+    reach = reachAfterwards;
+    gate.clear();
     if (ended != null) {
       memory = otherMembers(ended.localNode().runner().view());
       ended.stop();
-      if (afterwards == Reach.REFUSING) {
+      if (reachAfterwards == Reach.REFUSING) {
         world.network().ended(this);
       }
     }
@@ -249,9 +249,9 @@ public final class SimNode implements NetworkEndpoint {
    * up, timers are late.
    */
   public void pause(Duration time) {
-    var paused = requireLife();
+    var paused = requireRuntime();
     world.action(this, "pause " + time.toMillis() + " ms");
-    stoppage.pause(paused, time);
+    gate.pause(paused, time);
   }
 
   /**
@@ -259,29 +259,29 @@ public final class SimNode implements NetworkEndpoint {
    * next call on; timers and internal work go on.
    */
   public void block(Duration time) {
-    var current = requireLife();
+    var current = requireRuntime();
     world.action(this, "block " + time.toMillis() + " ms");
-    stoppage.block(current, time);
+    gate.block(current, time);
   }
 
   /** An input for one life; waits while the process is stopped. */
   void input(SimRuntime receiver, Runnable action) {
-    if (life == receiver) {
-      stoppage.take(action);
+    if (currentRuntime == receiver) {
+      gate.offer(action);
     }
   }
 
   @Override
   public void onPacket(byte[] packet, NodeAddress source) {
-    var receiver = life;
+    var receiver = currentRuntime;
     if (receiver != null) {
-      stoppage.packet(receiver, packet, source);
+      gate.packet(receiver, packet, source);
     }
   }
 
   @Override
   public void onStream(SimStream stream, byte[] request) {
-    var receiver = life;
+    var receiver = currentRuntime;
     if (receiver != null) {
       input(receiver, () -> receiver.serve(stream, request));
     }
@@ -302,41 +302,42 @@ public final class SimNode implements NetworkEndpoint {
   }
 
   /** As {@link #join(Collection, Duration)}, with somebody who is told of the result. */
-  public SimJoin join(Collection<String> seeds, Duration limit, Consumer<JoinResult> end) {
-    var joining = requireLife();
+  public SimJoin join(Collection<String> seeds, Duration limit, Consumer<JoinResult> onResult) {
+    var joining = requireRuntime();
     var join = new SimJoin();
     world.action(this, "join " + seeds);
-    var steps = joining.localNode().operations().join(seeds, limit);
-    join.interruptedBy(() -> steps.cancel(new OperationInterruptedException("interrupted")));
-    steps
+    var pending = joining.localNode().operations().join(seeds, limit);
+    join.onInterrupt(() -> pending.cancel(new OperationInterruptedException("interrupted")));
+    pending
         .result()
         .exceptionally(e -> new JoinResult(0, 0, List.of()))
-        .thenAccept(result -> joined(joining, join, result, end));
+        .thenAccept(result -> onJoinResult(joining, join, result, onResult));
     return join;
   }
 
-  private void joined(
-      SimRuntime joining, SimJoin join, JoinResult result, Consumer<JoinResult> end) {
+  private void onJoinResult(
+      SimRuntime joining, SimJoin join, JoinResult result, Consumer<JoinResult> onResult) {
     if (joining.running()) {
       world.action(this, "joined " + result.reached());
-      join.end(result, world.clock().now());
-      world.call(() -> end.accept(result));
+      join.complete(result, world.clock().now());
+      world.call(() -> onResult.accept(result));
     }
   }
 
-  private SimOperation operation(CompletableFuture<?> steps) {
+  private SimOperation track(CompletableFuture<?> pending) {
     var operation = new SimOperation();
-    steps.whenComplete(
-        (done, e) -> operation.end(world.clock().now(), e == null ? null : Answers.reason(e)));
+    pending.whenComplete(
+        (done, e) ->
+            operation.complete(world.clock().now(), e == null ? null : Futures.failureMessage(e)));
     return operation;
   }
 
   private Operations operations() {
-    return requireLife().localNode().operations();
+    return requireRuntime().localNode().operations();
   }
 
-  private void tell(ProtocolTask task) {
-    requireLife().localNode().runner().submit(task);
+  private void submit(ProtocolTask task) {
+    requireRuntime().localNode().runner().submit(task);
   }
 
   /**
@@ -344,7 +345,7 @@ public final class SimNode implements NetworkEndpoint {
    * caller does whose join was turned away by a busy member.
    */
   public void joinUntilReached(SimNode... seeds) {
-    new JoinTries(this, world, addresses(seeds)).begin();
+    new RetryingJoin(this, world, addresses(seeds)).attempt();
   }
 
   /**
@@ -360,28 +361,28 @@ public final class SimNode implements NetworkEndpoint {
   /** Says goodbye; the node goes on to answer. */
   public SimOperation leave() {
     world.action(this, "leave");
-    return operation(operations().leave());
+    return track(operations().leave());
   }
 
   /** Announces what the delegate gives as metadata now. */
   public SimOperation updateNode() {
     world.action(this, "update");
-    return operation(operations().updateNode());
+    return track(operations().updateNode());
   }
 
   /** Drops the record of a dead or left node here. */
   public void forget(String node) {
-    tell((protocol, now) -> protocol.forget(node, now));
+    submit((protocol, now) -> protocol.forget(node, now));
   }
 
   /** Holds a push/pull with another node now. */
-  public SimOperation sync(SimNode with) {
-    return sync(with.peerAddress());
+  public SimOperation sync(SimNode peer) {
+    return sync(peer.peerAddress());
   }
 
   /** Holds a push/pull with whoever is at an address, now. */
-  public SimOperation sync(PeerAddress with) {
-    return operation(operations().sync(with));
+  public SimOperation sync(PeerAddress peer) {
+    return track(operations().sync(peer));
   }
 
   /** Sends an application's message over a stream. */
@@ -395,7 +396,7 @@ public final class SimNode implements NetworkEndpoint {
 
   /** Sends an application's message over a stream. */
   public SimOperation sendReliable(PeerAddress to, byte[] message) {
-    return operation(operations().sendReliable(to, message));
+    return track(operations().sendReliable(to, message));
   }
 
   /** Sends an application's message as one packet. */
@@ -417,32 +418,32 @@ public final class SimNode implements NetworkEndpoint {
 
   /** Measures the time to another node. */
   public void ping(String node, NodeAddress to, PingCallback callback) {
-    tell((protocol, now) -> protocol.ping(node, to, callback, now));
+    submit((protocol, now) -> protocol.ping(node, to, callback, now));
   }
 
   /** Lets the core take a message as if it had come in a packet from that node. */
   public void learn(Message message, SimNode from) {
-    tell((protocol, now) -> protocol.onMessage(message, from.address(), now, now));
+    submit((protocol, now) -> protocol.onMessage(message, from.address(), now, now));
   }
 
   /** Warm start: makes other nodes known as Alive with incarnation 1, without events or rumours. */
   public void preload(List<NodeInfo> others) {
-    tell((protocol, now) -> protocol.preload(others, now));
+    submit((protocol, now) -> protocol.preload(others, now));
   }
 
   /** What the tables hold now; cheap. Only while it runs. */
   public ProtocolState state() {
-    return requireLife().state();
+    return requireRuntime().state();
   }
 
   /** Changes whenever {@link #view()} would; starts anew with every life. */
   public long version() {
-    return requireLife().localNode().runner().protocol().version();
+    return requireRuntime().localNode().runner().protocol().version();
   }
 
   /** The member table as an application sees it. Only while it runs. */
   public MembershipView view() {
-    return requireLife().localNode().runner().view();
+    return requireRuntime().localNode().runner().view();
   }
 
   /** State of a node as seen from here; null if it is unknown. */
@@ -455,8 +456,8 @@ public final class SimNode implements NetworkEndpoint {
     return state().incarnation(name());
   }
 
-  private SimRuntime requireLife() {
-    var current = life;
+  private SimRuntime requireRuntime() {
+    var current = currentRuntime;
     if (current == null) {
       throw new IllegalStateException(name() + " is not running");
     }
@@ -464,8 +465,8 @@ public final class SimNode implements NetworkEndpoint {
   }
 
   /** Tells somebody of its single messages and probes, over all lives; null: nobody any more. */
-  public void observe(@Nullable TrafficObserver wanted) {
-    measurements.observe(wanted);
+  public void observe(@Nullable TrafficObserver observer) {
+    measurements.observe(observer);
   }
 
   /** A counter, over all lives, or the last value of a gauge in this one. */
@@ -489,7 +490,7 @@ public final class SimNode implements NetworkEndpoint {
 
   /** Packets that found the receive buffer full. */
   public long droppedPackets() {
-    return stoppage.dropped();
+    return gate.dropped();
   }
 
   /** Name and address. */

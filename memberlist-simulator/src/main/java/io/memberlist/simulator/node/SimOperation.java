@@ -8,14 +8,14 @@ public final class SimOperation {
   private long endedAt = -1;
   private @Nullable String failure;
 
-  void end(long now) {
-    end(now, null);
+  void complete(long now) {
+    complete(now, null);
   }
 
-  void end(long now, @Nullable String with) {
+  void complete(long now, @Nullable String failureMessage) {
     if (endedAt < 0) {
       endedAt = now;
-      failure = with;
+      failure = failureMessage;
     }
   }
 

@@ -55,7 +55,7 @@ final class SimRuntime implements NodeRuntime {
   private final AdvertisedAddress advertised;
   private final int port;
   private final Logs logs;
-  private final Outbound outbound;
+  private final StreamDialer dialer;
   private final ArrayDeque<ProtocolTask> inputs = new ArrayDeque<>();
   private final LocalNode localNode;
   private final Delivery callbacks;
@@ -86,7 +86,7 @@ final class SimRuntime implements NodeRuntime {
         new AdvertisedAddress(address.ip(), address.port(), "address in the virtual network");
     port = config.bindPort();
     logs = new Logs(this::nanoTime, area -> new SimLog(node, world, area));
-    outbound = new Outbound(this, node, world);
+    dialer = new StreamDialer(this, node, world);
     localNode = new LocalNode(this, config, Operations.nodeMeta(config), measurements);
     state = localNode.runner().protocol().state();
     callbacks = new Delivery(localNode.callbacks(), 0);
@@ -186,7 +186,7 @@ final class SimRuntime implements NodeRuntime {
   private void turn(ProtocolTask first) {
     var runner = localNode.runner();
     inCore = true;
-    world.coreBegins();
+    world.enterProtocol();
     try {
       runner.runTask(first);
       runner.publish();
@@ -196,7 +196,7 @@ final class SimRuntime implements NodeRuntime {
       }
     } finally {
       inCore = false;
-      world.coreEnds();
+      world.exitProtocol();
     }
     wakeLater();
     world.stepped(node);
@@ -283,7 +283,7 @@ final class SimRuntime implements NodeRuntime {
       }
       throw new IllegalStateException("the node was shut down");
     }
-    return Answers.get(end);
+    return Futures.get(end);
   }
 
   @Override
@@ -362,7 +362,7 @@ final class SimRuntime implements NodeRuntime {
     }
     world.lock();
     try {
-      node.stoppage.send(to, packet, length);
+      node.gate.send(to, packet, length);
     } finally {
       world.unlock();
     }
@@ -370,7 +370,7 @@ final class SimRuntime implements NodeRuntime {
 
   @Override
   public <T> CompletableFuture<T> dial(Address to, long deadline, StreamExchange<T> exchange) {
-    return outbound.dial(Addresses.of(to.socketAddress()), deadline, exchange);
+    return dialer.dial(Addresses.of(to.socketAddress()), deadline, exchange);
   }
 
   /** A packet has come. */
@@ -381,8 +381,8 @@ final class SimRuntime implements NodeRuntime {
   /** A peer has dialled and written. */
   void serve(SimStream stream, byte[] request) {
     localNode.measurements().count(Metric.TCP_ACCEPT);
-    var served = new Served(stream, request, world, behaviour.pushPullNanos());
-    localNode.serve(served).whenComplete((done, e) -> served.close());
+    var incoming = new SimIncomingStream(stream, request, world, behaviour.pushPullNanos());
+    localNode.serve(incoming).whenComplete((done, e) -> incoming.close());
   }
 
   @Override
@@ -413,7 +413,7 @@ final class SimRuntime implements NodeRuntime {
     protected void fire() {
       if (running && at() == wakeAt) {
         wakeAt = Long.MAX_VALUE;
-        node.stoppage.timerDue(SimRuntime.this);
+        node.gate.onTimerDue(SimRuntime.this);
       }
     }
   }
@@ -468,12 +468,12 @@ final class SimRuntime implements NodeRuntime {
 
   @Override
   public NodeInfo intern(NodeInfo announced) {
-    return world.announcements().shared(announced);
+    return world.interner().intern(announced);
   }
 
   @Override
   public NamedBroadcast intern(NamedBroadcast rumour) {
-    return world.announcements().shared(rumour);
+    return world.interner().intern(rumour);
   }
 
   @Override

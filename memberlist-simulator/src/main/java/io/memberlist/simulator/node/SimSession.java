@@ -30,7 +30,7 @@ final class SimSession implements Session {
   public void start() {
     world.lock();
     try {
-      runtime.await(node.begin(runtime), Long.MAX_VALUE, "start");
+      runtime.await(node.startRuntime(runtime), Long.MAX_VALUE, "start");
     } catch (TimeoutException e) {
       throw new IllegalStateException(e); // there is no limit
     } catch (RuntimeException | Error e) {

@@ -17,20 +17,20 @@ import org.jspecify.annotations.Nullable;
 /** What the nodes of one run have in common. */
 public final class World {
 
-  private static final Duration FOR_EVER = Duration.ofDays(3650);
+  private static final Duration FOREVER = Duration.ofDays(3650);
   private static final long STREAMS_PER_NODE = 1L << 20;
 
   private final long seed;
   private final SimClock clock;
   private final SimNetwork network;
   private final SimNames names = new SimNames();
-  private final Announcements announcements = new Announcements();
+  private final Interner interner = new Interner();
   private final MessageReader reader = new MessageReader(1 << 13);
   private final Protocol.Options options;
   private final List<NodeObserver> observers = new ArrayList<>();
   private final List<StepObserver> stepObservers = new ArrayList<>();
   private @Nullable ReentrantLock lock;
-  private int busyCores;
+  private int activeProtocols;
 
   /** A world without nodes. */
   public World(long seed, SimClock clock, SimNetwork network, Protocol.Options options) {
@@ -61,8 +61,8 @@ public final class World {
   }
 
   /** Lets other threads use the nodes, too; whoever moves the clock has the lock. */
-  public void share(ReentrantLock with) {
-    lock = with;
+  public void share(ReentrantLock sharedLock) {
+    lock = sharedLock;
   }
 
   boolean threaded() {
@@ -87,15 +87,15 @@ public final class World {
 
   /** Whether the core of a node has called the caller, so that time cannot pass. */
   public boolean inCore() {
-    return isLockedByCaller() && busyCores > 0;
+    return isLockedByCaller() && activeProtocols > 0;
   }
 
-  void coreBegins() {
-    busyCores++;
+  void enterProtocol() {
+    activeProtocols++;
   }
 
-  void coreEnds() {
-    busyCores--;
+  void exitProtocol() {
+    activeProtocols--;
   }
 
   /** Runs a callback during a step of a node; an exception fails the simulation. */
@@ -111,7 +111,7 @@ public final class World {
   void await(BooleanSupplier done, long limitNanos) {
     lock();
     try {
-      clock.runUntil(done, Duration.ofNanos(Math.min(limitNanos, FOR_EVER.toNanos())));
+      clock.runUntil(done, Duration.ofNanos(Math.min(limitNanos, FOREVER.toNanos())));
     } finally {
       unlock();
     }
@@ -130,8 +130,8 @@ public final class World {
     return reader;
   }
 
-  Announcements announcements() {
-    return announcements;
+  Interner interner() {
+    return interner;
   }
 
   Protocol.Options options() {
@@ -139,8 +139,8 @@ public final class World {
   }
 
   /** A generator that belongs to one life of one node. */
-  SimRandom random(int node, int life) {
-    return new SimRandom(seed, (node + 1) * STREAMS_PER_NODE + life);
+  SimRandom random(int node, int stream) {
+    return new SimRandom(seed, (node + 1) * STREAMS_PER_NODE + stream);
   }
 
   void event(SimNode node, MemberEvent event) {

@@ -7,29 +7,29 @@ import java.util.ArrayDeque;
  * What waits in front of a node: everything while its process is stopped, everything from outside
  * while it is blocked, packets while it is busy with earlier ones.
  */
-final class Inputs {
+final class InputQueue {
 
   private final SimClock clock;
-  private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
+  private final ArrayDeque<Runnable> deferred = new ArrayDeque<>();
 
   /** Receive buffer of a node that takes its time for each; the first is in process. */
-  private final ArrayDeque<Runnable> buffer = new ArrayDeque<>();
+  private final ArrayDeque<Runnable> receiveBuffer = new ArrayDeque<>();
 
   private long processingNanos;
-  private int limit = Integer.MAX_VALUE;
+  private int receiveBufferSize = Integer.MAX_VALUE;
   private boolean processing;
-  private int waitingPackets;
+  private int deferredPackets;
   private boolean stopped;
   private long dropped;
   private int epoch;
 
-  Inputs(SimClock clock) {
+  InputQueue(SimClock clock) {
     this.clock = clock;
   }
 
-  void behave(Behaviour behaviour) {
+  void setBehaviour(Behaviour behaviour) {
     processingNanos = behaviour.processingNanos();
-    limit = behaviour.receiveBuffer();
+    receiveBufferSize = behaviour.receiveBuffer();
   }
 
   /** Packets that found the receive buffer full. */
@@ -48,78 +48,78 @@ final class Inputs {
   /** Handles everything that has waited, in order; packets as fast as the node can. */
   void resume() {
     stopped = false;
-    waitingPackets = 0;
-    while (!stopped && !waiting.isEmpty()) {
-      waiting.remove().run();
+    deferredPackets = 0;
+    while (!stopped && !deferred.isEmpty()) {
+      deferred.remove().run();
     }
-    handleNext();
+    processNext();
   }
 
   /** The process ended: what waited is gone. */
   void clear() {
     stopped = false;
-    waiting.clear();
-    waitingPackets = 0;
-    buffer.clear();
+    deferred.clear();
+    deferredPackets = 0;
+    receiveBuffer.clear();
     processing = false;
     epoch++;
   }
 
-  void take(Runnable input) {
+  void offer(Runnable input) {
     if (stopped) {
-      waiting.add(input);
+      deferred.add(input);
     } else {
       input.run();
     }
   }
 
   /** Whether a packet that comes now is handled at once. */
-  boolean immediate() {
+  boolean handlesPacketsImmediately() {
     return !stopped && processingNanos == 0;
   }
 
-  void takePacket(Runnable packet) {
+  void offerPacket(Runnable packet) {
     if (processingNanos > 0) {
-      takeSlowly(packet);
+      bufferPacket(packet);
     } else if (!stopped) {
       packet.run();
-    } else if (waitingPackets < limit) {
-      waitingPackets++;
-      waiting.add(packet);
+    } else if (deferredPackets < receiveBufferSize) {
+      deferredPackets++;
+      deferred.add(packet);
     } else {
       dropped++;
     }
   }
 
-  private void takeSlowly(Runnable packet) {
-    if (buffer.size() < limit) {
-      buffer.add(packet);
-      handleNext();
+  private void bufferPacket(Runnable packet) {
+    if (receiveBuffer.size() < receiveBufferSize) {
+      receiveBuffer.add(packet);
+      processNext();
     } else {
       dropped++;
     }
   }
 
-  private void handleNext() {
-    if (stopped || processing || buffer.isEmpty()) {
+  private void processNext() {
+    if (stopped || processing || receiveBuffer.isEmpty()) {
       return;
     }
     processing = true;
-    int begun = epoch;
+    int startEpoch = epoch;
     clock.at(
         clock.now() + processingNanos,
         () -> {
-          if (begun == epoch) {
-            handle();
+          if (startEpoch == epoch) {
+            finishProcessing();
           }
         });
   }
 
-  private void handle() {
+  private void finishProcessing() {
     processing = false;
     if (!stopped) {
-      buffer.remove().run();
-      handleNext();
+      receiveBuffer.remove().run();
+      processNext();
     }
   }
 }

@@ -9,27 +9,27 @@ import io.memberlist.internal.wire.NodeAddress;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-class AnnouncementsTest {
+class InternerTest {
 
-  private final Announcements announcements = new Announcements();
+  private final Interner interner = new Interner();
 
-  private NodeInfo shared(int port, byte @Nullable [] meta) {
+  private NodeInfo intern(int port, byte @Nullable [] meta) {
     var address = new NodeAddress(new byte[] {10, 0, 0, 1}, port);
-    return announcements.shared(new NodeInfo("a", address, meta, new byte[] {1, 5, 2, 0, 0, 0}));
+    return interner.intern(new NodeInfo("a", address, meta, new byte[] {1, 5, 2, 0, 0, 0}));
   }
 
   @Test
   void whatIsTheSameIsOneObject() {
-    assertThat(shared(7946, null)).isSameAs(shared(7946, null));
-    assertThat(shared(7946, new byte[] {1})).isSameAs(shared(7946, new byte[] {1}));
+    assertThat(intern(7946, null)).isSameAs(intern(7946, null));
+    assertThat(intern(7946, new byte[] {1})).isSameAs(intern(7946, new byte[] {1}));
   }
 
   @Test
   void whatDiffersStaysAsItIs() {
-    assertThat(shared(7946, null).meta()).isNull();
-    assertThat(shared(7946, new byte[0]).meta()).isEmpty();
-    assertThat(shared(7947, null).address().port()).isEqualTo(7947);
-    assertThat(shared(7946, null).address().port()).isEqualTo(7946);
+    assertThat(intern(7946, null).meta()).isNull();
+    assertThat(intern(7946, new byte[0]).meta()).isEmpty();
+    assertThat(intern(7947, null).address().port()).isEqualTo(7947);
+    assertThat(intern(7946, null).address().port()).isEqualTo(7946);
   }
 
   private record Rumour(String name, byte[] message) implements NamedBroadcast {
@@ -43,7 +43,7 @@ class AnnouncementsTest {
   }
 
   private NamedBroadcast rumour(String name, int about) {
-    return announcements.shared(new Rumour(name, new byte[] {4, (byte) about}));
+    return interner.intern(new Rumour(name, new byte[] {4, (byte) about}));
   }
 
   @Test

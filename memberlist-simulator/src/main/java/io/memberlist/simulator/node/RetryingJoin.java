@@ -5,41 +5,41 @@ import java.time.Duration;
 import java.util.List;
 
 /** A caller of join that tries again 1 to 2 s later while none of its seeds can be reached. */
-final class JoinTries {
+final class RetryingJoin {
 
   private static final long PAUSE_NANOS = 1_000_000_000;
-  private static final long STREAM = -1;
+  private static final long FIRST_RANDOM_STREAM = -1;
 
   private final SimNode node;
   private final World world;
   private final List<String> seeds;
-  private final int life;
-  private final SimRandom moments;
+  private final int startCount;
+  private final SimRandom jitter;
 
-  JoinTries(SimNode node, World world, List<String> seeds) {
+  RetryingJoin(SimNode node, World world, List<String> seeds) {
     this.node = node;
     this.world = world;
     this.seeds = seeds;
-    life = node.lives();
-    moments = new SimRandom(world.seed(), STREAM - node.number());
+    startCount = node.lives();
+    jitter = new SimRandom(world.seed(), FIRST_RANDOM_STREAM - node.number());
   }
 
   /** Tries until it succeeds, or this life of the node is over. */
-  void begin() {
+  void attempt() {
     node.join(
         seeds,
         SimNode.JOIN_LIMIT,
         result -> {
           if (result.reached() == 0) {
-            var pause = Duration.ofNanos(PAUSE_NANOS + moments.nextLong(PAUSE_NANOS));
-            world.clock().after(pause, this::again);
+            var pause = Duration.ofNanos(PAUSE_NANOS + jitter.nextLong(PAUSE_NANOS));
+            world.clock().after(pause, this::retry);
           }
         });
   }
 
-  private void again() {
-    if (node.running() && node.lives() == life) {
-      begin();
+  private void retry() {
+    if (node.running() && node.lives() == startCount) {
+      attempt();
     }
   }
 }

@@ -7,25 +7,25 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 
 /** What waits while the process of a node is paused or blocked. */
-final class Stoppage {
+final class ProcessGate {
 
   private record Packet(NodeAddress to, byte[] bytes) {}
 
   private final SimNode node;
   private final World world;
-  private final Inputs inputs;
-  private final ArrayDeque<Packet> held = new ArrayDeque<>();
+  private final InputQueue inputs;
+  private final ArrayDeque<Packet> heldPackets = new ArrayDeque<>();
   private boolean blocked;
-  private boolean timerWaits;
+  private boolean timerDeferred;
 
-  Stoppage(SimNode node, World world) {
+  ProcessGate(SimNode node, World world) {
     this.node = node;
     this.world = world;
-    inputs = new Inputs(world.clock());
+    inputs = new InputQueue(world.clock());
   }
 
-  void behave(Behaviour behaviour) {
-    inputs.behave(behaviour);
+  void setBehaviour(Behaviour behaviour) {
+    inputs.setBehaviour(behaviour);
   }
 
   boolean stopped() {
@@ -40,8 +40,8 @@ final class Stoppage {
   /** The process ended: what waited is gone. */
   void clear() {
     blocked = false;
-    timerWaits = false;
-    held.clear();
+    timerDeferred = false;
+    heldPackets.clear();
     inputs.clear();
   }
 
@@ -58,17 +58,17 @@ final class Stoppage {
     world.action(node, "resume");
     boolean timersFirst = paused.timersFirst();
     if (timersFirst) {
-      fireWaiting(paused);
+      fireDeferredTimer(paused);
     }
     inputs.resume();
     if (!timersFirst) {
-      fireWaiting(paused);
+      fireDeferredTimer(paused);
     }
   }
 
-  private void fireWaiting(SimRuntime paused) {
-    if (timerWaits) {
-      timerWaits = false;
+  private void fireDeferredTimer(SimRuntime paused) {
+    if (timerDeferred) {
+      timerDeferred = false;
       paused.onTime();
     }
   }
@@ -88,7 +88,7 @@ final class Stoppage {
     }
     world.action(node, "unblock");
     blocked = false;
-    for (var packet = held.poll(); packet != null; packet = held.poll()) {
+    for (var packet = heldPackets.poll(); packet != null; packet = heldPackets.poll()) {
       world.network().send(node, packet.to, packet.bytes, packet.bytes.length);
     }
     current.localNode().runner().submit(Protocol::releaseSends);
@@ -96,15 +96,15 @@ final class Stoppage {
   }
 
   /** An input that is not a packet. */
-  void take(Runnable input) {
-    inputs.take(input);
+  void offer(Runnable input) {
+    inputs.offer(input);
   }
 
   void packet(SimRuntime receiver, byte[] packet, NodeAddress source) {
-    if (inputs.immediate()) {
+    if (inputs.handlesPacketsImmediately()) {
       receiver.packet(packet, source);
     } else {
-      inputs.takePacket(
+      inputs.offerPacket(
           () -> {
             if (receiver.running()) {
               receiver.packet(packet, source);
@@ -115,15 +115,15 @@ final class Stoppage {
 
   void send(NodeAddress to, byte[] buffer, int length) {
     if (blocked) {
-      held.add(new Packet(to, Arrays.copyOf(buffer, length)));
+      heldPackets.add(new Packet(to, Arrays.copyOf(buffer, length)));
     } else {
       world.network().send(node, to, buffer, length);
     }
   }
 
-  void timerDue(SimRuntime due) {
+  void onTimerDue(SimRuntime due) {
     if (inputs.stopped() && !blocked) {
-      timerWaits = true;
+      timerDeferred = true;
     } else {
       due.onTime();
     }

@@ -16,9 +16,9 @@ import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 
 /** Streams that a node opens, 64 at a time. */
-final class Outbound {
+final class StreamDialer {
 
-  private static final int LIMIT = 64;
+  private static final int MAX_OPEN = 64;
 
   private final SimRuntime runtime;
   private final SimNode node;
@@ -26,7 +26,7 @@ final class Outbound {
   private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
   private int open;
 
-  Outbound(SimRuntime runtime, SimNode node, World world) {
+  StreamDialer(SimRuntime runtime, SimNode node, World world) {
     this.runtime = runtime;
     this.node = node;
     this.world = world;
@@ -36,16 +36,16 @@ final class Outbound {
   <T> CompletableFuture<T> dial(NodeAddress to, long deadline, StreamExchange<T> exchange) {
     var call = new Call<>(exchange);
     Runnable dial = () -> world.network().dial(node, to, runtime.global(deadline), call);
-    if (open >= LIMIT) {
+    if (open >= MAX_OPEN) {
       waiting.add(dial);
     } else {
       open++;
       dial.run();
     }
-    return call.end;
+    return call.result;
   }
 
-  private void free() {
+  private void releaseSlot() {
     var next = waiting.poll();
     if (next == null) {
       open--;
@@ -56,7 +56,7 @@ final class Outbound {
 
   private final class Call<T> implements StreamCaller {
     private final StreamExchange<T> exchange;
-    private final CompletableFuture<T> end = new CompletableFuture<>();
+    private final CompletableFuture<T> result = new CompletableFuture<>();
 
     private Call(StreamExchange<T> exchange) {
       this.exchange = exchange;
@@ -64,10 +64,10 @@ final class Outbound {
 
     @Override
     public void connected(SimStream stream) {
-      runtime.input(() -> ask(stream));
+      runtime.input(() -> sendRequest(stream));
     }
 
-    private void ask(SimStream stream) {
+    private void sendRequest(SimStream stream) {
       exchange.onConnected(() -> close(stream));
       byte[] request;
       try {
@@ -101,19 +101,19 @@ final class Outbound {
           new InputStream() {
             @Override
             public int read() throws IOException {
-              throw exception(why);
+              throw toException(why);
             }
 
             @Override
             public int read(byte[] buffer, int offset, int length) throws IOException {
-              throw exception(why);
+              throw toException(why);
             }
           };
       runtime.input(() -> read(new SequenceInputStream(new ByteArrayInputStream(bytes), failing)));
     }
 
     private void read(InputStream response) {
-      if (end.isDone()) {
+      if (result.isDone()) {
         return;
       }
       T value;
@@ -123,25 +123,25 @@ final class Outbound {
         fail(e);
         return;
       }
-      free();
-      end.complete(value);
+      releaseSlot();
+      result.complete(value);
     }
 
     @Override
     public void failed(StreamFailure why) {
-      runtime.input(() -> fail(exception(why)));
+      runtime.input(() -> fail(toException(why)));
     }
 
     private void fail(Throwable e) {
-      if (!end.isDone()) {
-        free();
-        end.completeExceptionally(e);
+      if (!result.isDone()) {
+        releaseSlot();
+        result.completeExceptionally(e);
       }
     }
   }
 
   /** What sockets would throw. */
-  private static IOException exception(StreamFailure why) {
+  private static IOException toException(StreamFailure why) {
     return switch (why) {
       case REFUSED -> new ConnectException("Connection refused");
       case TIMED_OUT -> new SocketTimeoutException("timed out");

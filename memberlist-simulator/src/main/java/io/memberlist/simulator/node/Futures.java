@@ -4,14 +4,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /** What futures that are finished have come to. */
-final class Answers {
+final class Futures {
 
-  private Answers() {}
+  private Futures() {}
 
   /** The answer; what it failed with is thrown. */
-  static <T> T get(CompletableFuture<T> finished) {
+  static <T> T get(CompletableFuture<T> completed) {
     try {
-      return finished.join();
+      return completed.join();
     } catch (CompletionException e) {
       var cause = e.getCause();
       if (cause instanceof RuntimeException unchecked) {
@@ -25,7 +25,7 @@ final class Answers {
   }
 
   /** Why something came to nothing. */
-  static String reason(Throwable e) {
+  static String failureMessage(Throwable e) {
     var cause = e instanceof CompletionException ? e.getCause() : e;
     return String.valueOf(cause == null ? null : cause.getMessage());
   }

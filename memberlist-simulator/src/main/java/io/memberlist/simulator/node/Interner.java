@@ -10,29 +10,29 @@ import java.util.Map;
  * One copy of what a node announces for all tables of a run, and of the last rumour about it for
  * all queues: a thousand nodes know a million members, of which a thousand are different.
  */
-final class Announcements {
+final class Interner {
 
-  private final Map<String, NodeInfo> latest = new HashMap<>();
-  private final Map<String, NamedBroadcast> rumours = new HashMap<>();
+  private final Map<String, NodeInfo> infos = new HashMap<>();
+  private final Map<String, NamedBroadcast> broadcasts = new HashMap<>();
 
   /** The copy that others have; this one, if they have another announcement or none. */
-  NodeInfo shared(NodeInfo announced) {
-    var known = latest.get(announced.name());
-    if (known != null && same(known, announced)) {
-      return known;
+  NodeInfo intern(NodeInfo announced) {
+    var existing = infos.get(announced.name());
+    if (existing != null && same(existing, announced)) {
+      return existing;
     }
-    latest.put(announced.name(), announced);
+    infos.put(announced.name(), announced);
     return announced;
   }
 
   /** The copy that others send; this one, if they send another rumour about that node or none. */
-  NamedBroadcast shared(NamedBroadcast rumour) {
-    var known = rumours.get(rumour.name());
-    if (known != null && Arrays.equals(known.message(), rumour.message())) {
-      return known;
+  NamedBroadcast intern(NamedBroadcast broadcast) {
+    var existing = broadcasts.get(broadcast.name());
+    if (existing != null && Arrays.equals(existing.message(), broadcast.message())) {
+      return existing;
     }
-    rumours.put(rumour.name(), rumour);
-    return rumour;
+    broadcasts.put(broadcast.name(), broadcast);
+    return broadcast;
   }
 
   private static boolean same(NodeInfo one, NodeInfo other) {

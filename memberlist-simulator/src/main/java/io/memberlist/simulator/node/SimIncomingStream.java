@@ -11,24 +11,24 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A stream that a peer has opened in the virtual network; its whole request has come. */
-final class Served implements IncomingStream {
+final class SimIncomingStream implements IncomingStream {
 
   private final SimStream stream;
   private final byte[] request;
   private final World world;
-  private final long takes;
-  private boolean answered;
+  private final long responseDelayNanos;
+  private boolean responded;
 
   /**
    * A stream that waits for its answer.
    *
-   * @param takes how long it takes to answer, in nanoseconds
+   * @param responseDelayNanos how long it takes to answer, in nanoseconds
    */
-  Served(SimStream stream, byte[] request, World world, long takes) {
+  SimIncomingStream(SimStream stream, byte[] request, World world, long responseDelayNanos) {
     this.stream = stream;
     this.request = request;
     this.world = world;
-    this.takes = takes;
+    this.responseDelayNanos = responseDelayNanos;
   }
 
   @Override
@@ -59,16 +59,16 @@ final class Served implements IncomingStream {
 
   @Override
   public CompletableFuture<@Nullable Void> respond(byte[] bytes) {
-    answered = true;
+    responded = true;
     var sent = new CompletableFuture<@Nullable Void>();
-    long at = world.clock().now() + takes;
-    if (takes == 0) {
+    long at = world.clock().now() + responseDelayNanos;
+    if (responseDelayNanos == 0) {
       stream.answer(bytes);
     } else {
       world.clock().at(at, () -> stream.answer(bytes));
     }
-    long onItsWay = world.network().conditions().maxDelayNanos();
-    world.clock().at(at + onItsWay, () -> sent.complete(null));
+    long transitNanos = world.network().conditions().maxDelayNanos();
+    world.clock().at(at + transitNanos, () -> sent.complete(null));
     return sent;
   }
 
@@ -80,7 +80,7 @@ final class Served implements IncomingStream {
 
   /** Without an answer, if there was none. */
   void close() {
-    if (!answered) {
+    if (!responded) {
       stream.close();
     }
   }
