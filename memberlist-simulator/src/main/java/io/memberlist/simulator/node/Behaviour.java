@@ -3,14 +3,14 @@ package io.memberlist.simulator.node;
 import java.time.Duration;
 
 /**
- * What a node's process and machine are like; the configuration is not part of it.
+ * The speed and the clock of a simulated machine, as opposed to the node's configuration.
  *
- * @param processingNanos what each received packet occupies the receiver for
- * @param receiveBuffer packets that may wait for that; more are dropped
- * @param pushPullNanos how long serving a push/pull takes; many may go on at a time
+ * @param processingNanos how long the node takes to process each received packet
+ * @param receiveBuffer how many packets may wait for processing before more are dropped
+ * @param pushPullNanos how long the node takes to serve a push/pull; several may run at once
  * @param handlerNanos how long the application's message handler takes
- * @param clockStart what the node's monotonic clock reads when it starts; any value is possible
- * @param driftPartsPerBillion how much faster than true time that clock goes
+ * @param clockStart the first reading of the node's monotonic clock, which may be any value
+ * @param driftPartsPerBillion how much faster than virtual time that clock runs
  */
 public record Behaviour(
     long processingNanos,
@@ -20,16 +20,16 @@ public record Behaviour(
     long clockStart,
     long driftPartsPerBillion) {
 
-  /** Everything takes no time, and the clock is right. */
+  /** A machine that takes no time for anything and has an exact clock. */
   public static final Behaviour DEFAULT = new Behaviour(0, Integer.MAX_VALUE, 0, 0, 0, 0);
 
-  /** A copy with a slow receiver. */
+  /** Returns a copy that processes packets slowly and buffers a limited number of them. */
   public Behaviour withProcessing(Duration perPacket, int buffer) {
     return new Behaviour(
         perPacket.toNanos(), buffer, pushPullNanos, handlerNanos, clockStart, driftPartsPerBillion);
   }
 
-  /** A copy that needs some time to serve a push/pull. */
+  /** Returns a copy that takes the given time to serve a push/pull. */
   public Behaviour withPushPull(Duration each) {
     return new Behaviour(
         processingNanos,
@@ -40,7 +40,7 @@ public record Behaviour(
         driftPartsPerBillion);
   }
 
-  /** A copy with a slow message handler. */
+  /** Returns a copy whose message handler takes the given time. */
   public Behaviour withHandler(Duration perMessage) {
     return new Behaviour(
         processingNanos,
@@ -51,7 +51,7 @@ public record Behaviour(
         driftPartsPerBillion);
   }
 
-  /** A copy with another clock. */
+  /** Returns a copy whose clock has the given first reading and drift, in parts per billion. */
   public Behaviour withClock(long start, long drift) {
     return new Behaviour(processingNanos, receiveBuffer, pushPullNanos, handlerNanos, start, drift);
   }

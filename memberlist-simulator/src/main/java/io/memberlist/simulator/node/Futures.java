@@ -3,12 +3,12 @@ package io.memberlist.simulator.node;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** What futures that are finished have come to. */
+/** Unwraps the outcome of completed futures. */
 final class Futures {
 
   private Futures() {}
 
-  /** The answer; what it failed with is thrown. */
+  /** Returns the result, or throws the unchecked cause of the failure. */
   static <T> T get(CompletableFuture<T> completed) {
     try {
       return completed.join();
@@ -24,7 +24,6 @@ final class Futures {
     }
   }
 
-  /** Why something came to nothing. */
   static String failureMessage(Throwable e) {
     var cause = e instanceof CompletionException ? e.getCause() : e;
     return String.valueOf(cause == null ? null : cause.getMessage());

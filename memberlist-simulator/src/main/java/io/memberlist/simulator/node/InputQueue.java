@@ -4,15 +4,15 @@ import io.memberlist.simulator.time.SimClock;
 import java.util.ArrayDeque;
 
 /**
- * What waits in front of a node: everything while its process is stopped, everything from outside
- * while it is blocked, packets while it is busy with earlier ones.
+ * Holds a node's inputs while it cannot handle them: all of them while it is paused or blocked, and
+ * packets while it is still processing earlier ones.
  */
 final class InputQueue {
 
   private final SimClock clock;
   private final ArrayDeque<Runnable> deferred = new ArrayDeque<>();
 
-  /** Receive buffer of a node that takes its time for each; the first is in process. */
+  /** The packets of a slow receiver. The head is the one being processed. */
   private final ArrayDeque<Runnable> receiveBuffer = new ArrayDeque<>();
 
   private long processingNanos;
@@ -32,7 +32,7 @@ final class InputQueue {
     receiveBufferSize = behaviour.receiveBuffer();
   }
 
-  /** Packets that found the receive buffer full. */
+  /** Returns the number of packets dropped because the receive buffer was full. */
   long dropped() {
     return dropped;
   }
@@ -45,7 +45,7 @@ final class InputQueue {
     stopped = true;
   }
 
-  /** Handles everything that has waited, in order; packets as fast as the node can. */
+  /** Runs the deferred inputs in order, and continues to process packets at the node's speed. */
   void resume() {
     stopped = false;
     deferredPackets = 0;
@@ -55,7 +55,7 @@ final class InputQueue {
     processNext();
   }
 
-  /** The process ended: what waited is gone. */
+  /** Discards all inputs, because the process has exited. */
   void clear() {
     stopped = false;
     deferred.clear();
@@ -73,7 +73,6 @@ final class InputQueue {
     }
   }
 
-  /** Whether a packet that comes now is handled at once. */
   boolean handlesPacketsImmediately() {
     return !stopped && processingNanos == 0;
   }

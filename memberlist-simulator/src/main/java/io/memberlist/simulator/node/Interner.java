@@ -7,15 +7,15 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * One copy of what a node announces for all tables of a run, and of the last rumour about it for
- * all queues: a thousand nodes know a million members, of which a thousand are different.
+ * Deduplicates node data and broadcasts across the nodes of a run. A thousand nodes hold a million
+ * records, of which only a thousand differ.
  */
 final class Interner {
 
   private final Map<String, NodeInfo> infos = new HashMap<>();
   private final Map<String, NamedBroadcast> broadcasts = new HashMap<>();
 
-  /** The copy that others have; this one, if they have another announcement or none. */
+  /** Returns the latest instance for this node if it is equal, and otherwise remembers this one. */
   NodeInfo intern(NodeInfo announced) {
     var existing = infos.get(announced.name());
     if (existing != null && same(existing, announced)) {
@@ -25,7 +25,9 @@ final class Interner {
     return announced;
   }
 
-  /** The copy that others send; this one, if they send another rumour about that node or none. */
+  /**
+   * Returns the latest broadcast about this node if it is equal, and otherwise remembers this one.
+   */
   NamedBroadcast intern(NamedBroadcast broadcast) {
     var existing = broadcasts.get(broadcast.name());
     if (existing != null && Arrays.equals(existing.message(), broadcast.message())) {

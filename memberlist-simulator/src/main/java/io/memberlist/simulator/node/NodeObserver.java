@@ -3,18 +3,15 @@ package io.memberlist.simulator.node;
 import io.memberlist.internal.core.MemberEvent;
 import io.memberlist.internal.log.LogEvent;
 
-/** Is told what nodes do. Times are nanoseconds of virtual time. */
+/** Observes the nodes of a run. Times are nanoseconds of virtual time. */
 public interface NodeObserver {
 
-  /** An event for a node's application; comes before its delegate is called. */
+  /** Called for each membership event, before the node's delegate receives it. */
   default void event(long now, SimNode node, MemberEvent event) {}
 
-  /**
-   * Something was done to a node, or a node began or ended something: start, kill, pause, leave,
-   * join and the like.
-   */
+  /** Called when a node is started, killed or paused, when it joins or leaves, and so on. */
   default void action(long now, SimNode node, String what) {}
 
-  /** A line that a real node would log. */
+  /** Called for each line that a real node would log. */
   default void log(long now, SimNode node, LogEvent line) {}
 }

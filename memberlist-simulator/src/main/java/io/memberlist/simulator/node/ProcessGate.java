@@ -6,7 +6,12 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 
-/** What waits while the process of a node is paused or blocked. */
+/**
+ * Sits between a node and its environment, and simulates the two ways in which a process stalls.
+ *
+ * <p>A <em>paused</em> process, as in a long garbage collection, handles neither inputs nor timers.
+ * A <em>blocked</em> process still fires its timers, but its inputs and outgoing packets wait.
+ */
 final class ProcessGate {
 
   private record Packet(NodeAddress to, byte[] bytes) {}
@@ -32,12 +37,12 @@ final class ProcessGate {
     return inputs.stopped();
   }
 
-  /** Packets that found the receive buffer full. */
+  /** Returns the number of packets dropped because the receive buffer was full. */
   long dropped() {
     return inputs.dropped();
   }
 
-  /** The process ended: what waited is gone. */
+  /** Discards everything that was held back, because the process has exited. */
   void clear() {
     blocked = false;
     timerDeferred = false;
@@ -45,7 +50,7 @@ final class ProcessGate {
     inputs.clear();
   }
 
-  /** Inputs and timers wait. */
+  /** Holds back inputs and timers for a while. */
   void pause(SimRuntime paused, Duration time) {
     inputs.stop();
     world.clock().after(time, () -> resume(paused));
@@ -73,7 +78,7 @@ final class ProcessGate {
     }
   }
 
-  /** Whoever sends or receives waits for the end of the call. */
+  /** Holds back inputs and outgoing packets for a while. */
   void block(SimRuntime current, Duration time) {
     blocked = true;
     inputs.stop();
@@ -81,7 +86,7 @@ final class ProcessGate {
     world.clock().after(time, () -> unblock(current));
   }
 
-  /** First the packets that wait, then what those who sent them do next, then what has come. */
+  /** Sends the held packets, then resumes the tasks that sent them, then handles the inputs. */
   private void unblock(SimRuntime current) {
     if (!current.running() || !blocked) {
       return;
@@ -95,7 +100,7 @@ final class ProcessGate {
     inputs.resume();
   }
 
-  /** An input that is not a packet. */
+  /** Passes on an input other than a packet, or holds it back. */
   void offer(Runnable input) {
     inputs.offer(input);
   }

@@ -4,7 +4,7 @@ import io.memberlist.simulator.time.SimRandom;
 import java.time.Duration;
 import java.util.List;
 
-/** A caller of join that tries again 1 to 2 s later while none of its seeds can be reached. */
+/** Simulates an application that retries its join after 1 to 2 s while no seed can be reached. */
 final class RetryingJoin {
 
   private static final long PAUSE_NANOS = 1_000_000_000;
@@ -24,7 +24,7 @@ final class RetryingJoin {
     jitter = new SimRandom(world.seed(), FIRST_RANDOM_STREAM - node.number());
   }
 
-  /** Tries until it succeeds, or this life of the node is over. */
+  /** Joins, and retries until a seed is reached or the node's process exits. */
   void attempt() {
     node.join(
         seeds,

@@ -10,7 +10,7 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A stream that a peer has opened in the virtual network; its whole request has come. */
+/** An accepted stream on the virtual network, whose whole request has already arrived. */
 final class SimIncomingStream implements IncomingStream {
 
   private final SimStream stream;
@@ -19,11 +19,6 @@ final class SimIncomingStream implements IncomingStream {
   private final long responseDelayNanos;
   private boolean responded;
 
-  /**
-   * A stream that waits for its answer.
-   *
-   * @param responseDelayNanos how long it takes to answer, in nanoseconds
-   */
   SimIncomingStream(SimStream stream, byte[] request, World world, long responseDelayNanos) {
     this.stream = stream;
     this.request = request;
@@ -43,10 +38,10 @@ final class SimIncomingStream implements IncomingStream {
 
   @Override
   public void setDeadline(long nanos) {
-    // the peer has one
+    // The dialler enforces its own deadline.
   }
 
-  /** There is some, but no thread that could wait for it. */
+  /** Reports that time is left, but too little to wait, as a simulation has no thread to block. */
   @Override
   public long remainingNanos() {
     return 1;
@@ -78,7 +73,7 @@ final class SimIncomingStream implements IncomingStream {
     return true;
   }
 
-  /** Without an answer, if there was none. */
+  /** Closes the stream, unless a response has been sent. */
   void close() {
     if (!responded) {
       stream.close();

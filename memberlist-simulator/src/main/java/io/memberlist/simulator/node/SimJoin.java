@@ -4,7 +4,7 @@ import io.memberlist.JoinResult;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A join under way. */
+/** The handle of a simulated node's join. */
 public final class SimJoin {
 
   private @Nullable JoinResult result;
@@ -22,23 +22,23 @@ public final class SimJoin {
     interruption = action;
   }
 
-  /** Does what happens when the thread is interrupted that waits for it. */
+  /** Simulates an interrupt of the thread that waits for the join. */
   public void interrupt() {
     interruption.run();
   }
 
-  /** Whether it has ended. */
+  /** Returns whether the join has ended. */
   public boolean done() {
     return result != null;
   }
 
-  /** What came of it; before it has ended: nobody reached. */
+  /** Returns the result. Until the join has ended, that is a result with no node reached. */
   public JoinResult result() {
     var present = result;
     return present == null ? new JoinResult(0, 0, List.of()) : present;
   }
 
-  /** When it ended, in nanoseconds of virtual time; -1 before. */
+  /** Returns when the join ended, in nanoseconds of virtual time, or -1 if it has not. */
   public long endedAt() {
     return endedAt;
   }

@@ -6,7 +6,7 @@ import io.memberlist.internal.log.RateLimitedLog;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a node would log; goes to whoever observes the run. */
+/** Forwards a node's log lines to the observers of the run. */
 record SimLog(SimNode node, World world, String area) implements RateLimitedLog.Sink {
 
   @Override
@@ -19,7 +19,7 @@ record SimLog(SimNode node, World world, String area) implements RateLimitedLog.
     return false;
   }
 
-  /** Only what a delegate has thrown has a cause. */
+  /** Counts a line with a cause as a delegate's failure, because no other line has one. */
   @Override
   public void write(
       Level level, String line, @Nullable Throwable cause, Map<String, String> facts) {

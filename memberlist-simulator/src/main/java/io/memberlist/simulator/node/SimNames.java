@@ -10,12 +10,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Host names of a virtual network; what they mean can change during a run. */
+/** The name server of the virtual network. Its entries can change during a run. */
 public final class SimNames implements Resolver {
 
   private final Map<String, List<NodeAddress>> hosts = new HashMap<>();
 
-  /** Lets a name mean these addresses from now on. */
+  /** Sets the addresses that a host name resolves to. */
   public void put(String host, List<NodeAddress> addresses) {
     hosts.put(host, List.copyOf(addresses));
   }

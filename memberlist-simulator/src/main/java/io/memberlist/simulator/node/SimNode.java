@@ -35,14 +35,14 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A machine with a complete node on it: it is started, joins, leaves, is killed, stopped for a
- * while and started again. Calls take effect at once; what follows from them takes virtual time.
+ * A simulated machine that runs one complete node. The node can be started, joined, paused, killed
+ * and restarted. A call takes effect at once, and its consequences unfold in virtual time.
  */
 public final class SimNode implements NetworkEndpoint {
 
   static final Duration JOIN_LIMIT = Duration.ofSeconds(10);
 
-  /** What counts packets and streams, or parts of them, that nobody could read. */
+  /** The counters of packets and streams that could not be read. */
   private static final List<Metric> REFUSALS =
       List.of(
           Metric.PACKETS_DROPPED_LABEL,
@@ -71,7 +71,7 @@ public final class SimNode implements NetworkEndpoint {
   private int lives;
   private List<String> memory = List.of();
 
-  /** A machine on which nothing runs yet. It is to be attached to the network. */
+  /** Creates a node that has not been started. The caller must attach it to the network. */
   public SimNode(int number, World world, NodeAddress address, Config config) {
     this.number = number;
     this.world = world;
@@ -86,7 +86,7 @@ public final class SimNode implements NetworkEndpoint {
     world.names().put(hostName(), List.of(address));
   }
 
-  /** Name of the machine, which the names of the network resolve to its present address. */
+  /** Returns the host name, which the virtual name server resolves to the current address. */
   public String hostName() {
     return name() + ".test";
   }
@@ -106,50 +106,50 @@ public final class SimNode implements NetworkEndpoint {
     return reach;
   }
 
-  /** Name of the node in the cluster. */
+  /** Returns the node's name in the cluster. */
   public String name() {
     return config.name();
   }
 
-  /** Configuration of this life, or of the next one. */
+  /** Returns the configuration of the running node, or of its next start. */
   public Config config() {
     return config;
   }
 
-  /** Changes the configuration of the next life. */
+  /** Changes the configuration for the next start. */
   public void reconfigure(UnaryOperator<Config.Builder> change) {
     config = change.apply(config.toBuilder()).build();
   }
 
-  /** Changes what process and machine are like; the clock counts from the next life on. */
+  /** Changes the speed and the clock of the machine. A new clock applies from the next start. */
   public void behave(Behaviour newBehaviour) {
     behaviour = newBehaviour;
     gate.setBehaviour(newBehaviour);
   }
 
-  /** What process and machine are like. */
+  /** Returns the speed and the clock of the machine. */
   public Behaviour behaviour() {
     return behaviour;
   }
 
-  /** Whether the process runs; a stopped or blocked one does. */
+  /** Returns whether the process exists, even if it is paused or blocked. */
   public boolean running() {
     return currentRuntime != null;
   }
 
-  /** Whether the process is paused or blocked. */
+  /** Returns whether the process is paused or blocked. */
   public boolean stopped() {
     return gate.stopped();
   }
 
-  /** How often it was started. */
+  /** Returns how many times the node has been started. */
   public int lives() {
     return lives;
   }
 
   /**
-   * What an application on this machine holds: the same as everywhere. Its methods that wait let
-   * time pass, for all nodes.
+   * Returns the ordinary {@link Memberlist} API for this machine. Its blocking methods advance
+   * virtual time for the whole cluster.
    */
   public Memberlist memberlist(Config initialConfig) {
     return new DefaultMemberlist(
@@ -166,7 +166,7 @@ public final class SimNode implements NetworkEndpoint {
     return new SimRuntime(this, world, config, behaviour, lives, measurements);
   }
 
-  /** Starts the process; it knows nobody. False if its own alive delegate refused it. */
+  /** Starts the node without joining. Returns false if its own alive delegate refuses it. */
   public boolean start() {
     var runtime = newRuntime();
     if (!startRuntime(runtime).isCompletedExceptionally()) {
@@ -177,7 +177,7 @@ public final class SimNode implements NetworkEndpoint {
     return false;
   }
 
-  /** The process begins; ends when the application was told of that. */
+  /** Starts the process. The future completes once the application has seen the node's own join. */
   CompletableFuture<Boolean> startRuntime(SimRuntime runtime) {
     world.action(this, "start");
     reach = Reach.LISTENING;
@@ -192,13 +192,13 @@ public final class SimNode implements NetworkEndpoint {
     }
   }
 
-  /** The process ends without a goodbye; the machine stays, so connections are refused. */
+  /** Kills the process without a leave. The machine stays up, so connections are refused. */
   public void kill() {
     world.action(this, "kill");
     terminate(Reach.REFUSING);
   }
 
-  /** The machine vanishes: connections time out. */
+  /** Powers the machine off, so connections time out. */
   public void powerOff() {
     world.action(this, "powerOff");
     terminate(Reach.SILENT);
@@ -226,14 +226,13 @@ public final class SimNode implements NetworkEndpoint {
   }
 
   /**
-   * Addresses of the members known when the process last ended, as an application would have kept
-   * them.
+   * Returns the addresses of the other members when the process last exited, as from a peers file.
    */
   public List<String> memory() {
     return memory;
   }
 
-  /** The machine gets another address; only while nothing runs. */
+  /** Gives the machine another address. The node must not be running. */
   public void move(NodeAddress to) {
     requireNotRunning();
     world.action(this, "move " + to);
@@ -245,8 +244,8 @@ public final class SimNode implements NetworkEndpoint {
   }
 
   /**
-   * Stops the process for a while, as a debugger or a long garbage collection does: inputs queue
-   * up, timers are late.
+   * Pauses the process, as a debugger or a long garbage collection does. Inputs queue up and timers
+   * fire late.
    */
   public void pause(Duration time) {
     var paused = requireRuntime();
@@ -255,8 +254,8 @@ public final class SimNode implements NetworkEndpoint {
   }
 
   /**
-   * Each call that sends or receives waits for a while, and so do probing and gossip from their
-   * next call on; timers and internal work go on.
+   * Blocks all sends and receives for a while. Probing and gossip stall at their next send, but
+   * other timers keep firing.
    */
   public void block(Duration time) {
     var current = requireRuntime();
@@ -264,7 +263,9 @@ public final class SimNode implements NetworkEndpoint {
     gate.block(current, time);
   }
 
-  /** An input for one life; waits while the process is stopped. */
+  /**
+   * Passes an input to a runtime, unless its process has exited. The input waits during a stall.
+   */
   void input(SimRuntime receiver, Runnable action) {
     if (currentRuntime == receiver) {
       gate.offer(action);
@@ -287,7 +288,7 @@ public final class SimNode implements NetworkEndpoint {
     }
   }
 
-  /** Joins through other nodes, at most 10 s. */
+  /** Joins through other nodes, with a timeout of 10 s. */
   public SimJoin join(SimNode... seeds) {
     return join(addresses(seeds), JOIN_LIMIT);
   }
@@ -296,12 +297,12 @@ public final class SimNode implements NetworkEndpoint {
     return Arrays.stream(nodes).map(node -> node.address().toString()).toList();
   }
 
-  /** Joins through seeds in the form that applications use. */
+  /** Joins through seeds that are written as an application would write them. */
   public SimJoin join(Collection<String> seeds, Duration limit) {
     return join(seeds, limit, result -> {});
   }
 
-  /** As {@link #join(Collection, Duration)}, with somebody who is told of the result. */
+  /** Joins like {@link #join(Collection, Duration)}, and passes the result to a callback. */
   public SimJoin join(Collection<String> seeds, Duration limit, Consumer<JoinResult> onResult) {
     var joining = requireRuntime();
     var join = new SimJoin();
@@ -341,15 +342,16 @@ public final class SimNode implements NetworkEndpoint {
   }
 
   /**
-   * Joins through other nodes and, while none can be reached, tries again 1 to 2 s later, as a
-   * caller does whose join was turned away by a busy member.
+   * Joins through other nodes, and retries after 1 to 2 s while none can be reached, as an
+   * application does that a busy seed has turned away.
    */
   public void joinUntilReached(SimNode... seeds) {
     new RetryingJoin(this, world, addresses(seeds)).attempt();
   }
 
   /**
-   * Lets an application wait, in a callback for instance; time passes meanwhile.
+   * Advances virtual time until a condition holds, to simulate an application that blocks, for
+   * example in a callback.
    *
    * @return whether the condition came true within the limit
    */
@@ -358,34 +360,34 @@ public final class SimNode implements NetworkEndpoint {
     return condition.getAsBoolean();
   }
 
-  /** Says goodbye; the node goes on to answer. */
+  /** Leaves the cluster gracefully. The process keeps running and answering. */
   public SimOperation leave() {
     world.action(this, "leave");
     return track(operations().leave());
   }
 
-  /** Announces what the delegate gives as metadata now. */
+  /** Announces the delegate's current metadata. */
   public SimOperation updateNode() {
     world.action(this, "update");
     return track(operations().updateNode());
   }
 
-  /** Drops the record of a dead or left node here. */
+  /** Removes a dead or left node from this node's table. */
   public void forget(String node) {
     submit((protocol, now) -> protocol.forget(node, now));
   }
 
-  /** Holds a push/pull with another node now. */
+  /** Starts a push/pull with another node. */
   public SimOperation sync(SimNode peer) {
     return sync(peer.peerAddress());
   }
 
-  /** Holds a push/pull with whoever is at an address, now. */
+  /** Starts a push/pull with the node at an address. */
   public SimOperation sync(PeerAddress peer) {
     return track(operations().sync(peer));
   }
 
-  /** Sends an application's message over a stream. */
+  /** Sends a user message to another node over a stream. */
   public SimOperation sendReliable(SimNode to, byte[] message) {
     return sendReliable(to.peerAddress(), message);
   }
@@ -394,64 +396,66 @@ public final class SimNode implements NetworkEndpoint {
     return new PeerAddress(name(), address);
   }
 
-  /** Sends an application's message over a stream. */
+  /** Sends a user message to an address over a stream. */
   public SimOperation sendReliable(PeerAddress to, byte[] message) {
     return track(operations().sendReliable(to, message));
   }
 
-  /** Sends an application's message as one packet. */
+  /** Sends a user message to another node in one packet. */
   public void sendBestEffort(SimNode to, byte[] message) {
     var known = state().info(to.name());
     operations().sendBestEffort(to.peerAddress(), known == null ? 0 : known.pMax(), message);
   }
 
-  /** As {@link #sendBestEffort(SimNode, byte[])}, to a node that is known here by that name. */
+  /** Sends a user message in one packet to the member with the given name. */
   public void sendBestEffort(String to, byte[] message) {
     var known = Objects.requireNonNull(state().info(to), "unknown node " + to);
     operations().sendBestEffort(new PeerAddress(to, known.address()), known.pMax(), message);
   }
 
-  /** As {@link #sendBestEffort(SimNode, byte[])}, to whoever is there. */
+  /** Sends a user message in one packet to an address. */
   public void sendToAddress(NodeAddress to, byte[] message) {
     operations().sendToAddress(Addresses.target(to, ""), message);
   }
 
-  /** Measures the time to another node. */
+  /** Pings a node, and reports the round-trip time to the callback. */
   public void ping(String node, NodeAddress to, PingCallback callback) {
     submit((protocol, now) -> protocol.ping(node, to, callback, now));
   }
 
-  /** Lets the core take a message as if it had come in a packet from that node. */
+  /** Injects a message as if it had arrived in a packet from the given node. */
   public void learn(Message message, SimNode from) {
     submit((protocol, now) -> protocol.onMessage(message, from.address(), now, now));
   }
 
-  /** Warm start: makes other nodes known as Alive with incarnation 1, without events or rumours. */
+  /** Adds other nodes to the table as alive with incarnation 1, without events or gossip. */
   public void preload(List<NodeInfo> others) {
     submit((protocol, now) -> protocol.preload(others, now));
   }
 
-  /** What the tables hold now; cheap. Only while it runs. */
+  /**
+   * Returns a live view of the protocol's state, which is cheap to read. The node must be running.
+   */
   public ProtocolState state() {
     return requireRuntime().state();
   }
 
-  /** Changes whenever {@link #view()} would; starts anew with every life. */
+  /** Returns a number that changes whenever {@link #view()} does. It starts over at a restart. */
   public long version() {
     return requireRuntime().localNode().runner().protocol().version();
   }
 
-  /** The member table as an application sees it. Only while it runs. */
+  /** Returns the member table as an application sees it. The node must be running. */
   public MembershipView view() {
     return requireRuntime().localNode().runner().view();
   }
 
-  /** State of a node as seen from here; null if it is unknown. */
+  /** Returns the state that this node records for another, or null if it does not know it. */
   public @Nullable NodeState sees(SimNode other) {
     return state().state(other.name());
   }
 
-  /** The own incarnation, u32. */
+  /** Returns this node's incarnation, which is unsigned. */
   public int incarnation() {
     return state().incarnation(name());
   }
@@ -464,22 +468,22 @@ public final class SimNode implements NetworkEndpoint {
     return current;
   }
 
-  /** Tells somebody of its single messages and probes, over all lives; null: nobody any more. */
+  /** Sets the observer of messages and probes, which survives restarts. Null removes it. */
   public void observe(@Nullable TrafficObserver observer) {
     measurements.observe(observer);
   }
 
-  /** A counter, over all lives, or the last value of a gauge in this one. */
+  /** Returns a counter's total across restarts, or a gauge's latest value since the last start. */
   public long count(Metric metric) {
     return measurements.statistics().get(metric);
   }
 
-  /** Packets and streams, or parts of them, that were refused as malformed. */
+  /** Returns the number of packets, packet parts and streams that were refused as invalid. */
   public long refused() {
     return REFUSALS.stream().mapToLong(this::count).sum();
   }
 
-  /** Exceptions of delegates, those of the three hooks on the protocol thread left out. */
+  /** Returns the number of exceptions from delegates, except those on the protocol thread. */
   public long delegateFailures() {
     return delegateFailures;
   }
@@ -488,12 +492,12 @@ public final class SimNode implements NetworkEndpoint {
     delegateFailures++;
   }
 
-  /** Packets that found the receive buffer full. */
+  /** Returns the number of packets dropped because the receive buffer was full. */
   public long droppedPackets() {
     return gate.dropped();
   }
 
-  /** Name and address. */
+  /** Returns the name and the address. */
   @Override
   public String toString() {
     return name() + "@" + address;

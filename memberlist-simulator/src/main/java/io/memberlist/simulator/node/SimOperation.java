@@ -2,7 +2,7 @@ package io.memberlist.simulator.node;
 
 import org.jspecify.annotations.Nullable;
 
-/** Something a node was told to do and that takes time. */
+/** The handle of an operation that takes virtual time, such as a leave or a push/pull. */
 public final class SimOperation {
 
   private long endedAt = -1;
@@ -19,17 +19,17 @@ public final class SimOperation {
     }
   }
 
-  /** Whether it is finished. */
+  /** Returns whether the operation has ended. */
   public boolean done() {
     return endedAt >= 0;
   }
 
-  /** When it was finished, in nanoseconds of virtual time; -1 before. */
+  /** Returns when the operation ended, in nanoseconds of virtual time, or -1 if it has not. */
   public long endedAt() {
     return endedAt;
   }
 
-  /** Why it came to nothing; null if it did not, or is not finished. */
+  /** Returns the failure message, or null if the operation succeeded or has not ended. */
   public @Nullable String failure() {
     return failure;
   }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** One life of a simulated node that an application has started by its {@code Memberlist}. */
+/** One run of a simulated node, from start to shutdown, driven through its {@code Memberlist}. */
 final class SimSession implements Session {
 
   private final SimNode node;
@@ -41,7 +41,7 @@ final class SimSession implements Session {
     }
   }
 
-  /** Ending the process ends its start as well. */
+  /** Does nothing, because shutting the process down also ends its start. */
   @Override
   public void abortStart(RuntimeException why) {}
 
@@ -63,13 +63,13 @@ final class SimSession implements Session {
     return !runtime.running();
   }
 
-  /** Whoever moves the clock must not wait for another thread that wants to. */
+  /** The thread that advances the clock must not wait for another thread that needs the clock. */
   @Override
   public boolean ownsCurrentThread() {
     return world.isLockedByCaller();
   }
 
-  /** They are about threads, queues and sockets, which there are not. */
+  /** Reports no problems, because they all concern threads, queues and sockets. */
   @Override
   public List<Problem> problems() {
     return List.of();

@@ -1,9 +1,9 @@
 package io.memberlist.simulator.node;
 
-/** Looks at nodes after each input, which is far more often than anything else happens. */
+/** Observes nodes after every input. It is a separate interface because steps are very frequent. */
 @FunctionalInterface
 public interface StepObserver extends NodeObserver {
 
-  /** A node has taken an input and acted on it. */
+  /** Called after a node has processed an input. */
   void stepped(long now, SimNode node);
 }

@@ -15,7 +15,7 @@ import java.net.SocketTimeoutException;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 
-/** Streams that a node opens, 64 at a time. */
+/** Opens a node's outgoing streams on the virtual network, and queues those above the limit. */
 final class StreamDialer {
 
   private static final int MAX_OPEN = 64;
@@ -32,7 +32,7 @@ final class StreamDialer {
     this.world = world;
   }
 
-  /** Opens a virtual stream, and completes with the result of the conversation on it. */
+  /** Opens a virtual stream, and completes with the result of the exchange on it. */
   <T> CompletableFuture<T> dial(NodeAddress to, long deadline, StreamExchange<T> exchange) {
     var call = new Call<>(exchange);
     Runnable dial = () -> world.network().dial(node, to, runtime.global(deadline), call);
@@ -72,7 +72,7 @@ final class StreamDialer {
       byte[] request;
       try {
         request = exchange.request();
-      } catch (Throwable e) { // of a delegate, or a state too large to be sent
+      } catch (Throwable e) { // A delegate has thrown, or the state is too large to send.
         stream.finish();
         fail(e);
         return;
@@ -140,7 +140,7 @@ final class StreamDialer {
     }
   }
 
-  /** What sockets would throw. */
+  /** Returns the exception that a real socket would throw. */
   private static IOException toException(StreamFailure why) {
     return switch (why) {
       case REFUSED -> new ConnectException("Connection refused");

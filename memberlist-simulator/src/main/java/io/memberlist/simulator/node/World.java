@@ -14,7 +14,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** What the nodes of one run have in common. */
+/** The environment that the nodes of a run share: clock, network, host names and observers. */
 public final class World {
 
   private static final Duration FOREVER = Duration.ofDays(3650);
@@ -32,7 +32,7 @@ public final class World {
   private @Nullable ReentrantLock lock;
   private int activeProtocols;
 
-  /** A world without nodes. */
+  /** Creates a world without nodes. */
   public World(long seed, SimClock clock, SimNetwork network, Protocol.Options options) {
     this.seed = seed;
     this.clock = clock;
@@ -40,27 +40,27 @@ public final class World {
     this.options = options;
   }
 
-  /** The root seed. */
+  /** Returns the seed of the run. */
   public long seed() {
     return seed;
   }
 
-  /** Virtual time. */
+  /** Returns the virtual clock. */
   public SimClock clock() {
     return clock;
   }
 
-  /** Carries packets and streams. */
+  /** Returns the virtual network. */
   public SimNetwork network() {
     return network;
   }
 
-  /** Host names. */
+  /** Returns the virtual name server. */
   public SimNames names() {
     return names;
   }
 
-  /** Lets other threads use the nodes, too; whoever moves the clock has the lock. */
+  /** Allows several threads to use the nodes. A thread must hold the lock to advance the clock. */
   public void share(ReentrantLock sharedLock) {
     lock = sharedLock;
   }
@@ -85,7 +85,7 @@ public final class World {
     return lock == null || lock.isHeldByCurrentThread();
   }
 
-  /** Whether the core of a node has called the caller, so that time cannot pass. */
+  /** Returns whether the caller runs inside a node's protocol step, where time cannot advance. */
   public boolean inCore() {
     return isLockedByCaller() && activeProtocols > 0;
   }
@@ -107,7 +107,7 @@ public final class World {
     }
   }
 
-  /** Lets time pass until something is done, or the limit is over. */
+  /** Advances the clock until the condition holds or the limit has passed. */
   void await(BooleanSupplier done, long limitNanos) {
     lock();
     try {
@@ -117,7 +117,7 @@ public final class World {
     }
   }
 
-  /** Tells somebody what all nodes do from now on. */
+  /** Registers an observer of all nodes. */
   public void observe(NodeObserver observer) {
     observers.add(observer);
     if (observer instanceof StepObserver stepObserver) {
@@ -125,7 +125,7 @@ public final class World {
     }
   }
 
-  /** Reads for all nodes, so that a rumour is held once and not by each of them. */
+  /** Returns the reader that all nodes share, so that each gossiped message is held only once. */
   MessageReader reader() {
     return reader;
   }
@@ -138,7 +138,7 @@ public final class World {
     return options;
   }
 
-  /** A generator that belongs to one life of one node. */
+  /** Returns one of a node's independent random generators. */
   SimRandom random(int node, int stream) {
     return new SimRandom(seed, (node + 1) * STREAMS_PER_NODE + stream);
   }

@@ -1,8 +1,9 @@
 /**
- * Virtual time and a virtual network as the place of ordinary members: what would wait for a thread
- * or a socket elsewhere is an event of the clock here.
+ * Runs ordinary nodes in virtual time, on a virtual network. Whatever would wait for a thread or a
+ * socket in production is an event on the clock here.
  *
- * <p>Start at {@link io.memberlist.simulator.node.SimNode}. Uses {@code time} and {@code network}.
+ * <p>Start at {@link io.memberlist.simulator.node.SimNode}. This package uses {@code time} and
+ * {@code network}.
  */
 @NullMarked
 package io.memberlist.simulator.node;
