@@ -51,7 +51,9 @@ final class Architecture {
   }
 
   private String[] api() {
-    return new String[] {root, root + ".transport..", root + ".broadcast..", root + ".metrics.."};
+    return new String[] {
+      root, root + ".transport..", root + ".broadcast..", root + ".join..", root + ".metrics.."
+    };
   }
 
   ArchRule layers() {

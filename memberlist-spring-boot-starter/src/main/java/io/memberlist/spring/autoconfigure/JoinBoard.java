@@ -1,11 +1,13 @@
 package io.memberlist.spring.autoconfigure;
 
+import io.memberlist.Internal;
 import io.memberlist.JoinProgress;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Holds the join status, written by the lifecycle and read by the endpoint and the live page. */
+@Internal
 public final class JoinBoard implements Supplier<JoinProgress> {
 
   private volatile JoinStatus status = JoinStatus.initial(List.of());

@@ -1,7 +1,9 @@
 package io.memberlist.spring.autoconfigure;
 
+import io.memberlist.Internal;
 import io.memberlist.Keyring;
 import io.memberlist.SettingText;
+import io.memberlist.internal.file.WholeFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,6 +24,7 @@ import org.springframework.util.ResourceUtils;
  * A keyring file in Serf's format, a JSON array of base64 strings with the primary key first. If
  * the file is writable, it is rewritten whenever the keys of the running node change.
  */
+@Internal
 public final class KeyringFile {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.lifecycle");
@@ -64,8 +67,9 @@ public final class KeyringFile {
       entries = JsonParserFactory.getJsonParser().parseList(text);
     } catch (IOException e) {
       throw new InvalidMemberlistKeyException(
-          PROPERTY, resource.getDescription() + " cannot be read" + reason() + ".");
-    } catch (JsonParseException e) { // without the cause, whose text quotes the file
+          PROPERTY, resource.getDescription() + " cannot be read" + whyUnreadable() + ".");
+    } catch (JsonParseException e) {
+      // The cause is left out, because its message quotes the keys.
       throw noKeys();
     }
     if (entries.isEmpty() || !entries.stream().allMatch(String.class::isInstance)) {
@@ -74,7 +78,7 @@ public final class KeyringFile {
     return entries.stream().map(String.class::cast).toList();
   }
 
-  private String reason() {
+  private String whyUnreadable() {
     try {
       var file = resource.isFile() ? resource.getFile().toPath() : null;
       if (file == null || !Files.exists(file)) {
@@ -94,7 +98,7 @@ public final class KeyringFile {
   }
 
   /**
-   * Writes the keys atomically, making the file accessible to its owner only.
+   * Writes the keys. The file keeps its owner, permissions and ACL.
    *
    * @return false if the keys did not come from a file that can be written
    * @throws UncheckedIOException if writing failed; the file is left unchanged

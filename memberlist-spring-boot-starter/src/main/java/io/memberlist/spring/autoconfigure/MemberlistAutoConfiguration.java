@@ -131,7 +131,7 @@ public final class MemberlistAutoConfiguration {
         builder,
         MemberlistLifecycle.restartOnFailure(beans.getBeanProvider(MemberlistLifecycle.class)));
     transport.ifAvailable(builder::transportFactory);
-    builder.rejoinSeeds(seeds);
+    builder.rejoinSeeds(seeds::forJoin);
     if (Threading.VIRTUAL.isActive(environment)) {
       builder.streamThreads(WorkerThreads.of(environment, factory.name(), "stream"));
     }

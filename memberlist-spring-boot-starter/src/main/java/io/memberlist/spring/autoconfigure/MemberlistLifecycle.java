@@ -78,7 +78,7 @@ public class MemberlistLifecycle implements SmartLifecycle {
     this.keepAlive = keepAlive;
     this.restarter =
         new NodeRestarter(
-            properties.getJoin().getRetry(),
+            properties.getJoin().getRetry().toBackoff(),
             () -> {
               if (running && memberlist.status() == Memberlist.Status.STOPPED) {
                 start(false);

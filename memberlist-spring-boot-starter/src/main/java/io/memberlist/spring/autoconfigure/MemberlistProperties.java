@@ -1,6 +1,7 @@
 package io.memberlist.spring.autoconfigure;
 
 import io.memberlist.SettingText;
+import io.memberlist.join.Backoff;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -285,6 +286,10 @@ public class MemberlistProperties extends MemberlistConfigProperties {
 
       /** Attempts after the first one. Default: unlimited. */
       private @Nullable Long maxRetries;
+
+      Backoff toBackoff() {
+        return new Backoff(delay, multiplier, maxDelay, jitter);
+      }
 
       public Duration getDelay() {
         return delay;

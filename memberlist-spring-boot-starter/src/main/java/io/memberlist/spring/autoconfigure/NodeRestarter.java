@@ -1,7 +1,9 @@
 package io.memberlist.spring.autoconfigure;
 
+import io.memberlist.join.Backoff;
 import io.memberlist.spring.internal.config.Durations;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +22,7 @@ final class NodeRestarter {
   private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long CANCEL_TIMEOUT_MILLIS = 5000;
 
-  private final MemberlistProperties.Join.Retry retry;
+  private final Backoff retry;
   private final Runnable start;
   private int attempt;
   private long lastAttemptNanos = System.nanoTime();
@@ -28,7 +30,7 @@ final class NodeRestarter {
   private CountDownLatch cancelled = new CountDownLatch(1);
 
   /** Calls {@code start}, which throws if the node cannot start yet. */
-  NodeRestarter(MemberlistProperties.Join.Retry retry, Runnable start) {
+  NodeRestarter(Backoff retry, Runnable start) {
     this.retry = retry;
     this.start = start;
   }
@@ -46,7 +48,7 @@ final class NodeRestarter {
     while (true) {
       try {
         lastAttemptNanos = System.nanoTime();
-        var pause = RetryPauses.after(++attempt, retry);
+        var pause = retry.pauseAfter(++attempt, ThreadLocalRandom.current());
         log.info("Restarting the node in {}", Durations.format(pause));
         if (!cancellation.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {
           start.run();

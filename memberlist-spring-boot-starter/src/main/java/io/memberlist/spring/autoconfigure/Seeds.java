@@ -1,7 +1,9 @@
 package io.memberlist.spring.autoconfigure;
 
+import io.memberlist.Internal;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -11,23 +13,24 @@ import org.springframework.beans.factory.ObjectProvider;
  * Supplies the members to join. Each call queries the connection details, then every {@link
  * SeedProvider}, then the members known before the node started.
  */
+@Internal
 public final class Seeds implements Supplier<List<String>> {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.join");
 
   private final MemberlistConnectionDetails details;
   private final ObjectProvider<SeedProvider> providers;
-  private final ObjectProvider<PeersFile> before;
+  private final ObjectProvider<PeersFile> peersFile;
   private final boolean standalone;
 
   Seeds(
       MemberlistConnectionDetails details,
       ObjectProvider<SeedProvider> providers,
-      ObjectProvider<PeersFile> before,
+      ObjectProvider<PeersFile> peersFile,
       boolean standalone) {
     this.details = details;
     this.providers = providers;
-    this.before = before;
+    this.peersFile = peersFile;
     this.standalone = standalone;
   }
 
@@ -41,15 +44,32 @@ public final class Seeds implements Supplier<List<String>> {
     return !standalone
         && (!details.getSeeds().isEmpty()
             || providers.stream().findAny().isPresent()
-            || before.stream().anyMatch(file -> !file.before().isEmpty()));
+            || peersFile.stream().anyMatch(file -> !file.delegate.formerMembers().isEmpty()));
   }
 
-  /** Returns all seeds without duplicates. A provider that fails is logged and skipped. */
+  /** Returns all seeds and former members, without duplicates. */
   @Override
   public List<String> get() {
     if (standalone) {
       return List.of();
     }
+    var all = configuredAndProvided();
+    peersFile.ifAvailable(file -> all.addAll(file.delegate.formerMembers()));
+    return List.copyOf(all);
+  }
+
+  /** Like {@link #get()}, with the former members marked so that a join verifies their names. */
+  public List<String> forJoin() {
+    if (standalone) {
+      return List.of();
+    }
+    var file = peersFile.getIfAvailable();
+    var seeds = configuredAndProvided();
+    return file == null ? List.copyOf(seeds) : file.delegate.withSeeds(seeds);
+  }
+
+  /** A provider that fails is logged and skipped. */
+  private Set<String> configuredAndProvided() {
     var all = new LinkedHashSet<>(details.getSeeds());
     providers
         .orderedStream()
@@ -62,7 +82,6 @@ public final class Seeds implements Supplier<List<String>> {
                     "Seed provider {} failed and was skipped", provider.getClass().getName(), e);
               }
             });
-    before.ifAvailable(file -> all.addAll(file.before()));
-    return List.copyOf(all);
+    return all;
   }
 }

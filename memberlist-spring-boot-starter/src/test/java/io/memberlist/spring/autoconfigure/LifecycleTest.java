@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.memberlist.Memberlist;
 import io.memberlist.NoSeedReachableException;
 import io.memberlist.NodeState;
+import io.memberlist.join.Backoff;
 import io.memberlist.spring.event.JoinAbandonedEvent;
 import io.memberlist.spring.event.JoinFailedEvent;
 import io.memberlist.spring.event.MemberlistEvent;
@@ -284,19 +285,8 @@ class LifecycleTest {
   }
 
   @Test
-  void pausesGrowUpToALimit() {
-    var retry = new MemberlistProperties.Join.Retry();
-    retry.setJitter(java.time.Duration.ZERO);
-
-    assertThat(
-            java.util.stream.IntStream.of(1, 2, 3, 6, 7, 1000)
-                .mapToObj(attempt -> RetryPauses.after(attempt, retry).toSeconds()))
-        .containsExactly(1L, 2L, 4L, 30L, 30L, 30L);
-
-    retry.setJitter(java.time.Duration.ofMillis(500));
-    for (int i = 0; i < 100; i++) {
-      assertThat(RetryPauses.after(1, retry).toMillis()).isBetween(500L, 1500L);
-    }
+  void theDefaultPausesAreTheLibrarys() {
+    assertThat(new MemberlistProperties.Join.Retry().toBackoff()).isEqualTo(Backoff.DEFAULT);
   }
 
   @Test

@@ -6,6 +6,7 @@ import static io.memberlist.spring.autoconfigure.Nodes.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Memberlist;
+import io.memberlist.metrics.Metric;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** {@code memberlist.rejoin.peers-file} (3.3): known peers survive a restart. */
+/** {@code memberlist.rejoin.peers-file}: known peers survive a restart. */
 @ExtendWith(OutputCaptureExtension.class)
 class PeersFileTest {
 
@@ -83,6 +84,26 @@ class PeersFileTest {
               application.start();
 
               await().until(() -> a.numMembers() == 2);
+            });
+  }
+
+  @Test
+  void aStrangerAtAFormerMembersAddressIsJoinedNeitherAtTheStartNorLater() throws IOException {
+    var stranger = peers.start("stranger");
+    var entry = "b/" + address(stranger);
+    Files.writeString(folder.resolve("peers"), entry + "\n");
+
+    application()
+        .withPropertyValues(
+            "memberlist.join.retry.max-retries=0", "memberlist.rejoin.interval=1s")
+        .run(
+            context -> {
+              var board = context.getBean(JoinBoard.class);
+              await().until(() -> board.status().attempts() == 1);
+              await().until(() -> stranger.statistics().get(Metric.TCP_ACCEPT) >= 3);
+
+              assertThat(board.status().failures()).containsOnlyKeys(entry);
+              assertThat(stranger.allNodes()).hasSize(1);
             });
   }
 

@@ -74,7 +74,7 @@ public class StarterFuzzTest {
         try {
           Files.write(file, input);
           try (var peers = new PeersFile(file)) {
-            assertThat(peers.before()).allMatch(line -> !line.isBlank());
+            assertThat(peers.delegate.formerMembers()).allMatch(line -> !line.isBlank());
           }
         } finally {
           Files.delete(file);

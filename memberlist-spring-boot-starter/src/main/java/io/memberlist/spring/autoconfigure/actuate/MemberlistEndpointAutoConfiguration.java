@@ -76,7 +76,7 @@ public final class MemberlistEndpointAutoConfiguration {
   /** The endpoint; a node that is not the starter's has one as well. */
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnAvailableEndpoint(MemberlistEndpoint.class)
-  @ConditionalOnBean(name = "memberlistJoinBoard")
+  @ConditionalOnBean(MemberlistAutoConfiguration.class)
   static class Exposed {
 
     /** Not lazy even if everything else is: it sees the first event of the node. */
@@ -111,7 +111,7 @@ public final class MemberlistEndpointAutoConfiguration {
                   publisher.stream().toList(),
                   coordinator.getIfUnique()),
           new ConfigReport(memberlist, properties, environment),
-          new NodeOperations(memberlist, seeds, lifecycle, shutdown, tags.getIfUnique()),
+          new NodeOperations(memberlist, seeds::forJoin, lifecycle, shutdown, tags.getIfUnique()),
           new KeyOperations(memberlist, ring -> keyringFile.ifAvailable(file -> file.update(ring))),
           events);
     }

@@ -49,7 +49,7 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 /** Auto-configuration for cluster-wide application events and cache eviction. */
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
 @ConditionalOnNotExcluded
-@ConditionalOnBean(name = "memberlistJoinBoard")
+@ConditionalOnBean(MemberlistAutoConfiguration.class)
 public final class MemberlistClusterEventsAutoConfiguration {
 
   static final String TYPES = "memberlistClusterEventTypes";

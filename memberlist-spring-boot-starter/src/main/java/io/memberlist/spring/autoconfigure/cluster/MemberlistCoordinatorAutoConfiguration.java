@@ -23,7 +23,7 @@ import org.springframework.core.env.Environment;
 
 /** Auto-configuration for choosing a coordinator among the instances of the application. */
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
-@ConditionalOnBean(name = "memberlistJoinBoard")
+@ConditionalOnBean(MemberlistAutoConfiguration.class)
 @ConditionalOnSingleCandidate(Memberlist.class)
 @EnableConfigurationProperties(MemberlistCoordinatorProperties.class)
 public final class MemberlistCoordinatorAutoConfiguration {

@@ -17,7 +17,7 @@ import org.springframework.context.annotation.Bean;
 /** Auto-configuration that binds the node's meters to every registry. */
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
 @ConditionalOnClass({MeterRegistry.class, MeterBinder.class})
-@ConditionalOnBean(value = Memberlist.class, name = "memberlistJoinBoard")
+@ConditionalOnBean({Memberlist.class, MemberlistAutoConfiguration.class})
 public final class MemberlistMetricsAutoConfiguration {
 
   @Bean

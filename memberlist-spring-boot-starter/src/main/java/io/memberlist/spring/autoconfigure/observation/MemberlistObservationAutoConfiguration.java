@@ -23,7 +23,7 @@ import org.springframework.util.function.SingletonSupplier;
     afterName =
         "org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration")
 @ConditionalOnClass(ObservationRegistry.class)
-@ConditionalOnBean(value = ObservationRegistry.class, name = "memberlistJoinBoard")
+@ConditionalOnBean({ObservationRegistry.class, MemberlistAutoConfiguration.class})
 public final class MemberlistObservationAutoConfiguration {
 
   MemberlistObservationAutoConfiguration() {}

@@ -1,9 +1,11 @@
-package io.memberlist.spring.autoconfigure;
+package io.memberlist.internal.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -42,6 +44,40 @@ class WholeFileTest {
 
     assertThat(file).hasContent("two");
     assertThat(Files.getPosixFilePermissions(file)).isEqualTo(rights);
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void anAclIsKeptSoTheOwningGroupGainsNoAccess() throws Exception {
+    var file = folder.resolve("keys");
+    WholeFile.write(file, "a longer text");
+    assumeTrue(
+        shell("setfacl -m u:12345:r keys && echo done").equals("done\n"),
+        "needs setfacl, and a file system with ACLs");
+    var inode = Files.getAttribute(file, "unix:ino");
+    var before = shell("getfacl keys");
+
+    WholeFile.write(file, "two");
+
+    assertThat(shell("getfacl keys")).isEqualTo(before).contains("user:12345:r--", "group::---");
+    assertThat(file).hasContent("two");
+    assertThat(Files.getAttribute(file, "unix:ino")).as("replaced atomically").isNotEqualTo(inode);
+  }
+
+  private String shell(String command) throws IOException {
+    var process = new ProcessBuilder("sh", "-c", command).directory(folder.toFile()).start();
+    return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+  }
+
+  @Test
+  void anInterruptedThreadCanWriteAndStaysInterrupted() throws IOException {
+    var file = folder.resolve("keys");
+    Thread.currentThread().interrupt();
+
+    WholeFile.write(file, "one");
+
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(file).hasContent("one");
   }
 
   @Test

@@ -1,0 +1,205 @@
+package io.memberlist.join;
+
+import io.memberlist.EventDelegate;
+import io.memberlist.JoinResult;
+import io.memberlist.Node;
+import io.memberlist.NodeState;
+import io.memberlist.SettingText;
+import io.memberlist.internal.file.WholeFile;
+import io.memberlist.internal.net.FormerMember;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stores the other members in a file, one {@code name/host:port} per line, so that a restarted node
+ * can find them without a seed. Set it as the node's event delegate, and join with {@link
+ * #withSeeds}.
+ *
+ * <p>Members that leave are removed at once, and failed members when their record is pruned.
+ * Changes are written within a second, and by {@link #close()}. A file that cannot be read or
+ * written causes a warning, never an exception. Thread-safe.
+ */
+public final class PeersFile implements EventDelegate, AutoCloseable {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.join");
+
+  private final Path file;
+  private final EventDelegate next;
+  private final Map<String, String> lines = new TreeMap<>();
+  private List<String> formerMembers;
+  private boolean dirty;
+  private boolean closed;
+
+  /** The local node is always the first to join. */
+  private @Nullable String localName;
+
+  private PeersFile(Path file, EventDelegate next) {
+    this.file = file.toAbsolutePath();
+    this.next = next;
+    formerMembers = read(file);
+  }
+
+  /** Reads the file, if it exists. Missing folders are created when it is first written. */
+  public static PeersFile open(Path file) {
+    return open(file, new EventDelegate() {});
+  }
+
+  /**
+   * Like {@link #open(Path)}, for an application that has an event delegate of its own.
+   *
+   * @param next receives every event after this instance
+   */
+  public static PeersFile open(Path file, EventDelegate next) {
+    return new PeersFile(file, next);
+  }
+
+  private static List<String> read(Path file) {
+    try {
+      var text = SettingText.decode(Files.readAllBytes(file));
+      return text.lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
+    } catch (NoSuchFileException e) {
+      return List.of();
+    } catch (IOException | RuntimeException e) {
+      log.warn("{} cannot be read: {}", file, e.toString());
+      return List.of();
+    }
+  }
+
+  /** Returns the members that were known before the node last started, as in the file. */
+  public synchronized List<String> formerMembers() {
+    return formerMembers;
+  }
+
+  /**
+   * Returns the given seeds followed by the former members, as the argument for a join. Each former
+   * member is marked, so that the node joins it only if it still answers to its name: its address
+   * may belong to another cluster by now. A line without a name counts as a seed.
+   */
+  public List<String> withSeeds(Collection<String> seeds) {
+    var all = new LinkedHashSet<>(seeds);
+    for (var member : formerMembers()) {
+      if (!all.contains(member)) {
+        all.add(FormerMember.mark(member));
+      }
+    }
+    return List.copyOf(all);
+  }
+
+  @Override
+  public void notifyJoin(Node node) {
+    detectStart(node);
+    put(node);
+    next.notifyJoin(node);
+  }
+
+  @Override
+  public void notifyUpdate(Node node) {
+    put(node);
+    next.notifyUpdate(node);
+  }
+
+  @Override
+  public void notifyLeave(Node node) {
+    if (node.state() == NodeState.LEFT) {
+      remove(node);
+    }
+    next.notifyLeave(node);
+  }
+
+  @Override
+  public void notifyReap(Node node) {
+    remove(node);
+    next.notifyReap(node);
+  }
+
+  @Override
+  public void notifySuspect(Node node, List<String> accusers) {
+    next.notifySuspect(node, accusers);
+  }
+
+  @Override
+  public void notifyRecover(Node node) {
+    next.notifyRecover(node);
+  }
+
+  @Override
+  public void notifyRejoin(JoinResult result) {
+    next.notifyRejoin(result);
+  }
+
+  @Override
+  public void notifyFailure(Throwable why) {
+    next.notifyFailure(why);
+  }
+
+  /** A node that restarts within one process looks for the members that it knew last. */
+  private synchronized void detectStart(Node joined) {
+    if (localName == null) {
+      localName = joined.name();
+    }
+    if (joined.name().equals(localName) && !lines.isEmpty()) {
+      formerMembers = List.copyOf(lines.values());
+    }
+  }
+
+  /** A name with a line break is left out, because its first part would be read as a seed. */
+  private synchronized void put(Node node) {
+    var line = node.name() + "/" + node.addressText();
+    if (!node.name().equals(localName)
+        && line.lines().count() == 1
+        && !line.equals(lines.put(node.name(), line))) {
+      scheduleWrite();
+    }
+  }
+
+  private synchronized void remove(Node node) {
+    if (lines.remove(node.name()) != null) {
+      scheduleWrite();
+    }
+  }
+
+  private void scheduleWrite() {
+    if (!dirty && !closed) {
+      dirty = true;
+      CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(this::write);
+    }
+  }
+
+  private synchronized void write() {
+    if (!dirty) {
+      return;
+    }
+    dirty = false;
+    try {
+      var folder = file.getParent();
+      if (folder != null && !Files.isDirectory(folder)) {
+        Files.createDirectories(folder);
+      }
+      WholeFile.write(file, String.join("\n", lines.values()) + "\n");
+    } catch (IOException e) {
+      log.warn(
+          "{} could not be written, so it still lists the previous members: {}",
+          file,
+          e.toString());
+    }
+  }
+
+  /** Writes any pending change. Later changes are not written. */
+  @Override
+  public synchronized void close() {
+    closed = true;
+    write();
+  }
+}
