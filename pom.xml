@@ -272,6 +272,8 @@
             <detectOfflineLinks>false</detectOfflineLinks>
             <failOnWarnings>true</failOnWarnings>
             <quiet>true</quiet>
+            <!-- the pages of uses would list the @Internal types, which the @hidden tag removes from all other pages -->
+            <use>false</use>
             <excludePackageNames>io.memberlist.internal.*:io.memberlist.spring.internal</excludePackageNames>
           </configuration>
         </plugin>

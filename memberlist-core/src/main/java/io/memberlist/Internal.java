@@ -9,10 +9,9 @@ import java.lang.annotation.Target;
 /**
  * Marks a type that is public only so that other packages of this library can reach it.
  *
- * <p>Such a type is not meant for applications. Its comment carries the {@code @hidden} tag, which
- * leaves it out of the Javadoc together with its nested types. Code that already uses it keeps
- * working within a major version, except in {@code memberlist-simulator}, which can change at any
- * time.
+ * <p>Such a type is not meant for applications. It and its nested types carry the {@code @hidden}
+ * tag, which leaves them out of the Javadoc. Code that already uses it keeps working within a major
+ * version, except in {@code memberlist-simulator}, which can change at any time.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
