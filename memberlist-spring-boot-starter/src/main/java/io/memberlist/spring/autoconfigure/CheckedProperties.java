@@ -4,11 +4,11 @@ import io.memberlist.ConfigException.Violation;
 import java.util.List;
 
 /**
- * Properties that can check themselves: beans of this type are checked together with all others
- * before the node is configured, so that a start fails with everything that is wrong.
+ * Properties that validate themselves. All beans of this type are checked before the node is
+ * configured, so that a failed start lists every violation.
  */
 public interface CheckedProperties {
 
-  /** What is wrong; fields are full names of properties. */
+  /** Returns the violations, whose fields are full property names. */
   List<Violation> violations();
 }

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 
 /**
- * Properties to configuration: preset first, then every property that is set. All that is wrong is
- * reported at once.
+ * Builds the node's configuration from the preset and the properties that override it. All
+ * violations are reported at once.
  */
 final class ConfigFactory {
 
@@ -36,23 +36,26 @@ final class ConfigFactory {
             : NodeNames.defaultName(properties.isStandalone() ? 0 : properties.getBindPort());
   }
 
-  /** As configured, else the default. */
+  /** Returns the configured node name, or else the default. */
   String name() {
     return name;
   }
 
-  /** Adds the keyring; what is wrong with a key is given back, for other problems come first. */
+  /**
+   * Adds the keyring. An invalid key is returned, not thrown, because other violations are reported
+   * first.
+   */
   @Nullable InvalidMemberlistKeyException addKeys(Config.Builder builder, @Nullable Keyring bean) {
     try {
       var ring = KeyProperties.of(details, properties, environment).keyring(bean);
-      builder.keyring(ring != null ? ring : Keyring.empty()); // empty: keys can be added later
+      builder.keyring(ring != null ? ring : Keyring.empty()); // keys can be added later
       return null;
     } catch (InvalidMemberlistKeyException e) {
       return e;
     }
   }
 
-  /** A builder with everything that properties can express, except keys. */
+  /** Returns a builder with all properties applied, except the keys. */
   Config.Builder builder() {
     var builder = properties.getPreset().builder();
     for (var setting : Config.settings()) {
@@ -75,9 +78,10 @@ final class ConfigFactory {
   }
 
   /**
-   * Builds it; own checks, those of the core and of other properties come in one exception.
+   * Builds the configuration, or throws one exception with the violations that the core, the
+   * starter and other properties have found.
    *
-   * @param others what is wrong with other properties
+   * @param others the violations of other properties beans
    */
   Config build(Config.Builder builder, List<Violation> others) {
     var violations = new LinkedHashMap<String, Violation>();
@@ -89,7 +93,7 @@ final class ConfigFactory {
           .map(PropertyNames::toPropertyViolation)
           .forEach(violation -> violations.put(violation.field(), violation));
     }
-    // the starter's own answer, where both have one
+    // The starter's violation replaces the core's for the same property.
     PropertyChecks.check(properties, config)
         .forEach(violation -> violations.put(violation.field(), violation));
     if (details instanceof PropertiesMemberlistConnectionDetails && !properties.isStandalone()) {

@@ -96,12 +96,11 @@ public final class EventQueue {
     pending.add(Optional.empty());
   }
 
-  /** Waits for the next event; empty to end. */
+  /** Waits for the next event. An empty result ends delivery. */
   Optional<PendingEvent> take() throws InterruptedException {
     return pending.take();
   }
 
-  /** Number of events waiting. */
   int size() {
     return pending.size();
   }

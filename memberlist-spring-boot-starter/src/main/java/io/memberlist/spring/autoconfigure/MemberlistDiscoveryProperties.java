@@ -9,7 +9,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 @ConfigurationProperties("memberlist.discovery")
 public class MemberlistDiscoveryProperties implements CheckedProperties {
 
-  /** When suspects are found. */
+  /** When discovery returns suspected members. */
   public enum Suspects {
     /** Only if no other instance is alive. */
     FALLBACK,

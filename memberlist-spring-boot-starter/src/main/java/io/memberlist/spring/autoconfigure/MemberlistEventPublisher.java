@@ -51,7 +51,7 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
   private final ApplicationEventPublisher publisher;
   private final EventQueue queue;
 
-  /** What was last published of each node, as long as the node is on record. */
+  /** The last published state of each node, kept until the node is reaped. */
   private final Map<String, Published> lastPublished = new ConcurrentHashMap<>();
 
   private final AtomicLong messageSequence = new AtomicLong();
@@ -157,7 +157,7 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
     return describeListener(thrown.getStackTrace());
   }
 
-  /** Spring does not say which listener it has called, but the stack does. */
+  /** Finds the listener in a stack trace, because Spring does not report which one it called. */
   private static String describeListener(StackTraceElement... stack) {
     return Arrays.stream(stack)
         .takeWhile(frame -> !frame.getClassName().endsWith("EventMulticaster"))
@@ -249,7 +249,6 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
     return Phases.EVENTS;
   }
 
-  /** The thread that publishes. */
   private final class DeliveryThread extends Thread {
     private final Memberlist source;
     private volatile boolean abandoned;
@@ -261,7 +260,7 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
       setDaemon(true);
     }
 
-    /** Whatever happens to one event, the next one is delivered. */
+    /** Continues with the next event whatever a listener throws. */
     @Override
     public void run() {
       while (!abandoned) {

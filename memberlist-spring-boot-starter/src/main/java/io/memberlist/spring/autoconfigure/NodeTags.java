@@ -96,7 +96,7 @@ public final class NodeTags {
     callbacks.add(preparation);
   }
 
-  /** Lets everybody set the tags of the starter as they are now. */
+  /** Runs the callbacks that bring the starter's tags up to date. */
   void refresh() {
     callbacks.forEach(Runnable::run);
   }
@@ -136,7 +136,7 @@ public final class NodeTags {
         .collect(Collectors.joining(", "));
   }
 
-  /** What a tag adds to the metadata: both texts with their lengths. */
+  /** Returns the bytes that a tag adds to the metadata, including the length prefixes. */
   private static int size(Map.Entry<String, String> tag) {
     return Tags.encode(Map.of(tag.getKey(), tag.getValue())).length - MAP_HEADER_BYTES;
   }

@@ -10,7 +10,7 @@ import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.core.type.ClassMetadata;
 
-/** Asks what an application has excluded from its auto-configurations. */
+/** Implements {@link ConditionalOnNotExcluded}. */
 final class OnNotExcludedCondition extends SpringBootCondition {
 
   @Override

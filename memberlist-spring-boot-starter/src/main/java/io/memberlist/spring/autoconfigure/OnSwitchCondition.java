@@ -11,7 +11,7 @@ import org.springframework.core.convert.ConversionException;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
-/** The condition of {@link ConditionalOnSwitch}. */
+/** Implements {@link ConditionalOnSwitch}. */
 final class OnSwitchCondition extends SpringBootCondition {
 
   @Override
@@ -29,9 +29,9 @@ final class OnSwitchCondition extends SpringBootCondition {
   }
 
   /**
-   * Whether a property is on.
+   * Returns whether a boolean property is true.
    *
-   * @throws InvalidMemberlistPropertyException if it is neither on nor off
+   * @throws InvalidMemberlistPropertyException if the value is not a boolean
    */
   static boolean isOn(Environment environment, String name, boolean byDefault) {
     try {

@@ -8,7 +8,9 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.boot.origin.Origin;
 import org.springframework.core.env.Environment;
 
-/** Where properties were set, such as {@code class path resource [application.yml] - 4:18}. */
+/**
+ * Finds where properties were set, such as {@code class path resource [application.yml] - 4:18}.
+ */
 final class PropertyOrigins {
 
   private final Environment environment;
@@ -17,14 +19,17 @@ final class PropertyOrigins {
     this.environment = environment;
   }
 
-  /** The origin of a property; of a list that of its first entry, of an entry that of its list. */
+  /**
+   * Returns the origin of a property. A list falls back to its first entry, and an entry to its
+   * list.
+   */
   Optional<Origin> of(String property) {
     return find(property)
         .or(() -> find(property + "[0]"))
         .or(() -> find(property.replaceAll("\\[\\d+]$", "")));
   }
 
-  /** A line of its own for each of the properties that is set; empty if none is. */
+  /** Returns one line for each of the properties that is set. */
   String lines(String... properties) {
     return Arrays.stream(properties)
         .flatMap(

@@ -48,7 +48,7 @@ public final class Heartbeats implements ApplicationListener<MemberlistEvent>, A
     this.publisher = publisher;
     var threads = new CustomizableThreadFactory("memberlist-" + node + "-heartbeat-");
     threads.setDaemon(true);
-    // what is scheduled after the end is dropped
+    // The policy drops a check that is scheduled after close().
     this.timer = new ScheduledThreadPoolExecutor(1, threads, new DiscardPolicy());
   }
 

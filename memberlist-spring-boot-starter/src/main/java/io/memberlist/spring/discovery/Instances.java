@@ -110,19 +110,19 @@ public final class Instances {
 
   private record Entry(int position, @Nullable MemberlistServiceInstance instance) {}
 
-  /** An equal node with the round-trip time of the latest lookup. */
+  /** Returns an equal node with the round-trip time of the latest lookup. */
   private Node withLatestRtt(Node node) {
     var last = index;
     var entry = last.byNode.get(node);
     return entry == null ? node : last.members.get(entry.position);
   }
 
-  /** The same object until a lookup finds any change, even of a round-trip time. */
+  /** Returns an object whose identity changes with any change, even of a round-trip time. */
   Object rttToken() {
     return index;
   }
 
-  /** Whether the node takes part in a cluster at all. */
+  /** Returns whether the node has been started. */
   public boolean available() {
     return memberlist.status() != Memberlist.Status.STOPPED;
   }

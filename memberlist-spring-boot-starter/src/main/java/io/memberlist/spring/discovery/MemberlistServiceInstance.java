@@ -15,7 +15,7 @@ public final class MemberlistServiceInstance implements ServiceInstance {
 
   private static final int MAX_PORT = 65_535;
 
-  /** What Spring Boot Admin reads, by tag. */
+  /** Maps tags to the metadata names that Spring Boot Admin reads. */
   private static final Map<String, String> MANAGEMENT_METADATA =
       Map.of(
           ServiceTags.MANAGEMENT_PORT, "management.port",
@@ -40,9 +40,7 @@ public final class MemberlistServiceInstance implements ServiceInstance {
     this.metadata = metadata;
   }
 
-  /**
-   * The instance that these tags describe, at the node's address; empty if they offer no service.
-   */
+  /** Returns the instance that the tags describe, or empty if they describe no service. */
   static Optional<MemberlistServiceInstance> of(Node node, Map<String, String> tags) {
     var serviceId = tags.getOrDefault(ServiceTags.APP, "");
     var port = tags.get(ServiceTags.PORT);
@@ -61,11 +59,11 @@ public final class MemberlistServiceInstance implements ServiceInstance {
           new MemberlistServiceInstance(
               node, UnaryOperator.identity(), serviceId, uri, metadata(tags)));
     } catch (NumberFormatException | URISyntaxException e) {
-      return Optional.empty(); // whoever announced this cannot be called
+      return Optional.empty(); // a member with a malformed host or port cannot be called
     }
   }
 
-  /** The same instance with a source of newer round-trip times. */
+  /** Returns a copy that takes current round-trip times from the given source. */
   MemberlistServiceInstance withRttSource(UnaryOperator<Node> source) {
     return new MemberlistServiceInstance(node, source, serviceId, uri, metadata);
   }

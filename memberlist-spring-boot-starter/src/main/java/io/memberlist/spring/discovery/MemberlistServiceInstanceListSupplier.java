@@ -80,14 +80,14 @@ public final class MemberlistServiceInstanceListSupplier implements ServiceInsta
       @Nullable Object rttToken,
       List<ServiceInstance> preferred) {}
 
-  /** What others keep in a cache may be a member that has left since. */
+  /** Removes members from the fallback's result, because its cache may hold one that has left. */
   private static List<ServiceInstance> withoutMembers(List<ServiceInstance> found) {
     return found.stream()
         .filter(instance -> !(instance instanceof MemberlistServiceInstance))
         .toList();
   }
 
-  /** Those in a zone, or all if there are none. */
+  /** Returns the instances in the zone, or all if it has none. */
   static List<MemberlistServiceInstance> inZone(List<MemberlistServiceInstance> all, String zone) {
     var near =
         all.stream()
@@ -97,9 +97,9 @@ public final class MemberlistServiceInstanceListSupplier implements ServiceInsta
   }
 
   /**
-   * Those that are about as near as the nearest one, by the round-trip times of probes. Differences
-   * below a millisecond do not count, so that one network shares the load. All of them as long as
-   * nothing was measured; those that were not measured are left out.
+   * Returns the instances whose round-trip time is at most twice the shortest. Times below a
+   * millisecond count as equal, so that the instances in one network share the load. Unmeasured
+   * instances are omitted, unless none has been measured.
    */
   static List<MemberlistServiceInstance> nearest(
       List<MemberlistServiceInstance> all, String local) {

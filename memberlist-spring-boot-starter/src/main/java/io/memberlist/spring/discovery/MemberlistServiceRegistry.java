@@ -36,12 +36,12 @@ public final class MemberlistServiceRegistry implements ServiceRegistry<Memberli
 
   @Override
   public void deregister(@Nullable MemberlistRegistration registration) {
-    // leaving the cluster does it
+    // the node deregisters by leaving the cluster
   }
 
   @Override
   public void close() {
-    // nothing is open
+    // there is nothing to release
   }
 
   /**

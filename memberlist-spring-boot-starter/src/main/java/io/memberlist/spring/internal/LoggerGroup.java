@@ -12,9 +12,9 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
 /**
- * The logger group {@code memberlist}: {@code logging.level.memberlist} sets all of them, and so
- * does the actuator. As a property only if its level is one: to bind a group takes some
- * milliseconds of a start.
+ * Defines the logger group {@code memberlist} for {@code logging.level.memberlist} and the
+ * actuator. The group is added as a property only if its level is configured, because binding it
+ * delays startup by a few milliseconds.
  */
 final class LoggerGroup
     implements EnvironmentPostProcessor, ApplicationListener<ApplicationPreparedEvent> {

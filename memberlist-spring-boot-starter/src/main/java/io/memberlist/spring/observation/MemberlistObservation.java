@@ -44,7 +44,7 @@ public enum MemberlistObservation implements ObservationDocumentation {
     return highCardinality.clone();
   }
 
-  /** The key values that all of them have. */
+  /** Returns the outcome, which every observation has. */
   static KeyValues outcome(Observation.Context context) {
     return KeyValues.of(
         LowCardinality.OUTCOME.withValue(context.getError() == null ? "success" : "failure"));

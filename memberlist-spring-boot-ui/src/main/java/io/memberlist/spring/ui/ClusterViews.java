@@ -6,25 +6,25 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whose views of the cluster the page can show. An application has one node and one view; a process
- * with several nodes may replace the bean and show all of them.
+ * Supplies the nodes whose views of the cluster the page can show. By default that is the
+ * application's node. A process with several nodes can replace the bean to show all of them.
  */
 public interface ClusterViews {
 
   /**
    * One node of this process.
    *
-   * @param name of the node
+   * @param name the name of the node
    * @param memberlist the node
-   * @param observing false while it was killed or stands still and knows nothing
+   * @param observing false while the node is killed or frozen
    */
   record View(String name, Memberlist memberlist, boolean observing) {}
 
-  /** The views, the own node's first; never empty. */
+  /** Returns the views, the local node's first; never empty. */
   List<View> views();
 
   /**
-   * Whether more than the own node's view is known. Only then can the page show as a fact what the
+   * Returns whether the views of all members are available. Only then can the page show what the
    * whole cluster knows.
    */
   default boolean all() {
@@ -32,20 +32,20 @@ public interface ClusterViews {
   }
 
   /**
-   * What only all views together can know, by name of the field in the page's state: texts,
-   * numbers, flags, and lists and maps of them. Asked several times a second while somebody
-   * watches, also by several threads.
+   * Returns further fields of the page's state that are derived from all views. Values are strings,
+   * numbers, booleans, or lists and maps of them. Called several times a second while a page is
+   * open, possibly concurrently.
    */
   default Map<String, Object> shared() {
     return Map.of();
   }
 
-  /** Path of the controls, relative to the context path; null if there are none. */
+  /** Returns the path of the controls, relative to the context path, or null if there are none. */
   default @Nullable String controls() {
     return null;
   }
 
-  /** Groups that cannot reach each other at the moment; empty if the network is whole. */
+  /** Returns the groups of a current partition, or an empty list if there is none. */
   default List<List<String>> cut() {
     return List.of();
   }

@@ -2,12 +2,16 @@ package io.memberlist.spring.ui;
 
 import org.jspecify.annotations.Nullable;
 
-/** Ids of events: {@code <instance>-<seq>}, where the instance is random for each hub. */
+/**
+ * Parses event ids of the form {@code <instance>-<seq>}, where the instance is random for each hub.
+ */
 final class EventId {
 
   private EventId() {}
 
-  /** The number behind which to go on; -1 if the id is unreadable or of another hub. */
+  /**
+   * Returns the sequence number to resume after, or -1 if the id is malformed or from another hub.
+   */
   static long after(@Nullable String id, String instance) {
     if (id == null || !id.startsWith(instance + "-")) {
       return -1;

@@ -3,8 +3,8 @@ package io.memberlist.spring.ui;
 import io.memberlist.Config;
 
 /**
- * How long a change should take to reach everybody: the mean that was simulated for that many
- * members (experiment E2), scaled to other gossip settings.
+ * Estimates how long a change takes to reach all members. It scales the mean from simulations of
+ * each cluster size to the configured gossip settings.
  */
 final class ExpectedSpread {
 
@@ -16,7 +16,7 @@ final class ExpectedSpread {
 
   private ExpectedSpread() {}
 
-  /** Milliseconds, rounded up to a tenth of a second; 0 if nothing is gossiped. */
+  /** Returns the estimate rounded up to a tenth of a second, or 0 if gossip is disabled. */
   static long millis(Config config, int members) {
     int row = 0;
     while (row < MEMBERS.length - 1 && MEMBERS[row] < members) {

@@ -5,7 +5,7 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Counts who comes and goes: a member that is suspected again and again, and always answers. */
+/** Finds members that are suspected repeatedly. */
 final class FlappingDetector {
 
   private static final long MINUTE_MILLIS = 60_000;
@@ -23,7 +23,7 @@ final class FlappingDetector {
     }
   }
 
-  /** Suspicions of the last minute by member, where there were several. */
+  /** Returns the number of suspicions in the last minute for each flapping member. */
   Map<String, Object> counts(long now) {
     while (!recent.isEmpty() && now - recent.getFirst().at > MINUTE_MILLIS) {
       recent.removeFirst();

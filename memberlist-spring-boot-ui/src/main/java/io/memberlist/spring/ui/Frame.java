@@ -4,15 +4,15 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One event of the stream, serialised once for all clients.
+ * One server-sent event, serialized once for all clients.
  *
- * @param id {@code instance-seq}; null for what is never resumed
- * @param event its name
+ * @param id {@code instance-seq}, or null for an event that is not replayed after a reconnect
+ * @param event the name of the event
  * @param data JSON on one line
  */
 public record Frame(@Nullable String id, String event, String data) {
 
-  /** Length in UTF-8, for the bounds of queues. */
+  /** Returns the size in UTF-8, by which queues are bounded. */
   int bytes() {
     return data.getBytes(StandardCharsets.UTF_8).length;
   }

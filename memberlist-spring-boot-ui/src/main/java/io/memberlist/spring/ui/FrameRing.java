@@ -6,7 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/** The last events that have an id, so that a client can go on where it was cut off. */
+/** Keeps the most recent frames that have an id, so that a client can resume after reconnecting. */
 final class FrameRing {
 
   private static final int MAX_EVENTS = 256;
@@ -27,9 +27,9 @@ final class FrameRing {
   }
 
   /**
-   * What a client of {@code view} that has seen {@code seq} missed; empty if that is too long ago.
+   * Returns the view's frames after {@code seq}, or empty if some have been evicted.
    *
-   * @param current the newest number given out
+   * @param current the latest sequence number
    */
   Optional<List<Frame>> since(long seq, long current, String view) {
     if (seq > current

@@ -7,22 +7,22 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happened to one member, or to several at the same time: its steps in their order. An
- * incident is open while somebody in it is suspected or missing.
+ * The steps of a failure or leave of one member, or of several at the same time. An incident is
+ * open while any of its members is suspected or missing.
  */
 final class Incident {
 
   private static final int MAX_STEPS = 40;
 
-  /** Of an incident with too many steps these stay: they tell how it began. */
+  /** These first steps survive trimming, because they show how the incident began. */
   private static final int PINNED_STEPS = 8;
 
-  /** With more members than these, equal steps of several members are one. */
+  /** Above this many members, equal steps of different members are merged. */
   private static final int MAX_SEPARATE_MEMBERS = 3;
 
   private static final long MERGE_WINDOW_MILLIS = 30_000;
 
-  /** How it stands with a member. */
+  /** The status of a member within an incident. */
   enum Status {
     SUSPECT,
     MISSING,
@@ -31,7 +31,7 @@ final class Incident {
     DISMISSED
   }
 
-  /** One step; {@code also} are further members to whom the same happened. */
+  /** One step. {@code also} lists the further members that were merged into it. */
   private static final class Step {
     private final long at;
     private final String kind;
@@ -66,7 +66,7 @@ final class Incident {
     this.id = id;
   }
 
-  /** How it stands with that member; null if nothing was ever wrong with it here. */
+  /** Returns the member's status, or null if it has none in this incident. */
   @Nullable Status status(String node) {
     return members.get(node);
   }
@@ -79,7 +79,7 @@ final class Incident {
     return lastStepAt.containsKey(node);
   }
 
-  /** Whether that member is suspected or missing. */
+  /** Returns whether the member is suspected or missing. */
   boolean isOpenFor(String node) {
     var status = members.get(node);
     return status == Status.SUSPECT || status == Status.MISSING;
@@ -89,7 +89,7 @@ final class Incident {
     return members.keySet().stream().anyMatch(this::isOpenFor);
   }
 
-  /** Whether it began with a command for the network. */
+  /** Returns whether the incident began with a command such as a partition in the demo. */
   boolean causedByNetworkCommand() {
     return steps.get(0).kind.equals("control") && steps.get(0).node == null;
   }
@@ -98,12 +98,12 @@ final class Incident {
     return members.keySet().stream().filter(name -> members.get(name) == Status.MISSING).toList();
   }
 
-  /** When something happened to that member last; 0 if nothing did. */
+  /** Returns the time of the member's latest step, or 0 if it has none. */
   long lastStepTime(String node) {
     return lastStepAt.getOrDefault(node, 0L);
   }
 
-  /** When a member was suspected or declared failed last; 0 if none was. */
+  /** Returns the time of the latest suspicion or failure, or 0 if there was none. */
   long lastFailureTime() {
     return steps.stream()
         .filter(step -> step.kind.equals("suspected") || step.kind.equals("failed"))
@@ -116,7 +116,7 @@ final class Incident {
     return steps.stream().anyMatch(step -> step.kind.equals(kind) && node.equals(step.node));
   }
 
-  /** Adds a step at its time, which may be earlier than that of others. */
+  /** Inserts a step in order of time. */
   void step(long at, String kind, @Nullable String node, Map<String, ?> details) {
     if (node != null) {
       lastStepAt.merge(node, at, Math::max);
@@ -136,7 +136,10 @@ final class Incident {
     }
   }
 
-  /** Of many members only what happens to them is told, not why, and equal steps are one. */
+  /**
+   * Returns true if the step needs no entry of its own, because it was merged into an equal one or
+   * is a detail that large incidents omit.
+   */
   private boolean mergeOrSkip(long at, String kind, String node) {
     switch (kind) {
       case "suspected", "failed", "returned", "refuted", "left", "everybody-knows" -> {
@@ -163,7 +166,7 @@ final class Incident {
     }
   }
 
-  /** Adds something to the last step of that kind about that member. */
+  /** Adds a detail to the member's latest step of the given kind. */
   boolean amend(String kind, String node, String name, Object value) {
     for (int i = steps.size() - 1; i >= 0; i--) {
       var step = steps.get(i);

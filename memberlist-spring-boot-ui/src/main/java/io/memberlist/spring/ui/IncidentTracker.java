@@ -14,8 +14,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last incidents, newest first. What happens to a member belongs to the incident it is in; what
- * happens to others at the same time belongs there, too, so that a partition is one incident.
+ * Groups membership events into incidents and keeps the most recent ones. Members that fail at
+ * about the same time share an incident, so that a partition appears as one.
  */
 final class IncidentTracker {
 
@@ -23,17 +23,17 @@ final class IncidentTracker {
   private static final int MAX_PENDING_PROBES = 64;
   private static final long PROBE_EXPIRY_MILLIS = 10_000;
 
-  /** Trouble of another member within this time has the same cause, as far as one can tell. */
+  /** Failures of different members within this time are assumed to have the same cause. */
   private static final long SAME_CAUSE_MILLIS = 10_000;
 
-  /** A member that is in trouble again within this time comes and goes. */
+  /** A member that fails again within this time continues its previous incident. */
   private static final long RECURRENCE_MILLIS = 60_000;
 
-  /** A command for the network is the cause of what begins within this time. */
+  /** A network command is assumed to have caused an incident that begins within this time. */
   private static final long COMMAND_MILLIS = 30_000;
 
   /**
-   * A probe nobody answered, which may become a suspicion.
+   * An unanswered probe, which may become a suspicion.
    *
    * @param end epoch milliseconds
    */
@@ -91,13 +91,13 @@ final class IncidentTracker {
     }
   }
 
-  /** Somebody did something to that member. */
+  /** Records a command that concerns one member. */
   void control(String node, String text, long now) {
     var incident = find(node, now);
     step(incident == null ? begin() : incident, now, "control", node, Map.of("text", text));
   }
 
-  /** Somebody did something to the network: the cause of what begins now, or the end of it. */
+  /** Records a network command, as a step of the open incident or as the cause of the next one. */
   void network(String text, long now) {
     var last = incidents.peekFirst();
     if (last != null && last.open() && last.causedByNetworkCommand()) {
@@ -107,7 +107,9 @@ final class IncidentTracker {
     }
   }
 
-  /** The first steps of an incident that has begun, or of one that may. */
+  /**
+   * Adds an unanswered probe to the target's incident, or keeps it until a suspicion begins one.
+   */
   void unanswered(String by, ProbeTrace trace, long end) {
     var probe = new UnansweredProbe(by, trace, end);
     var incident = findOpen(trace.target());
@@ -137,7 +139,7 @@ final class IncidentTracker {
         details("via", trace.helpers(), "tcp", trace.stream(), "nacks", trace.nacks()));
   }
 
-  /** Adds something to the last suspicion of that member. */
+  /** Adds a detail to the member's latest suspicion. */
   void amend(String node, String name, Object value) {
     var incident = findOpen(node);
     if (incident != null && incident.amend("suspected", node, name, value)) {
@@ -161,7 +163,7 @@ final class IncidentTracker {
     }
   }
 
-  /** These are missing still; who is not, and has not come back, is missed no longer. */
+  /** Dismisses the failed members that are no longer among the given missing ones. */
   void missing(Set<String> names, long now) {
     for (var incident : incidents) {
       for (var name : incident.missing()) {
@@ -177,7 +179,7 @@ final class IncidentTracker {
     return incidents.stream().filter(incident -> incident.isOpenFor(node)).findFirst().orElse(null);
   }
 
-  /** The incident that the member is in, or was in a moment ago. */
+  /** Returns the member's open or recent incident, or null if there is none. */
   private @Nullable Incident find(String node, long now) {
     for (var incident : incidents) {
       if (incident.isOpenFor(node)
@@ -188,7 +190,7 @@ final class IncidentTracker {
     return null;
   }
 
-  /** The incident for a member that is suspected or has failed. */
+  /** Returns the incident to which a suspicion or failure belongs, beginning one if necessary. */
   private Incident findOrBegin(String node, long now) {
     var known = find(node, now);
     if (known != null) {
@@ -246,7 +248,7 @@ final class IncidentTracker {
     return json;
   }
 
-  /** Newest first. */
+  /** Returns all incidents as JSON, newest first. */
   List<String> all() {
     return new ArrayList<>(incidents).stream().map(Incident::json).toList();
   }

@@ -2,7 +2,7 @@ package io.memberlist.spring.ui;
 
 import io.memberlist.JoinProgress;
 
-/** How joining goes, for the page. */
+/** Writes the join status as JSON. */
 final class JoinJson {
 
   private JoinJson() {}

@@ -75,7 +75,7 @@ final class JsonWriter {
     return this;
   }
 
-  /** At most two decimals. */
+  /** Writes a number with two decimals. */
   JsonWriter value(double number) {
     comma();
     long hundredths = Math.round(Math.abs(number) * 100);
@@ -84,7 +84,7 @@ final class JsonWriter {
     return this;
   }
 
-  /** A text, number or flag, or a list or map of such. */
+  /** Writes a string, number or boolean, or a collection or map of them. */
   JsonWriter any(Object value) {
     if (value instanceof Map<?, ?> map) {
       object();
@@ -104,7 +104,7 @@ final class JsonWriter {
         : value(String.valueOf(value));
   }
 
-  /** JSON that is already written. */
+  /** Appends a value that is already JSON. */
   JsonWriter raw(String json) {
     comma();
     out.append(json);

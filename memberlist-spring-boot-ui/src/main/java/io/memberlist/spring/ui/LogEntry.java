@@ -5,14 +5,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entry of the time line.
+ * An entry of the timeline.
  *
- * @param number grows by one per view
+ * @param number the sequence number within the view
  * @param at epoch milliseconds
  * @param kind {@code joined}, {@code failed} and so on
- * @param node whom it is about; null if about nobody
- * @param by who says so
- * @param text in addition, for people
+ * @param node the member concerned, or null
+ * @param by the accusers of a suspected member
+ * @param text an optional description for the reader
  */
 record LogEntry(
     long number,
@@ -24,7 +24,7 @@ record LogEntry(
 
   private static final int MIN_MERGED_RUN = 4;
 
-  /** A JSON array in which runs of equal kinds are one entry. */
+  /** Returns a JSON array in which long runs of the same kind are merged into one entry. */
   static String json(List<LogEntry> entries, String view) {
     var json = new JsonWriter().array();
     for (var run : runs(entries)) {

@@ -6,18 +6,18 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * The last messages seen, overwriting. Written by threads of the library without waiting, read by
- * the hub's thread.
+ * A ring buffer of observed messages. The nodes' threads write without blocking and overwrite the
+ * oldest entry; the hub's thread reads.
  */
 final class MessageBuffer {
 
   private static final int SLOTS = 1024;
 
   /**
-   * What was taken.
+   * The messages since the last drain.
    *
-   * @param kept messages that were not overwritten
-   * @param lost how many were
+   * @param kept the messages that were not overwritten
+   * @param lost the number that were
    */
   record Drained(List<ObservedMessage> kept, long lost) {}
 
@@ -29,7 +29,7 @@ final class MessageBuffer {
     slots.set((int) (written.getAndIncrement() % SLOTS), message);
   }
 
-  /** What came since the last call; one that is being written at this moment may be left out. */
+  /** Removes the messages since the last call. One that is being written may be missed. */
   Drained drain() {
     long end = written.get();
     long begin = Math.max(read, end - SLOTS);

@@ -9,7 +9,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/** Messages per second by kind, from the counters every node has; only while somebody watches. */
+/** Samples a node's counters for the messages per second of each kind, while a page is open. */
 final class MessageRates {
 
   private static final int MAX_SAMPLES = 120;
@@ -18,7 +18,7 @@ final class MessageRates {
           .filter(metric -> metric.name().startsWith("PACKETS_DROPPED"))
           .toList();
 
-  /** One second. */
+  /** The counts of one second, or the running totals. */
   private record Sample(
       long at, long ping, long gossip, long sync, long user, long bytes, long dropped) {}
 
@@ -43,7 +43,7 @@ final class MessageRates {
         DROPPED.stream().mapToLong(get).sum());
   }
 
-  /** Takes the next sample; data of a {@code rates} event. */
+  /** Takes a sample and returns the data of a {@code rates} event. */
   String sample(long now) {
     var current = totals(now);
     var sample =
@@ -90,7 +90,7 @@ final class MessageRates {
     }
   }
 
-  /** What charts begin with. */
+  /** Returns the recent samples as JSON, to initialize the charts. */
   String series() {
     var json = new JsonWriter().object();
     if (!samples.isEmpty()) {

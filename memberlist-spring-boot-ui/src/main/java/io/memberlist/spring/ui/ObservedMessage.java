@@ -4,15 +4,15 @@ import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message that was seen. An end without a name is the one at {@code address}.
+ * A message that a node sent or received. A null sender or receiver is the peer at {@code address}.
  *
- * @param nanos when the picture shows it, of the process's monotonic clock
- * @param kind {@code p} for a ping and its ack, {@code i} for one through another member, {@code g}
- *     for gossip, {@code s} for a state exchange, {@code u} for a message of the application
- * @param from name of the sender
- * @param to name of the receiver
- * @param inbound whether the receiver saw it, not the sender
- * @param arrived false if it, or its answer, was lost
+ * @param nanos the {@link System#nanoTime()} at which the page draws it
+ * @param kind {@code p} for a ping and its ack, {@code i} for an indirect ping, {@code g} for
+ *     gossip, {@code s} for a push/pull, {@code u} for a user message
+ * @param from the name of the sender
+ * @param to the name of the receiver
+ * @param inbound whether the receiver observed it, rather than the sender
+ * @param arrived false if the message or its answer was lost
  */
 record ObservedMessage(
     long nanos,
@@ -29,7 +29,7 @@ record ObservedMessage(
   static final char EXCHANGE = 's';
   static final char USER = 'u';
 
-  /** Whether it is shown before others if there are too many. */
+  /** Returns whether sampling prefers this message to others. */
   boolean hasPriority() {
     return !arrived || kind == INDIRECT;
   }

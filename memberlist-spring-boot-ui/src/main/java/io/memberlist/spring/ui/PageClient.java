@@ -9,8 +9,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One open page: a bounded queue, and a task that writes while there is something to write.
- * Thread-safe.
+ * The connection to one open page. Frames wait in a bounded queue, and a writer task runs while it
+ * is not empty. Thread-safe.
  */
 final class PageClient {
 
@@ -43,9 +43,9 @@ final class PageClient {
   private @Nullable Thread writer;
 
   /**
-   * A page that has been sent nothing.
+   * Creates a client with an empty queue.
    *
-   * @param traffic whether it wants to see single messages
+   * @param traffic whether the page shows individual messages
    */
   PageClient(String view, boolean traffic, PageSink sink, Executor writers, long now) {
     this.view = view;
@@ -61,7 +61,9 @@ final class PageClient {
     return view;
   }
 
-  /** Sends what a stream begins with, however much that is: without it the rest is of no use. */
+  /**
+   * Sends the first frames regardless of their size, because later ones are useless without them.
+   */
   synchronized void sendInitial(List<Frame> frames, long now) {
     if (!closed && !closing) {
       initialFrames.addAll(frames);
@@ -69,7 +71,7 @@ final class PageClient {
     }
   }
 
-  /** Queues an event; a full queue is dropped, and the client wants a whole state. */
+  /** Queues a frame. If the queue is full, it is dropped and the client later gets a full state. */
   synchronized void offer(Frame frame, long now) {
     if (closed || closing || behindSince != NOT_BEHIND) {
       return;
@@ -89,7 +91,7 @@ final class PageClient {
     return traffic;
   }
 
-  /** Whether all it was sent is written. */
+  /** Returns whether the client is open and everything has been written. */
   synchronized boolean idle() {
     return !closed && !closing && !writing && initialFrames.isEmpty() && queue.isEmpty();
   }
@@ -116,7 +118,10 @@ final class PageClient {
     }
   }
 
-  /** Whether a whole state is wanted now: the client was behind and has written what it had. */
+  /**
+   * Returns true once after the client has fallen behind and drained its queue. It then needs a
+   * full state.
+   */
   synchronized boolean caughtUp() {
     if (behindSince != NOT_BEHIND && !writing) {
       behindSince = NOT_BEHIND;
@@ -126,8 +131,8 @@ final class PageClient {
   }
 
   /**
-   * Whether the client has been behind, or a single write has taken, for too long. To be asked all
-   * the time: progress is what has changed since the last question.
+   * Returns whether the client has been behind, or stuck in one write, for too long. It must be
+   * called on every tick, because progress is measured between calls.
    */
   synchronized boolean tooSlow(long now) {
     if (!writing || framesWritten != framesAtLastCheck) {
@@ -139,8 +144,8 @@ final class PageClient {
   }
 
   /**
-   * Gives up a client that is too slow: the next thing it reads is a goodbye. One that has been
-   * told so and does not read that either is cut off.
+   * Replaces the queue of a slow client with a final {@code bye}. The second call aborts the
+   * connection.
    */
   void disconnectSlow(long now) {
     synchronized (this) {
@@ -157,17 +162,17 @@ final class PageClient {
     abort();
   }
 
-  /** Whether it is open for so long that the browser had better open another one. */
+  /** Returns whether the stream has reached its maximum age. */
   boolean expired(long now) {
     return now - openedAt >= MAX_AGE_MILLIS;
   }
 
-  /** Closes after what is queued; the browser comes back by itself. */
+  /** Closes the stream after the queued frames. The browser then reconnects. */
   void renew(long now) {
     closeAfter(HEARTBEAT, now);
   }
 
-  /** Says goodbye after what is queued, then closes. */
+  /** Queues a last frame, after which the stream is closed. */
   synchronized void closeAfter(Frame lastFrame, long now) {
     if (!closed && !closing) {
       add(lastFrame, now);
@@ -176,9 +181,9 @@ final class PageClient {
   }
 
   /**
-   * Closes without waiting for a write that does not end: whoever writes is interrupted, and closes
-   * the connection then. Nobody else touches it, since that could wait for the write, too. To be
-   * called again while it is {@link #stuck()}.
+   * Closes the client without waiting for a blocked write. The writer is interrupted and closes the
+   * connection itself, because closing it from another thread could block as well. Call this again
+   * while the client is {@link #stuck()}.
    */
   synchronized void abort() {
     boolean open = !closed;
@@ -186,8 +191,7 @@ final class PageClient {
     initialFrames.clear();
     queue.clear();
     if (writer != null) {
-      // Tomcat waits on after an interruption; one that comes between two waits breaks the write
-      // off
+      // Tomcat ignores an interrupt during a wait. Only one between two waits aborts the write.
       for (int i = 0; i < INTERRUPTIONS; i++) {
         writer.interrupt();
       }
@@ -196,7 +200,7 @@ final class PageClient {
     }
   }
 
-  /** Whether it is closed to us while a write to it still has not ended. */
+  /** Returns whether a write is still blocked although the client is closed. */
   synchronized boolean stuck() {
     return closed && writer != null;
   }

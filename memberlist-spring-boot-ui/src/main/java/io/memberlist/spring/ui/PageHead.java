@@ -4,10 +4,10 @@ import io.memberlist.Config;
 import io.memberlist.Keyring;
 
 /**
- * What a page is told first: whose page it is and what the numbers of the protocol are.
+ * Writes the {@code hello} event, which names the application and the protocol's settings.
  *
- * @param application name of the application
- * @param traffic whether single messages can be seen
+ * @param application the name of the application
+ * @param traffic whether individual messages can be shown
  */
 public record PageHead(String application, boolean traffic) {
 

@@ -2,7 +2,7 @@ package io.memberlist.spring.ui;
 
 import java.io.IOException;
 
-/** Where the events of one open page go: a response of MVC or WebFlux. */
+/** The MVC or WebFlux response to which the events of one open page are written. */
 public interface PageSink {
 
   /**

@@ -7,15 +7,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A state of the page: JSON by field, and the members' records by name. What differs between two of
- * them is a patch.
+ * The state that a page shows. The difference between two states is sent as a patch.
  *
- * @param fields JSON of every field but {@code members}
- * @param members JSON of each record
+ * @param fields the JSON of every field except {@code members}
+ * @param members the JSON of each member, by name
  */
 record PageState(Map<String, String> fields, Map<String, String> members) {
 
-  /** Everything, with what only a whole state has. */
+  /** Returns the data of a {@code state} event, including fields that are never patched. */
   String state(long now, Map<String, String> extraFields) {
     var json = new JsonWriter().object().field("t", now);
     fields.forEach((name, value) -> json.name(name).raw(value));
@@ -26,7 +25,7 @@ record PageState(Map<String, String> fields, Map<String, String> members) {
     return json.endObject().toString();
   }
 
-  /** What is new since {@code before}; null if nothing is. */
+  /** Returns the data of a {@code patch} event, or null if nothing has changed. */
   @Nullable String patch(PageState before, long now) {
     var changedFields = changed(before.fields, fields);
     var changedMembers = changed(before.members, members);

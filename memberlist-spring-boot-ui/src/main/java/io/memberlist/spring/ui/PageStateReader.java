@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one node's view of the cluster: a few lock-free snapshots, never waits. */
+/** Reads one node's view of the cluster from snapshots, without blocking. */
 final class PageStateReader {
 
   private static final int HEX_BYTES = 64;
@@ -30,11 +30,11 @@ final class PageStateReader {
   private PageStateReader() {}
 
   /**
-   * What one view knows.
+   * Reads the state of a view.
    *
-   * @param nodes all that the view's memberlist knows
-   * @param scores health scores of the nodes of this process: others do not announce theirs
-   * @param cache records as they were written for this view last time; brought up to date
+   * @param nodes all nodes that the view knows
+   * @param scores the health scores of the nodes in this process; others do not announce theirs
+   * @param cache the JSON from the previous call for this view, which is updated
    */
   static PageState read(
       ClusterViews.View view, List<Node> nodes, Map<String, Integer> scores, JsonCache cache) {
@@ -52,7 +52,7 @@ final class PageStateReader {
     return new PageState(fields, members(memberlist, nodes, scores, cache));
   }
 
-  /** Records of members that failed and are missed since, however long ago that was. */
+  /** Returns the failed members that have not returned, even if their records have been pruned. */
   private static String missing(Memberlist memberlist) {
     var json = new JsonWriter().array();
     var localName = memberlist.config().name();
@@ -60,7 +60,7 @@ final class PageStateReader {
     return json.endArray().toString();
   }
 
-  /** How far the rumour is that was sent most. */
+  /** Returns the transmit count and limit of the most often sent broadcast. */
   private static String rumour(QueueSizes queues) {
     return new JsonWriter()
         .object()
@@ -87,7 +87,7 @@ final class PageStateReader {
     return records;
   }
 
-  /** What was written of members that are alive: of most of them there is nothing new. */
+  /** Caches the JSON of live members, most of which do not change between ticks. */
   static final class JsonCache {
 
     private record Entry(Node node, @Nullable Duration rtt, @Nullable Integer score, String json) {}
@@ -106,7 +106,7 @@ final class PageStateReader {
       if (node.state() == NodeState.ALIVE) {
         entries.put(node.name(), new Entry(node, node.lastRtt(), score, json));
       } else {
-        entries.remove(node.name()); // what is observed of it changes by itself
+        entries.remove(node.name()); // its details change although the node stays equal
       }
       return json;
     }

@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** A recorder for every view, and what they say together. */
+/** Holds the {@link ViewRecorder} of every view. */
 public final class Recorders {
 
   private final Map<String, ViewRecorder> byView = new ConcurrentHashMap<>();
   private final Clock clock;
 
-  /** With the system's clock. */
+  /** Creates recorders that use the system clock. */
   public Recorders() {
     this(Clock.systemUTC());
   }
@@ -20,19 +20,19 @@ public final class Recorders {
     this.clock = clock;
   }
 
-  /** The recorder of that view; made at first use. */
+  /** Returns the recorder of a view, creating it on first use. */
   public ViewRecorder of(String view) {
     return byView.computeIfAbsent(view, name -> new ViewRecorder(clock));
   }
 
-  /** Adds an entry to the time line of every view. */
+  /** Adds an entry to the timeline of every view. */
   public void note(String kind, @Nullable String node, @Nullable String text) {
     byView.values().forEach(recorder -> recorder.note(kind, node, text));
   }
 
   /**
-   * Tells every view that somebody did something to the network: an entry of the time line, and a
-   * step of the incident that is open or begins soon.
+   * Records a network command in every view, as a timeline entry and as a step of the open or next
+   * incident.
    */
   public void network(String text) {
     byView.values().forEach(recorder -> recorder.network(text));
@@ -54,7 +54,7 @@ public final class Recorders {
   @Deprecated
   public void healed() {}
 
-  /** Nobody answered a probe: every view of this process is told. */
+  /** Records an unanswered probe in every view. */
   void unanswered(TrafficMonitor.FailedProbe failure) {
     byView.values().forEach(recorder -> recorder.unanswered(failure));
   }

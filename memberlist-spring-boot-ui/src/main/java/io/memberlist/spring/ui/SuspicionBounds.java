@@ -4,11 +4,11 @@ import io.memberlist.Config;
 import java.time.Duration;
 
 /**
- * How long a suspect has, by the formulas of the protocol; for showing only.
+ * The bounds of the suspicion timeout, recomputed for display.
  *
- * @param confirmations confirmations that shorten the time to {@code min}
- * @param min shortest time
- * @param max time without any confirmation
+ * @param confirmations the number of confirmations that shorten the timeout to {@code min}
+ * @param min the shortest timeout
+ * @param max the timeout without any confirmation
  */
 record SuspicionBounds(int confirmations, Duration min, Duration max) {
 

@@ -18,16 +18,16 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sees the messages of the nodes of this process while somebody watches, and picks some of them for
- * the picture. While nobody watches, the nodes have no observer.
+ * Observes the messages of the nodes in this process and samples them for the page. The nodes have
+ * no observer while no page is open.
  */
 final class TrafficMonitor {
 
-  /** What the picture lets pass between the parts of a probe that failed. */
+  /** The delay with which the page draws each further stage of a failed probe. */
   private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(450);
 
   /**
-   * A probe nobody answered.
+   * A probe that was answered neither directly nor indirectly.
    *
    * @param end epoch milliseconds
    */
@@ -40,9 +40,9 @@ final class TrafficMonitor {
   private long lastNanos = System.nanoTime();
 
   /**
-   * Sees to it that every view is watched, also those that came since the last call.
+   * Observes every view, including those added since the last call.
    *
-   * @param sample whether somebody wants to see single messages
+   * @param sample whether any page shows individual messages
    */
   synchronized void watch(ClusterViews views, boolean sample) {
     sampling = sample;
@@ -60,7 +60,7 @@ final class TrafficMonitor {
     watched.putAll(current);
   }
 
-  /** Nobody watches any more. */
+  /** Removes the observers and discards what they collected. */
   synchronized void stop() {
     sampling = false;
     watched.keySet().forEach(memberlist -> memberlist.observe(null));
@@ -69,7 +69,7 @@ final class TrafficMonitor {
     failures.clear();
   }
 
-  /** Probes nobody answered since the last call. */
+  /** Returns and removes the failed probes. */
   List<FailedProbe> failures() {
     var drained = new ArrayList<FailedProbe>();
     for (var failure = failures.poll(); failure != null; failure = failures.poll()) {
@@ -79,7 +79,8 @@ final class TrafficMonitor {
   }
 
   /**
-   * Data of a {@code traffic} event with what was seen since the last call; null if nothing was.
+   * Returns the data of a {@code traffic} event, or null if no message was seen since the last
+   * call.
    *
    * @param now epoch milliseconds
    */
@@ -96,7 +97,10 @@ final class TrafficMonitor {
     return TrafficSample.json(beginMillis, begin, shown.size() + drained.lost(), shown);
   }
 
-  /** Both ends by name, each message once; what comes from strangers is left out. */
+  /**
+   * Names each message's peer, and drops messages of unknown peers and those that both ends
+   * observed.
+   */
   private static List<ObservedMessage> resolveNames(
       List<ObservedMessage> seen, ClusterViews views) {
     var own = views.views().stream().map(ClusterViews.View::name).toList();
@@ -108,7 +112,7 @@ final class TrafficMonitor {
         .toList();
   }
 
-  /** Who has which address. */
+  /** Looks up member names by address. */
   private static final class AddressIndex {
 
     private final Map<InetSocketAddress, String> byAddress = new HashMap<>();
@@ -123,7 +127,9 @@ final class TrafficMonitor {
       }
     }
 
-    /** A stream has a port of its own: it is the member's that is the only one of its host. */
+    /**
+     * An incoming stream has an ephemeral port, so it is matched only if its host has one member.
+     */
     @Nullable String of(ObservedMessage seen) {
       var address = seen.address();
       if (address == null) {
@@ -138,7 +144,7 @@ final class TrafficMonitor {
     }
   }
 
-  /** Writes down what one node sees, on its threads. */
+  /** Records the traffic of one node, on that node's threads. */
   private final class NodeObserver implements TrafficObserver {
 
     private final String localName;
@@ -155,7 +161,7 @@ final class TrafficMonitor {
         case GOSSIP -> add(ObservedMessage.GOSSIP, localName, peer, to, false);
         case EXCHANGE -> add(ObservedMessage.EXCHANGE, localName, peer, to, false);
         case APPLICATION -> add(ObservedMessage.USER, localName, peer, to, false);
-        default -> {} // the trace of the probe tells it, with its outcome
+        default -> {} // probed() reports pings together with their outcome
       }
     }
 

@@ -5,16 +5,19 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Which of many messages are shown: first what matters, then in proportion by kind. */
+/**
+ * Samples the messages to show. Lost messages and indirect pings come first, and the rest are
+ * picked in proportion to their kinds.
+ */
 final class TrafficSample {
 
-  /** Most messages of one event, four times a second. */
+  /** The limit per {@code traffic} event, of which there are four a second. */
   static final int MAX_MESSAGES = 15;
 
   private TrafficSample() {}
 
   /**
-   * Data of a {@code traffic} event.
+   * Returns the data of a {@code traffic} event.
    *
    * @param millis epoch milliseconds at which {@code nanos} was read
    * @param count how many messages there were

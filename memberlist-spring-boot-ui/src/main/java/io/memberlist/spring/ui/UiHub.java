@@ -19,9 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Knows the open pages and tells them what changes. While no page is open there is no thread, no
- * timer and no sampling. Its thread is the only one that touches feeds and numbers; pages are
- * written to by threads of their own and never hold up anybody.
+ * Tracks the open pages and sends them changes. It has no thread and samples nothing while no page
+ * is open. Feeds and sequence numbers are confined to the ticker thread. Each page has a writer
+ * thread of its own, so a slow one delays no other.
  */
 public final class UiHub {
 
@@ -54,13 +54,13 @@ public final class UiHub {
   private record Threads(ScheduledExecutorService ticker, ExecutorService writers) {}
 
   /**
-   * A hub without pages.
+   * Creates a hub with no open pages.
    *
-   * @param views whose views there are
-   * @param recorders what each of them was told
-   * @param head what pages are told first
-   * @param join how joining goes
-   * @param maxClients pages open at once
+   * @param views the nodes whose views can be shown
+   * @param recorders the history of each view
+   * @param head writes the first event of each stream
+   * @param join supplies the join status
+   * @param maxClients the maximum number of open pages
    */
   public UiHub(
       ClusterViews views,
@@ -78,13 +78,13 @@ public final class UiHub {
   }
 
   /**
-   * Opens a stream; returns at once.
+   * Opens a stream and returns immediately.
    *
-   * @param view whose view to show; the own node's if unknown or null
-   * @param traffic whether the page wants to see single messages
-   * @param lastEventId what the page has seen, as the browser sends it; null if nothing
-   * @param sink where events go, on threads of the hub
-   * @return false if there are too many pages or the hub has stopped: answer 503
+   * @param view the view to show; the local node's if unknown or null
+   * @param traffic whether the page shows individual messages
+   * @param lastEventId the browser's {@code Last-Event-ID}, or null
+   * @param sink receives the events, on the hub's threads
+   * @return false if there are too many pages or the hub has stopped
    */
   public boolean open(
       @Nullable String view, boolean traffic, @Nullable String lastEventId, PageSink sink) {
@@ -196,7 +196,7 @@ public final class UiHub {
     return pageState;
   }
 
-  /** Health scores of the nodes whose views these are, as far as they look. */
+  /** Returns the health scores of the nodes that are neither killed nor frozen. */
   private Map<String, Integer> scores() {
     var scores = new LinkedHashMap<String, Integer>();
     views.views().stream()
@@ -205,7 +205,7 @@ public final class UiHub {
     return scores;
   }
 
-  /** The state of a view as one JSON object, for {@code GET state}. */
+  /** Returns the state of a view as one JSON object, for {@code GET state}. */
   public String stateJson(@Nullable String view) {
     long now = clock.millis();
     var chosen = view(viewNameOrLocal(view));
@@ -244,7 +244,7 @@ public final class UiHub {
       aborting.forEach(PageClient::abort);
       current.forEach(client -> checkClient(client, now));
       stopIfUnwatched();
-    } catch (Throwable e) { // or there would be no further tick
+    } catch (Throwable e) { // an exception would cancel all further ticks
       log.error("Failed to update the live page", e);
     }
   }
@@ -256,7 +256,7 @@ public final class UiHub {
     }
   }
 
-  /** Tells of single messages those who want to see them and have read all they were sent. */
+  /** Sends sampled messages to the pages that show them and have no backlog. */
   private void publishTraffic(List<PageClient> current, List<PageClient> idle, long now) {
     boolean wanted = current.stream().anyMatch(PageClient::traffic);
     traffic.watch(views, wanted);
@@ -268,7 +268,7 @@ public final class UiHub {
     }
   }
 
-  /** Tells how many messages there were in the last second. */
+  /** Sends the message counts of the last second. */
   private void publishRates(String name, List<PageClient> idle, long now) {
     var feed = feeds.get(name);
     if (feed != null) {
@@ -336,7 +336,7 @@ public final class UiHub {
 
   private void stopThreads() {
     if (running != null) {
-      running.ticker().execute(traffic::stop); // after the tick that may be running
+      running.ticker().execute(traffic::stop); // runs after any tick in progress
       running.ticker().shutdown();
       running.writers().shutdown();
       running = null;
@@ -344,7 +344,7 @@ public final class UiHub {
     }
   }
 
-  /** Says goodbye to every page and takes no further ones; returns when they are closed. */
+  /** Closes every page with a {@code bye} event, waits for that, and accepts no further pages. */
   public void stop() {
     ExecutorService writers;
     List<PageClient> open;
@@ -374,14 +374,14 @@ public final class UiHub {
     }
   }
 
-  /** Whether pages are taken; they are until {@link #stop()}. */
+  /** Sets whether new pages are accepted, which {@link #stop()} turns off. */
   public void accept(boolean accept) {
     synchronized (lock) {
       stopped = !accept;
     }
   }
 
-  /** Whether no further page can be opened now. */
+  /** Returns whether a further page would be rejected. */
   public boolean full() {
     synchronized (lock) {
       clients.removeIf(PageClient::closed);
@@ -389,7 +389,7 @@ public final class UiHub {
     }
   }
 
-  /** Number of open pages. */
+  /** Returns the number of open pages. */
   public int openPages() {
     synchronized (lock) {
       clients.removeIf(PageClient::closed);

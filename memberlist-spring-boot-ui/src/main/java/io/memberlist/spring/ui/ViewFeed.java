@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What the pages that look through one view were told last; exists while there are any. */
+/** Tracks what was last sent to the pages of one view, in order to send only changes. */
 final class ViewFeed {
 
   private final ViewRecorder recorder;
@@ -36,7 +36,7 @@ final class ViewFeed {
     return rates;
   }
 
-  /** Entries that are new, as data of a {@code log} event; null if there are none. */
+  /** Returns the data of a {@code log} event, or null if there are no new entries. */
   @Nullable String log(String view, long now) {
     var entries = recorder.since(lastEntry);
     if (entries.isEmpty()) {
@@ -52,7 +52,7 @@ final class ViewFeed {
         .toString();
   }
 
-  /** Tells the recorder who has joined the accusers since the last look. */
+  /** Records the accusers that have confirmed a suspicion since the last call. */
   void recordConfirmations(ClusterViews.View view, List<Node> nodes, long now) {
     var current = new LinkedHashMap<String, Accusation>();
     for (var node : nodes) {
@@ -85,7 +85,6 @@ final class ViewFeed {
     accusations = current;
   }
 
-  /** How long a suspicion lasts that nobody confirms, milliseconds. */
   private static long unconfirmedTimeoutMillis(Memberlist memberlist) {
     var bounds = SuspicionBounds.of(memberlist.config(), memberlist.allNodes().size());
     return (bounds.confirmations() > 0 ? bounds.max() : bounds.min()).toMillis();
@@ -95,7 +94,10 @@ final class ViewFeed {
     return recorder.changedIncidents();
   }
 
-  /** Data of a {@code patch} event; null if nothing changed. Of a stopped node records stay. */
+  /**
+   * Returns the data of a {@code patch} event, or null if nothing changed. A stopped node keeps its
+   * last members.
+   */
   @Nullable String patch(PageState read, long now) {
     var current = read.members().isEmpty() ? new PageState(read.fields(), last.members()) : read;
     var patch = current.patch(last, now);
@@ -103,7 +105,7 @@ final class ViewFeed {
     return patch;
   }
 
-  /** Data of a {@code state} event: what was told so far, and the past. */
+  /** Returns the data of a {@code state} event, which is the last state sent plus the history. */
   String state(String view, long now) {
     var extraFields = new LinkedHashMap<String, String>();
     extraFields.put("log", LogEntry.json(recorder.since(0), view));

@@ -14,14 +14,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers what one node was told of its cluster, bounded, also while nobody watches: the first
- * visitor wants to see the past. Thread-safe.
+ * Records the recent events of one node, even while no page is open, so that the first visitor sees
+ * the history. Thread-safe.
  */
 public final class ViewRecorder implements EventDelegate, ConflictDelegate {
 
   private static final int MAX_ENTRIES = 100;
 
-  /** Of these there may be many at once, which push nothing else out. */
+  /** These kinds come in bursts, which must not evict more important entries. */
   private static final Set<String> ROUTINE = Set.of("joined", "updated", "reaped", "event");
 
   private final Clock clock;
@@ -32,15 +32,15 @@ public final class ViewRecorder implements EventDelegate, ConflictDelegate {
   private long sequence;
 
   /**
-   * A change of a member as this view learned of it.
+   * A membership change as this node saw it.
    *
-   * @param node the member then
-   * @param kind as in the time line
-   * @param nanos of the process's monotonic clock
+   * @param node the member after the change
+   * @param kind the kind of the timeline entry
+   * @param nanos the {@link System#nanoTime()} of the change
    */
   public record Change(Node node, String kind, long nanos) {}
 
-  /** A recorder that has seen nothing. */
+  /** Creates an empty recorder. */
   public ViewRecorder() {
     this(Clock.systemUTC());
   }
@@ -98,16 +98,16 @@ public final class ViewRecorder implements EventDelegate, ConflictDelegate {
     }
     changes.addLast(new Change(node, kind, System.nanoTime()));
     if (changes.size() > MAX_ENTRIES) {
-      changes.removeFirst(); // nobody watches
+      changes.removeFirst(); // nobody is draining the changes
     }
   }
 
   /**
-   * Adds an entry that is no event of the library, such as a command somebody gave.
+   * Adds a timeline entry that is not a membership event, such as a user's command.
    *
    * @param kind one word, by which the page groups and filters entries
-   * @param node whom it is about; null if about nobody
-   * @param text for people
+   * @param node the member concerned, or null
+   * @param text a description for the reader
    */
   public synchronized void note(String kind, @Nullable String node, @Nullable String text) {
     long now = clock.millis();
@@ -138,46 +138,46 @@ public final class ViewRecorder implements EventDelegate, ConflictDelegate {
     incidents.network(text, clock.millis());
   }
 
-  /** Who is missing still; an incident is over when nobody in it is. */
+  /** Updates the missing members, which ends the incidents of those that were forgotten. */
   synchronized void missing(Set<String> names) {
     incidents.missing(names, clock.millis());
   }
 
-  /** Members that were suspected several times in the last minute, and how often. */
+  /** Returns the number of suspicions in the last minute for each flapping member. */
   synchronized Map<String, Object> flapping() {
     return flapping.counts(clock.millis());
   }
 
-  /** More accusers than before were seen in the table. */
+  /** Records that another member has confirmed a suspicion and shortened its timeout. */
   synchronized void confirmed(String node, String by, long fromMillis, long toMillis) {
     incidents.confirmed(node, by, fromMillis, toMillis, clock.millis());
   }
 
-  /** How long a suspicion that has just begun will last if nobody confirms it. */
+  /** Records how long a new suspicion lasts if nobody confirms it. */
   synchronized void suspicionTimeout(String node, long millis) {
     incidents.amend(node, "ms", millis);
   }
 
-  /** A probe was not answered by anybody. */
+  /** Records a probe that was answered neither directly nor indirectly. */
   synchronized void unanswered(TrafficMonitor.FailedProbe failure) {
     incidents.unanswered(failure.by(), failure.trace(), failure.end());
   }
 
   /**
-   * Adds to an incident that everybody knows what happened to that member.
+   * Records that all members have learned of a failure or leave.
    *
-   * @param details of the step, such as {@code last}, who heard last, and {@code ms}, how long it
-   *     took
-   * @param atMillis when the last one heard of it, perhaps a while ago
+   * @param details fields of the step, such as {@code last}, the last member to learn, and {@code
+   *     ms}, how long that took
+   * @param atMillis when the last member learned of it
    */
   public synchronized void everybodyKnows(String node, Map<String, ?> details, long atMillis) {
     incidents.everybodyKnows(node, details, atMillis);
   }
 
   /**
-   * Adds to the last suspicion of that member how the others heard of it.
+   * Records how the latest suspicion of a member spread.
    *
-   * @param told for each who told it, who heard it, and how many milliseconds after the first
+   * @param told for each message, its sender, its receiver, and the milliseconds since the first
    */
   public synchronized void told(String node, List<?> told) {
     incidents.amend(node, "told", told);
@@ -191,7 +191,7 @@ public final class ViewRecorder implements EventDelegate, ConflictDelegate {
     return sequence;
   }
 
-  /** Stories that changed since the last call, as JSON. */
+  /** Returns the incidents that changed since the last call, as JSON. */
   synchronized List<String> changedIncidents() {
     return incidents.changed();
   }
@@ -200,7 +200,7 @@ public final class ViewRecorder implements EventDelegate, ConflictDelegate {
     return incidents.all();
   }
 
-  /** Changes since the last call, for who measures how they spread. */
+  /** Returns and removes the recorded changes, for measuring how fast they spread. */
   public synchronized List<Change> drainChanges() {
     var drained = List.copyOf(changes);
     changes.clear();

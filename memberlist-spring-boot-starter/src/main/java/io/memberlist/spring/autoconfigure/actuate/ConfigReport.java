@@ -17,7 +17,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
 import org.springframework.core.env.Environment;
 
-/** The effective configuration, and where each value comes from. Keys are not shown. */
+/** Reports the effective configuration and the source of each value, without the keys. */
 final class ConfigReport {
 
   private final Memberlist memberlist;
@@ -51,7 +51,7 @@ final class ConfigReport {
     var value = memberlist.config().value(setting);
     var configured = properties.value(setting);
     var expected = configured == null ? preset.value(setting) : configured;
-    // the name has a default of its own, and port 0 becomes a real one
+    // The default name and a port of 0 are resolved at startup, not by a customizer.
     boolean chosenAtStart =
         name.equals("name") && configured == null
             || name.equals("bind-port") && Objects.equals(configured, 0);

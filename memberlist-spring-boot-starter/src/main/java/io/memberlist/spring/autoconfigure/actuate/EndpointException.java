@@ -3,7 +3,7 @@ package io.memberlist.spring.autoconfigure.actuate;
 import io.memberlist.Memberlist;
 import org.jspecify.annotations.Nullable;
 
-/** The endpoint cannot do what it was asked for; the body says why. */
+/** Thrown when an endpoint operation fails. It carries the HTTP status and the response body. */
 final class EndpointException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
@@ -40,7 +40,7 @@ final class EndpointException extends RuntimeException {
     return of(CONFLICT, error, null);
   }
 
-  /** The node is not in the state that the operation needs. */
+  /** Creates an exception for a node whose status does not allow the operation. */
   static EndpointException status(Memberlist.Status status) {
     int code = status == Memberlist.Status.STOPPED ? UNAVAILABLE : CONFLICT;
     return new EndpointException(

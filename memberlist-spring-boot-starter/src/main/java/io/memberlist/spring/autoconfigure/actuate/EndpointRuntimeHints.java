@@ -5,7 +5,7 @@ import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 
-/** For native images: what the endpoint answers is written by reflection. */
+/** Registers the endpoint's responses for reflection, so that a native image can serialize them. */
 final class EndpointRuntimeHints implements RuntimeHintsRegistrar {
 
   @Override

@@ -8,7 +8,7 @@ import java.util.Deque;
 import java.util.List;
 import org.springframework.context.ApplicationListener;
 
-/** The last events, other than messages, for the endpoint. */
+/** Keeps the most recent events, except messages, for the endpoint. */
 final class EventHistory implements ApplicationListener<MemberlistEvent> {
 
   private static final int MAX_EVENTS = 100;
@@ -29,7 +29,7 @@ final class EventHistory implements ApplicationListener<MemberlistEvent> {
     }
   }
 
-  /** Newest first; at most 100. */
+  /** Returns the events, newest first. */
   synchronized List<EventDescriptor> recent() {
     return new ArrayList<>(newestFirst);
   }

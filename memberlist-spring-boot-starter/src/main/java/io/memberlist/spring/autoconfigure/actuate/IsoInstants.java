@@ -6,7 +6,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Instants as texts with milliseconds, so that the JSON depends on no mapper's settings. */
+/**
+ * Formats instants as ISO-8601 with milliseconds, regardless of the application's JSON settings.
+ */
 final class IsoInstants {
 
   private static final DateTimeFormatter MILLIS =

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
-/** Shows and changes the keyring of this node; keys are known by fingerprints. */
+/** The endpoint's operations on this node's keyring. Keys are identified by fingerprint. */
 final class KeyOperations {
 
   private static final int FINGERPRINT_BYTES = 8;
@@ -24,7 +24,7 @@ final class KeyOperations {
 
   private final Consumer<Keyring> onChange;
 
-  /** Calls {@code changed} after every change to the keyring. */
+  /** Calls {@code onChange} after every change to the keyring. */
   KeyOperations(Memberlist memberlist, Consumer<Keyring> onChange) {
     this.memberlist = memberlist;
     this.onChange = onChange;

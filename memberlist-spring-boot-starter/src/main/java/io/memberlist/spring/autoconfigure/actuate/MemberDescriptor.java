@@ -92,12 +92,12 @@ public record MemberDescriptor(
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Suspicion(List<String> accusers, @Nullable String deadline) {}
 
-  /** A node as everybody sees it. */
+  /** Describes a node without the details. */
   static MemberDescriptor of(Node node, Memberlist memberlist) {
     return of(node, memberlist, null, null, null);
   }
 
-  /** Those in one of the states, the local node first, then by name. */
+  /** Describes the nodes in the given states, the local node first and the rest by name. */
   static List<MemberDescriptor> all(Memberlist memberlist, Set<NodeState> states) {
     var local = memberlist.config().name();
     return memberlist.allNodes().stream()
@@ -109,7 +109,7 @@ public record MemberDescriptor(
         .toList();
   }
 
-  /** A node with everything that is known about it. */
+  /** Describes a node with its bind address, probe results or suspicion. */
   static MemberDescriptor detailed(Node node, Memberlist memberlist) {
     if (!node.name().equals(memberlist.config().name())) {
       var details = memberlist.details(node.name()).orElse(null);

@@ -130,11 +130,11 @@ public record MemberlistDescriptor(
   public record Queues(int broadcasts, int handoff, int messages, int callbacks, int events) {}
 
   /**
-   * The cluster at a glance. Reads a snapshot; never waits.
+   * Describes the cluster from a snapshot, without blocking.
    *
-   * @param seeds as configured
-   * @param publishers of application events
-   * @param coordinator null for none
+   * @param seeds the configured seeds
+   * @param publishers the publishers of application events
+   * @param coordinator null if there is none
    */
   static MemberlistDescriptor of(
       Memberlist memberlist,

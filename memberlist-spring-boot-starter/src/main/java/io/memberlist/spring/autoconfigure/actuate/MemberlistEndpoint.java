@@ -157,7 +157,7 @@ public class MemberlistEndpoint {
                     "state"));
   }
 
-  /** Names may contain slashes. */
+  /** Joins path segments, because a name may contain slashes. */
   private static String join(String... segments) {
     return String.join("/", segments);
   }

@@ -35,7 +35,7 @@ public class MemberlistEndpointWebExtension {
   public WebEndpointResponse<Object> read(
       @Selector(match = Match.ALL_REMAINING) String[] path, @Nullable String state) {
     return switch (path.length) {
-      case 0 -> respond(delegate::memberlist); // a slash at the end
+      case 0 -> respond(delegate::memberlist); // the path has a trailing slash
       case 1 -> section(path[0], state);
       default -> entry(path[0], rest(path));
     };
@@ -113,7 +113,7 @@ public class MemberlistEndpointWebExtension {
       if (memberlist.status() == Memberlist.Status.RUNNING) {
         throw e;
       }
-      return error(EndpointException.status(memberlist.status())); // it went down meanwhile
+      return error(EndpointException.status(memberlist.status())); // the node has just stopped
     }
   }
 

@@ -40,9 +40,9 @@ final class NodeOperations {
   private final @Nullable NodeTags tags;
 
   /**
-   * The node is started and ended by the starter's own beans, or directly if it is not theirs.
+   * Starts and stops the node through the lifecycle beans, or directly if there are none.
    *
-   * @param tags null if it is not the starter that configured the node
+   * @param tags null if the starter did not configure the node
    */
   NodeOperations(
       Memberlist memberlist,
@@ -57,7 +57,7 @@ final class NodeOperations {
     this.tags = tags;
   }
 
-  /** Seeds are separated by commas; null means the configured ones. */
+  /** Joins the comma-separated seeds, or the configured ones if none are given. */
   Joined join(@Nullable String text, @Nullable Duration timeout) {
     requireStarted();
     var seeds = text == null || text.isBlank() ? configuredSeeds.get() : split(text);
@@ -207,7 +207,7 @@ final class NodeOperations {
     }
   }
 
-  /** Only what is announced can be changed: not what a delegate bean supplies. */
+  /** Returns the tags, or throws if a delegate bean supplies the metadata instead. */
   private NodeTags announcedTags() {
     requireRunning();
     if (tags == null
@@ -219,7 +219,7 @@ final class NodeOperations {
     return tags;
   }
 
-  /** Neither stopped nor left. */
+  /** Throws if the node has stopped or left. */
   private void requireRunning() {
     if (memberlist.status() != Memberlist.Status.RUNNING) {
       throw EndpointException.status(memberlist.status());

@@ -2,7 +2,7 @@ package io.memberlist.spring.autoconfigure.actuate;
 
 import java.util.regex.Pattern;
 
-/** Names of properties that hold keys, also as environment variables spell them. */
+/** Recognizes the names of properties that hold keys, also in the form of environment variables. */
 final class SecretNames {
 
   private static final Pattern SECRET =

@@ -7,7 +7,7 @@ import org.springframework.boot.web.server.reactive.context.ReactiveWebServerApp
 import org.springframework.context.ApplicationContext;
 import org.springframework.util.ClassUtils;
 
-/** The path of the actuator on its web server, for clients that would look for the usual one. */
+/** Determines the actuator's path, for clients that would otherwise assume {@code /actuator}. */
 final class ActuatorPath {
 
   private static final String DEFAULT_PATH = "/actuator";
@@ -15,9 +15,9 @@ final class ActuatorPath {
   private ActuatorPath() {}
 
   /**
-   * Context path and base path; null for the usual one, or without an actuator.
+   * Returns the context path and base path, or null if that is the default or there is no actuator.
    *
-   * @param context of an application with a web server
+   * @param context the context of a web application
    * @param separatePort whether the actuator has a web server of its own
    */
   static @Nullable String of(ApplicationContext context, boolean separatePort) {

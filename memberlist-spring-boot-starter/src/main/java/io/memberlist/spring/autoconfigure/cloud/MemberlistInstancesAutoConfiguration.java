@@ -65,7 +65,7 @@ public final class MemberlistInstancesAutoConfiguration {
     return new Heartbeats(instances, publisher, config == null ? "mock" : config.name());
   }
 
-  /** Spring Cloud asks for a single registration: that of a registry, if there is one. */
+  /** Spring Cloud needs a single registration, so that of another registry takes precedence. */
   @Bean
   @Fallback
   @ConditionalOnMissingBean(Registration.class)
@@ -82,7 +82,6 @@ public final class MemberlistInstancesAutoConfiguration {
     return new MemberlistServiceRegistry(announcement::setOutOfService, announcement::isUp);
   }
 
-  /** For those who wait for the answer. */
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnNotExcluded(MemberlistDiscoveryClientAutoConfiguration.class)
   @ConditionalOnBlockingDiscoveryEnabled
@@ -95,7 +94,6 @@ public final class MemberlistInstancesAutoConfiguration {
     }
   }
 
-  /** For those who do not. */
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnNotExcluded(MemberlistReactiveDiscoveryClientAutoConfiguration.class)
   @ConditionalOnClass(Flux.class)
@@ -109,7 +107,7 @@ public final class MemberlistInstancesAutoConfiguration {
     }
   }
 
-  /** Without a cache. */
+  /** Configures load balancing without a cache, because the members are always current. */
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnNotExcluded(MemberlistLoadBalancerAutoConfiguration.class)
   @ConditionalOnClass(ServiceInstanceListSupplier.class)

@@ -47,8 +47,8 @@ public class MemberlistLoadBalancerClientConfiguration {
   }
 
   /**
-   * Whether the service has one of the two configurations that this class knows. Any other, such as
-   * sticky sessions, is left to Spring Cloud, whose own supplier asks our discovery clients, too.
+   * Matches the default and the zone-preference configuration. Any other, such as sticky sessions,
+   * is left to Spring Cloud, whose own supplier also queries the memberlist discovery clients.
    */
   static final class KnownConfiguration implements Condition {
     @Override
@@ -65,7 +65,7 @@ public class MemberlistLoadBalancerClientConfiguration {
         environment, CONFIGURATIONS, "zone-preference");
   }
 
-  /** The own zone, if Spring Cloud's switch says that it matters. */
+  /** Returns the local zone, or null unless zone preference is configured. */
   private static @Nullable String zone(
       Environment environment, MemberlistDiscoveryProperties properties) {
     if (!prefersZone(environment)) {
@@ -77,7 +77,9 @@ public class MemberlistLoadBalancerClientConfiguration {
         : environment.getProperty("spring.cloud.loadbalancer.zone");
   }
 
-  /** Spring Cloud's usual supplier, which finds what other discovery clients know. */
+  /**
+   * Returns Spring Cloud's standard supplier, which finds the instances of other discovery clients.
+   */
   private static @Nullable ServiceInstanceListSupplier fallbackSupplier(
       ConfigurableApplicationContext context) {
     var builder = ServiceInstanceListSupplier.builder();

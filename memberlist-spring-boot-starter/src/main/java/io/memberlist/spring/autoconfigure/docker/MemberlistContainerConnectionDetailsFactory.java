@@ -10,10 +10,10 @@ import org.testcontainers.containers.Container;
 import org.testcontainers.utility.DockerImageName;
 
 /**
- * A container with {@code @ServiceConnection} as the seed: one with a known image, or any with
- * {@code @ServiceConnection("memberlist")}, which a bean method needs, since Spring Boot does not
- * create the container to see its image. Testcontainers publishes TCP ports only: a member reaches
- * others by UDP where the container's own address can be reached.
+ * Uses a container annotated with {@code @ServiceConnection} as a seed. It must have a known image
+ * or the connection name {@code memberlist}. A bean method needs the name, because Spring Boot does
+ * not create the container to see its image. Testcontainers publishes only TCP ports, so UDP works
+ * only where the container's own address is reachable.
  */
 final class MemberlistContainerConnectionDetailsFactory
     extends ContainerConnectionDetailsFactory<Container<?>, MemberlistConnectionDetails> {
@@ -33,8 +33,8 @@ final class MemberlistContainerConnectionDetailsFactory
   }
 
   /**
-   * As annotated, else the image without registry and tag. A source compares it with whole names
-   * only, and the owners of images vary.
+   * Returns the connection name, which defaults to the image without registry and tag. It is read
+   * by reflection because the source only compares whole names, and publishers vary.
    */
   private static @Nullable String name(ContainerConnectionSource<?> source) {
     var getter = ReflectionUtils.findMethod(ContainerConnectionSource.class, "getConnectionName");
@@ -52,8 +52,8 @@ final class MemberlistContainerConnectionDetailsFactory
   }
 
   /**
-   * The mapped TCP port of the container, which is started by the first question and by no other: a
-   * test may have stopped it to see its member fail.
+   * Provides the container's mapped TCP port. The result is cached, because looking it up starts
+   * the container, which a test may have stopped on purpose.
    */
   private static final class Details extends ContainerConnectionDetails<Container<?>>
       implements MemberlistConnectionDetails {

@@ -10,10 +10,10 @@ import org.springframework.boot.docker.compose.service.connection.DockerComposeC
 import org.springframework.boot.docker.compose.service.connection.DockerComposeConnectionSource;
 
 /**
- * A service of Docker Compose as the seed: one with the label {@code
- * org.springframework.boot.service-connection=memberlist}, or a Serf agent. Consul and Alertmanager
- * are there for something else, as a rule, so they need the label. The UDP port of a seed has to be
- * published under the same number, and it has to advertise the host's address.
+ * Uses a Docker Compose service as a seed if it is a Serf agent or has the label {@code
+ * org.springframework.boot.service-connection=memberlist}. Consul and Alertmanager need the label,
+ * because they usually run for another purpose. The service must publish its UDP port under the
+ * same number and advertise the host's address.
  */
 final class MemberlistDockerComposeConnectionDetailsFactory
     extends DockerComposeConnectionDetailsFactory<MemberlistConnectionDetails> {
@@ -32,7 +32,7 @@ final class MemberlistDockerComposeConnectionDetailsFactory
         : label.equals(KnownImages.CONNECTION);
   }
 
-  /** Null, so that the application's own seeds count, if nobody can reach the service. */
+  /** Returns null if the service is unreachable, so that the application's own seeds apply. */
   @Override
   protected @Nullable MemberlistConnectionDetails getDockerComposeConnectionDetails(
       DockerComposeConnectionSource source) {
@@ -54,7 +54,7 @@ final class MemberlistDockerComposeConnectionDetailsFactory
     }
   }
 
-  /** The mapped TCP port of the service. */
+  /** Provides the service's mapped TCP port as the seed. */
   private static final class Details extends DockerComposeConnectionDetails
       implements MemberlistConnectionDetails {
 

@@ -17,8 +17,8 @@ import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
 /**
- * Whether the node takes part in a cluster that is large enough. Reads a snapshot: no I/O, no
- * waiting.
+ * Reports whether the node is a member of a large enough cluster. It reads a snapshot and never
+ * blocks.
  */
 final class MemberlistHealthIndicator extends AbstractHealthIndicator {
 
@@ -28,7 +28,7 @@ final class MemberlistHealthIndicator extends AbstractHealthIndicator {
   private final Supplier<List<Problem>> listenerProblems;
   private final InstantSource clock;
 
-  /** Start of the life that has settled; null if none has. */
+  /** The start time of the node for which the membership has settled, or null if it never has. */
   private volatile @Nullable Instant settledStart;
 
   MemberlistHealthIndicator(
@@ -48,7 +48,7 @@ final class MemberlistHealthIndicator extends AbstractHealthIndicator {
   @Override
   protected void doHealthCheck(Health.Builder builder) {
     if (memberlist.config() == null) {
-      builder.unknown(); // a mock in a test of the application
+      builder.unknown(); // the node is a mock
       return;
     }
     var status = memberlist.status();
@@ -107,7 +107,9 @@ final class MemberlistHealthIndicator extends AbstractHealthIndicator {
     }
   }
 
-  /** Once no state has changed for {@code settle-time}, until the node starts anew. */
+  /**
+   * Returns true once no member has changed for {@code settle-time}, and until the node restarts.
+   */
   private boolean isSettled(Node local) {
     var time = settings.getSettleTime();
     if (time.isZero() || local.stateChange().equals(settledStart)) {

@@ -38,7 +38,7 @@ final class NodeMeters implements MeterBinder, MetricsListener, AutoCloseable {
     this.pendingEvents = pendingEvents;
   }
 
-  /** The nodes are looked up here and not earlier, since their configuration needs this bean. */
+  /** Looks up the nodes only now, because their configuration depends on this bean. */
   @Override
   public synchronized void bindTo(MeterRegistry registry) {
     var nodes = beans.getBeansOfType(Memberlist.class);

@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 
 /**
- * Several connection details as one: Docker Compose and Testcontainers make some for each
- * container.
+ * Combines several connection details, because Docker Compose and Testcontainers create one bean
+ * per container.
  */
 public record CompositeConnectionDetails(List<MemberlistConnectionDetails> delegates)
     implements MemberlistConnectionDetails {
 
-  /** The only or primary bean, else all of them together. */
+  /** Returns the only or primary bean, or else a composite of all. */
   public static MemberlistConnectionDetails of(ObjectProvider<MemberlistConnectionDetails> beans) {
     var unique = beans.getIfUnique();
     return unique != null ? unique : new CompositeConnectionDetails(beans.orderedStream().toList());
@@ -24,7 +24,7 @@ public record CompositeConnectionDetails(List<MemberlistConnectionDetails> deleg
     return delegates.stream().flatMap(details -> details.getSeeds().stream()).distinct().toList();
   }
 
-  /** Of the first that has one. */
+  /** Returns the first label that is set. */
   @Override
   public @Nullable String getLabel() {
     return delegates.stream()
@@ -39,7 +39,7 @@ public record CompositeConnectionDetails(List<MemberlistConnectionDetails> deleg
     return delegates.stream().flatMap(details -> details.getKeys().stream()).distinct().toList();
   }
 
-  /** Keys are secret. */
+  /** Omits the keys, which are secret. */
   @Override
   public String toString() {
     return "MemberlistConnectionDetails[" + delegates.size() + " together]";

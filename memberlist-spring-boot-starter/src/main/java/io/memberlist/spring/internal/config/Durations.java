@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import org.springframework.boot.convert.DurationStyle;
 
-/** Durations as one would write them among properties: {@code 500ms}, {@code 5s}. */
+/** Formats durations as they are written in properties, such as {@code 500ms} or {@code 5s}. */
 public final class Durations {
 
   private Durations() {}

@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The properties under {@code memberlist}, as the metadata for editors lists them, and what
- * somebody may have meant by another name.
+ * Lists the {@code memberlist} properties from the configuration metadata, and suggests corrections
+ * for unknown names.
  */
 final class KnownProperties {
 
@@ -26,7 +26,7 @@ final class KnownProperties {
   private static final Pattern PROPERTY =
       Pattern.compile("\"name\": \"(memberlist\\.[^\"]+)\",\\s*\"type\": \"([^\"]+)\"");
 
-  /** More would clutter the warning. */
+  /** More suggestions would clutter the warning. */
   private static final int MAX_SUGGESTIONS = 3;
 
   private final Map<String, String> types;
@@ -35,7 +35,7 @@ final class KnownProperties {
     this.types = types;
   }
 
-  /** Those of the starter; none where there is no metadata, as in a native image. */
+  /** Reads the starter's properties. The result is empty without metadata, as in a native image. */
   static KnownProperties ofStarter() throws IOException {
     var path = KnownProperties.class.getName().replace('.', '/') + ".class";
     var classUrl = String.valueOf(loader().getResource(path));
@@ -46,7 +46,7 @@ final class KnownProperties {
     return new KnownProperties(read(URI.create(root + METADATA).toURL()));
   }
 
-  /** Those of every library and of the application. */
+  /** Reads the properties of every library and of the application. */
   static KnownProperties ofAll() throws IOException {
     var types = new LinkedHashMap<String, String>();
     for (var file : Collections.list(loader().getResources(METADATA))) {
@@ -77,14 +77,14 @@ final class KnownProperties {
   }
 
   /**
-   * The property that a name stands for, in whatever spelling Boot takes; null if there is none.
+   * Returns the property that a name binds to under relaxed binding, or null if there is none.
    *
-   * @param environmentVariable whether it is one of the environment, where dots and hyphens have no
-   *     sign
+   * @param environmentVariable whether the name is an environment variable, which cannot
+   *     distinguish dots from hyphens
    */
   @Nullable String find(String name, boolean environmentVariable) {
     if (types.containsKey(name)) {
-      return name; // the usual case, which need not normalize every known name
+      return name; // an exact match saves normalizing every known name
     }
     var wanted = normalize(name, environmentVariable);
     for (var known : types.entrySet()) {
@@ -98,7 +98,7 @@ final class KnownProperties {
     return null;
   }
 
-  /** Whether properties are below this name. */
+  /** Returns whether the name is the prefix of known properties. */
   boolean isGroup(String name) {
     var group = normalize(name, false) + ".";
     return types.keySet().stream().anyMatch(known -> normalize(known, false).startsWith(group));
@@ -126,7 +126,7 @@ final class KnownProperties {
     };
   }
 
-  /** The names that are nearest to one that does not exist; empty if none is near. */
+  /** Returns the known names closest to an unknown one, or an empty list if none is close. */
   List<String> suggestions(String name, boolean environmentVariable) {
     var wanted = environmentVariable ? name.replaceAll("(_\\d+_?)+$", "").replace('_', '.') : name;
     var word = normalize(wanted.replaceFirst("(?i)^memberlist\\.(join\\.)?", ""), true);
@@ -145,7 +145,7 @@ final class KnownProperties {
   /** Most mistakes misspell the last segment or put the property in the wrong group. */
   private static int distance(String wanted, String known) {
     if (normalize(wanted, true).equals(normalize(known, true))) {
-      return 0; // but for a dot
+      return 0; // the names differ only in their dots
     }
     var last = lastSegment(wanted);
     var other = lastSegment(known);
@@ -166,7 +166,7 @@ final class KnownProperties {
     return normalize(name.substring(name.lastIndexOf('.') + 1), false).replace("address", "addr");
   }
 
-  /** Levenshtein's distance. */
+  /** Returns the Levenshtein distance. */
   private static int editDistance(String a, String b) {
     var row = new int[b.length() + 1];
     for (int j = 0; j <= b.length(); j++) {

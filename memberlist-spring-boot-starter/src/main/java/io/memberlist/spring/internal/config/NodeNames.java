@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * The default node name, such that several instances on one machine never collide: the host name,
- * with the port appended unless that is the usual one. So a pod is called like its host.
+ * Chooses a default node name that is unique among the instances on one machine. On the default
+ * port it is the plain host name, so a node is named like its pod.
  */
 public final class NodeNames {
 
@@ -15,7 +15,7 @@ public final class NodeNames {
 
   private NodeNames() {}
 
-  /** Host name, with the port or something random if the port is not the usual one. */
+  /** Returns the host name, followed by a non-default port, or by a random suffix for port 0. */
   public static String defaultName(int bindPort) {
     return defaultName(hostName(), bindPort);
   }
@@ -31,7 +31,7 @@ public final class NodeNames {
     };
   }
 
-  /** What the core calls a node by itself; empty if this machine has no name. */
+  /** Returns the core's default name, or an empty string if this machine has no host name. */
   private static String hostName() {
     try {
       return Config.lan().build().name();

@@ -28,12 +28,12 @@ public final class PropertyAdvice {
   private static final Pattern KUBERNETES_VARIABLE =
       Pattern.compile("memberlist_(.*_)?(service_(host|port.*)|port|port_\\d+_.*)");
 
-  /** What {@code memberlist-spring-boot-starter-test} sets. */
+  /** The prefix of properties that {@code memberlist-spring-boot-starter-test} sets. */
   private static final String TEST_PREFIX = "memberlist.test.";
 
   private static final Pattern SMALL_NUMBER = Pattern.compile("0*[1-9]\\d{0,2}");
 
-  /** Matches Spring's and Kubernetes' syntax. */
+  /** Matches placeholders in Spring's and in Kubernetes' syntax. */
   private static final Pattern PLACEHOLDER =
       Pattern.compile("\\$(?:\\{([^:{}]+)}|\\(([\\w.-]+)\\))");
 
@@ -111,7 +111,7 @@ public final class PropertyAdvice {
     }
   }
 
-  /** Kubernetes has a URL in {@code MEMBERLIST_PORT}. */
+  /** Distinguishes a user's {@code MEMBERLIST_PORT} from the URL that Kubernetes puts there. */
   private static boolean isPort(PropertySource<?> source, String name) {
     return name.equalsIgnoreCase("memberlist_port")
         && String.valueOf(source.getProperty(name)).matches("\\d+");
@@ -120,8 +120,8 @@ public final class PropertyAdvice {
   private void warnUnknown(PropertySource<?> source, String name, boolean environmentVariable)
       throws IOException {
     var suggestions = known.suggestions(name, environmentVariable);
-    if (environmentVariable && suggestions.isEmpty() // anybody's
-        || known.isGroup(name) // without anything in it
+    if (environmentVariable && suggestions.isEmpty() // the variable may belong to another program
+        || known.isGroup(name) // an empty YAML section
         || KnownProperties.ofAll().find(name, environmentVariable) != null) {
       return;
     }
@@ -189,7 +189,7 @@ public final class PropertyAdvice {
     }
   }
 
-  /** {@link Environment#getProperty} fails if a placeholder has no value. */
+  /** Avoids {@link Environment#getProperty}, which throws if a placeholder has no value. */
   private String value(PropertySource<?> source, String name) {
     return environment.resolvePlaceholders(String.valueOf(source.getProperty(name)));
   }

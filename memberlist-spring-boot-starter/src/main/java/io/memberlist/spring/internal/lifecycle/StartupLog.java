@@ -9,10 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The one line about a start: who this node is, whom it joins, what keeps strangers out. The core
- * warns if nothing does.
- */
+/** Logs one line at startup with the node's name, address, seeds, label and encryption. */
 public final class StartupLog {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.lifecycle");
@@ -20,11 +17,11 @@ public final class StartupLog {
   private StartupLog() {}
 
   /**
-   * Logs it.
+   * Logs the line.
    *
-   * @param memberlist a node that runs
+   * @param memberlist a running node
    * @param preset the preset in use, or null if the application configured the node itself
-   * @param seeds whom it is going to join, as configured
+   * @param seeds the configured seeds
    */
   public static void log(Memberlist memberlist, @Nullable Preset preset, List<String> seeds) {
     var config = memberlist.config();
@@ -45,7 +42,7 @@ public final class StartupLog {
             encryption(config, keys));
   }
 
-  /** While a cluster is given its first key, its messages are still plain for a time. */
+  /** Describes the encryption, including the stages of enabling it in a running cluster. */
   private static String encryption(Config config, int keys) {
     if (keys == 0) {
       return "off";

@@ -5,12 +5,12 @@ import org.springframework.boot.thread.Threading;
 import org.springframework.core.env.Environment;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
 
-/** Threads for work that blocks: virtual ones if the application wants them. */
+/** Creates threads for blocking work, which are virtual if the application enables that. */
 public final class WorkerThreads {
 
   private WorkerThreads() {}
 
-  /** Daemon threads named {@code memberlist-<node>-<role>}. */
+  /** Returns a factory of daemon threads named {@code memberlist-<node>-<role>}. */
   public static ThreadFactory of(Environment environment, String node, String role) {
     var name = "memberlist-" + node + "-" + role;
     var factory = factory(environment, name);

@@ -11,7 +11,7 @@ import org.springframework.web.servlet.DispatcherServlet;
 import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.ServerResponse;
 
-/** Routes of the live page in applications with Spring MVC. */
+/** Auto-configuration for the live page's routes in Spring MVC. */
 @AutoConfiguration(after = MemberlistUiAutoConfiguration.class)
 @ConditionalOnWebApplication(type = Type.SERVLET)
 @ConditionalOnClass({DispatcherServlet.class, RouterFunction.class})

@@ -12,7 +12,7 @@ import org.springframework.web.reactive.DispatcherHandler;
 import org.springframework.web.reactive.function.server.RouterFunction;
 import org.springframework.web.reactive.function.server.ServerResponse;
 
-/** Routes of the live page in applications with WebFlux. */
+/** Auto-configuration for the live page's routes in WebFlux. */
 @AutoConfiguration(after = MemberlistUiAutoConfiguration.class)
 @ConditionalOnWebApplication(type = Type.REACTIVE)
 @ConditionalOnClass({DispatcherHandler.class, RouterFunction.class})

@@ -21,7 +21,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.core.env.Environment;
 
-/** What the live page knows; its routes are in the configurations for MVC and WebFlux. */
+/**
+ * Auto-configuration for the live page's data. Its routes are configured separately for Spring MVC
+ * and WebFlux.
+ */
 @AutoConfiguration(afterName = "io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration")
 @ConditionalOnWebApplication
 @Conditional(OnUiEnabledCondition.class)
@@ -35,7 +38,7 @@ public final class MemberlistUiAutoConfiguration {
     return new Recorders();
   }
 
-  /** Hears what the own node is told. */
+  /** Records the local node's events, as an event and conflict delegate. */
   @Bean
   ViewRecorder memberlistUiRecorder(Recorders recorders, Config config) {
     return recorders.of(config.name());

@@ -8,8 +8,8 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Ends the open pages before the web server begins to wait for requests in progress, which streams
- * are for as long as they last; and says at the end of the start where the page is.
+ * Closes the open pages before the web server's graceful shutdown, which would wait for their
+ * streams. It also logs the page's URL after startup.
  */
 final class MemberlistUiLifecycle
     implements SmartLifecycle, ApplicationListener<ApplicationReadyEvent> {
@@ -61,7 +61,7 @@ final class MemberlistUiLifecycle
     return running;
   }
 
-  /** After the node has started, and stops before it leaves. */
+  /** The page starts after the node, and stops before the node leaves. */
   @Override
   public int getPhase() {
     return DEFAULT_PHASE - 256;

@@ -16,7 +16,7 @@ import org.springframework.web.servlet.function.RouterFunctions;
 import org.springframework.web.servlet.function.ServerRequest;
 import org.springframework.web.servlet.function.ServerResponse;
 
-/** The page, its parts and its stream as functional routes of MVC. */
+/** Serves the page, its assets and its event stream as functional routes of Spring MVC. */
 final class MvcRoutes {
 
   private static final MediaType HTML = new MediaType(MediaType.TEXT_HTML, UTF_8);
@@ -43,9 +43,7 @@ final class MvcRoutes {
         : RouterFunctions.route().GET(base, MvcRoutes::redirect).build().and(page);
   }
 
-  /**
-   * What changes is never stored, the rest is asked for again each time: it changes with the jar.
-   */
+  /** Live data is never cached. Assets are revalidated, because they change with the jar. */
   private ServerResponse secured(ServerRequest request, ServerResponse response) {
     var path = request.path();
     boolean live = path.endsWith("/events") || path.endsWith("/state");
@@ -90,7 +88,7 @@ final class MvcRoutes {
         Duration.ofMinutes(UiPaths.STREAM_MINUTES));
   }
 
-  /** One response; written to by the hub's threads only. */
+  /** Writes to one response, only on the hub's threads. */
   private static final class Sink implements PageSink {
 
     private final ServerResponse.SseBuilder sse;

@@ -8,8 +8,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * Matches if there is to be a page. Boot's own condition takes {@code yes}, {@code on} and {@code
- * 1} for off, which its binder reads as on.
+ * Matches if the live page is enabled. Unlike Spring Boot's own condition, it accepts {@code yes},
+ * {@code on} and {@code 1}, as property binding does.
  */
 final class OnUiEnabledCondition extends SpringBootCondition {
 

@@ -14,8 +14,8 @@ import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.function.ServerResponse;
 
 /**
- * A response with the headers of the page, and with its own idea of caching instead of the
- * framework's, whose responses are read-only.
+ * Adds the page's security headers and {@code Cache-Control} to a response. It is a wrapper because
+ * the headers of Spring's responses are read-only.
  */
 final class SecuredResponse implements ServerResponse {
 

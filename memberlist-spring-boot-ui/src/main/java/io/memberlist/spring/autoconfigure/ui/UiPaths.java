@@ -5,15 +5,17 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.Resource;
 
-/** Where the page and its parts are found, and the headers of its answers. */
+/** The page's paths, limits and response headers. */
 final class UiPaths {
 
-  /** After which the server ends a stream that the hub has not ended, a minute before. */
+  /** The server's timeout for a stream. The hub normally ends it a minute earlier. */
   static final long STREAM_MINUTES = 31;
 
   static final String RETRY_AFTER_SECONDS = "10";
 
-  /** Not below a folder that Boot serves to everybody, even with the page switched off. */
+  /**
+   * The assets are outside Boot's static locations, which are served even if the page is disabled.
+   */
   static final Resource ASSETS = new ClassPathResource("io/memberlist/spring/ui/page/");
 
   static final Resource INDEX = new ClassPathResource("io/memberlist/spring/ui/page/index.html");
@@ -40,7 +42,7 @@ final class UiPaths {
 
   private UiPaths() {}
 
-  /** The configured path without the slash at its end; empty for the root. */
+  /** Returns the configured path without a trailing slash, so the root is empty. */
   static String base(MemberlistUiProperties properties) {
     var path = properties.getPath();
     if (!path.startsWith("/") || path.chars().anyMatch(c -> "*{}?# ".indexOf(c) >= 0)) {
@@ -52,7 +54,7 @@ final class UiPaths {
     return path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
   }
 
-  /** How many pages may be open. */
+  /** Returns the validated maximum number of open pages. */
   static int maxClients(MemberlistUiProperties properties) {
     int clients = properties.getMaxClients();
     if (clients < 1 || clients > MAX_CLIENTS) {

@@ -23,7 +23,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.FluxSink;
 import reactor.core.publisher.Mono;
 
-/** The page, its parts and its stream as functional routes of WebFlux. */
+/** Serves the page, its assets and its event stream as functional routes of WebFlux. */
 final class WebFluxRoutes {
 
   private static final MediaType HTML = new MediaType(MediaType.TEXT_HTML, UTF_8);
@@ -32,14 +32,16 @@ final class WebFluxRoutes {
   private final String base;
   private final ApplicationContext application;
 
-  /** Routes for requests of that application, not of a management context below it. */
+  /** Creates routes for the given context, but not for its management child context. */
   WebFluxRoutes(UiHub hub, String base, ApplicationContext application) {
     this.hub = hub;
     this.base = base;
     this.application = application;
   }
 
-  /** WebFlux serves the routes of an application on a separate management port as well. */
+  /**
+   * Filters by context, because WebFlux would also serve the routes on a separate management port.
+   */
   RouterFunction<ServerResponse> routes() {
     return RouterFunctions.nest(
         request -> {
@@ -116,7 +118,7 @@ final class WebFluxRoutes {
         .body(BodyInserters.fromServerSentEvents(events));
   }
 
-  /** One response; waits for the connection's demand, so that nothing piles up. */
+  /** Writes to one response, and waits for the connection's demand so that nothing is buffered. */
   private static final class Sink implements PageSink {
 
     private static final int MAX_PERMITS = 1 << 20;
