@@ -160,6 +160,11 @@ final class NeighbourWatch {
     checks.remove(member);
     if (result == CrashCheck.Result.ANSWERED) {
       unwatched.add(member, Reason.PROXIED, now);
+      if (context.config.rejoin().enabled() && !context.left) {
+        // The member may also have been restarted so quickly that it was never missed.
+        long streamId = context.acks.beginStream((ended, then) -> {});
+        context.output.startPushPull(streamId, member.info().address(), member.name());
+      }
     } else if (result == CrashCheck.Result.INCONCLUSIVE && member.isMember()) {
       prober.probeOutOfTurn(member, prober.pauseLimit::afterProbe, now);
     }

@@ -65,14 +65,24 @@ class SeedRestartTest {
 
   @ParameterizedTest
   @CsvSource({
-    "2, LEAVE, 0", "2, LEAVE, 118", "2, KILL, 3", "2, KILL, 119", "2, POWER_OFF, 3",
-    "2, POWER_OFF, 60", "12, LEAVE, 5", "12, KILL, 40", "12, POWER_OFF, 3", "12, POWER_OFF, 119"
+    "2, KILL, 0",
+    "12, KILL, 0",
+    "2, LEAVE, 0",
+    "2, LEAVE, 118",
+    "2, KILL, 3",
+    "2, KILL, 119",
+    "2, POWER_OFF, 3",
+    "2, POWER_OFF, 60",
+    "12, LEAVE, 5",
+    "12, KILL, 40",
+    "12, POWER_OFF, 3",
+    "12, POWER_OFF, 119"
   })
   void aSeedThatReturnsWithinTwoMinutesIsFoundInTwoSeconds(int size, Ending ending, int seconds) {
     for (int run = 1; run <= 3; run++) {
       var cluster = cluster(run, size);
       var seed = end(cluster, ending);
-      cluster.run(ofSeconds(seconds).plusMillis(270L * run));
+      cluster.run(ofSeconds(seconds).plusMillis(270L * (run - 1)));
 
       seed.start();
 

@@ -4,7 +4,8 @@ import java.util.List;
 
 /**
  * A source of members to join in addition to {@code memberlist.join.seeds}. Beans of this type are
- * queried before every join and rejoin attempt.
+ * queried before every join and rejoin attempt, and every second while a seed that has just gone is
+ * searched for.
  */
 @FunctionalInterface
 public interface SeedProvider {
