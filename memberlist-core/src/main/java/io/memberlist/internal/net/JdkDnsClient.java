@@ -1,83 +1,86 @@
 package io.memberlist.internal.net;
 
 import java.io.IOException;
-import java.net.IDN;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Hashtable;
 import java.util.List;
 import java.util.ServiceLoader;
-import javax.naming.CommunicationException;
 import javax.naming.CompositeName;
 import javax.naming.Context;
+import javax.naming.NameNotFoundException;
 import javax.naming.NamingException;
+import javax.naming.OperationNotSupportedException;
+import javax.naming.ServiceUnavailableException;
 import javax.naming.directory.DirContext;
 import javax.naming.spi.InitialContextFactory;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Asks for services with what the JDK brings, its module {@code jdk.naming.dns}. Taken as a service
- * and not through {@code InitialContext}, which applications and servers configure for themselves.
+ * Queries over UDP with the JDK's module {@code jdk.naming.dns}, which repeats the query over TCP
+ * if the response is truncated. The provider is loaded as a service, because applications and
+ * servers configure {@code InitialContext} for their own purposes.
  */
 final class JdkDnsClient implements DnsClient {
 
-  private static final String FACTORY = "com.sun.jndi.dns.DnsContextFactory";
+  static final String FACTORY = "com.sun.jndi.dns.DnsContextFactory";
 
-  /** Doubled with each attempt: 3 s in all. */
-  private static final String FIRST_LIMIT_MILLIS = "1000";
+  private final Duration timeout;
 
-  private static final String ATTEMPTS = "2";
-
-  /** None: the system finds addresses itself, with everything else that it knows. */
-  @Override
-  public List<InetAddress> addresses(InetSocketAddress server, String name) {
-    return List.of();
+  JdkDnsClient(Duration timeout) {
+    this.timeout = timeout;
   }
 
   @Override
-  @SuppressWarnings("BanJNDI") // the provider for DNS gives texts, and deserializes nothing
-  public List<InetSocketAddress> services(@Nullable InetSocketAddress server, String name)
+  @SuppressWarnings("BanJNDI") // the DNS provider returns strings and deserializes nothing
+  public List<String> query(InetSocketAddress server, String name, RecordType type)
       throws IOException {
     try {
       var context = context(server);
       try {
-        var absolute = name.endsWith(".") ? name : name + ".";
         var records =
             context
-                .getAttributes(new CompositeName().add(IDN.toASCII(absolute)), new String[] {"SRV"})
-                .get("SRV");
-        var texts = new ArrayList<String>();
+                .getAttributes(new CompositeName().add(name), new String[] {type.name()})
+                .get(type.name());
+        var data = new ArrayList<String>();
         for (int i = 0; records != null && i < records.size(); i++) {
-          texts.add(records.get(i).toString());
+          data.add(records.get(i).toString());
         }
-        return DnsClient.offers(texts);
+        return data;
       } finally {
         context.close();
       }
-    } catch (CommunicationException e) {
-      throw new IOException("no answer from name server " + server + ": " + e, e);
-    } catch (NamingException | IllegalArgumentException e) {
-      return List.of(); // there is no such name, or none that the server wants to tell
+    } catch (NameNotFoundException e) {
+      return List.of();
+    } catch (ServiceUnavailableException e) {
+      throw new ErrorResponseException("SERVFAIL");
+    } catch (OperationNotSupportedException e) {
+      // The JDK has one exception for both codes, and its texts are not translated.
+      throw new ErrorResponseException(e.toString().contains("refused") ? "REFUSED" : "NOTIMP");
+    } catch (NamingException | RuntimeException e) {
+      // The JDK's parser lets unchecked exceptions escape for some malformed responses.
+      throw new IOException(e);
     }
   }
 
-  @SuppressWarnings("JdkObsolete") // the interface wants a Hashtable
-  private static DirContext context(@Nullable InetSocketAddress server)
-      throws IOException, NamingException {
+  @SuppressWarnings("JdkObsolete") // the interface takes a Hashtable
+  private DirContext context(InetSocketAddress server) throws NamingException {
     var settings = new Hashtable<String, String>();
-    settings.put(
-        Context.PROVIDER_URL,
-        server == null ? "dns:" : "dns://" + IpAddress.text(server.getAddress(), server.getPort()));
-    settings.put("com.sun.jndi.dns.timeout.initial", FIRST_LIMIT_MILLIS);
-    settings.put("com.sun.jndi.dns.timeout.retries", ATTEMPTS);
+    settings.put(Context.PROVIDER_URL, url(server));
+    settings.put("com.sun.jndi.dns.timeout.initial", String.valueOf(timeout.toMillis()));
+    settings.put("com.sun.jndi.dns.timeout.retries", "1");
     var loader = ClassLoader.getPlatformClassLoader();
     for (var factory : ServiceLoader.load(InitialContextFactory.class, loader)) {
       if (factory.getClass().getName().equals(FACTORY)) {
         return (DirContext) factory.getInitialContext(settings);
       }
     }
-    throw new IOException(
-        "this Java runtime has no module jdk.naming.dns; add it, or dnsjava:dnsjava");
+    throw new NamingException(FACTORY + " is not registered as a service");
+  }
+
+  private static String url(InetSocketAddress server) {
+    return server.equals(ResolverFile.PLATFORM_SERVERS)
+        ? "dns:"
+        : "dns://" + IpAddress.text(server.getAddress(), server.getPort());
   }
 }

@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Turns entries of a join into addresses to contact. */
+/** Resolves seeds to the addresses that a join contacts. */
 public final class SeedResolver {
 
   /**
-   * Whom to contact.
+   * One address of a seed.
    *
    * @param address resolved
    * @param nodeName null if not given
@@ -20,13 +20,13 @@ public final class SeedResolver {
   private final Resolver resolver;
   private final int defaultPort;
 
-  /** With the port for entries without one. */
+  /** Creates a resolver that uses {@code defaultPort} for seeds without a port. */
   public SeedResolver(Resolver resolver, int defaultPort) {
     this.resolver = resolver;
     this.defaultPort = defaultPort;
   }
 
-  /** Whether it is left to the default to which port of the host an entry leads. */
+  /** Returns whether a seed names no port, so that the default port applies. */
   public static boolean withoutPort(String entry) {
     try {
       return Seed.parse(entry, 1).port() != Seed.parse(entry, 2).port();
@@ -36,11 +36,11 @@ public final class SeedResolver {
   }
 
   /**
-   * All addresses of an entry; may block while names are looked up.
+   * Returns all addresses of a seed; may block while names are looked up.
    *
    * @return at least one
-   * @throws IllegalArgumentException if the entry is no address
-   * @throws UnknownHostException if a name has no address
+   * @throws IllegalArgumentException if the seed is malformed
+   * @throws UnknownHostException if a name has no address or cannot be looked up
    */
   public List<Target> resolve(String entry) throws UnknownHostException {
     var seed = Seed.parse(entry, defaultPort);
@@ -49,16 +49,17 @@ public final class SeedResolver {
       add(targets, seed.host(), seed.port(), seed.nodeName());
       return targets;
     }
-    UnknownHostException last = null;
+    UnknownHostException failure = null;
     for (var service : resolver.services(seed.host())) {
       try {
         add(targets, service.getHostString(), service.getPort(), seed.nodeName());
       } catch (UnknownHostException e) {
-        last = e; // one target that is gone must not hide the others
+        // A target that is gone must hide neither the other targets nor a failed name server.
+        failure = failure instanceof NameServerException ? failure : e;
       }
     }
     if (targets.isEmpty()) {
-      throw last == null ? new UnknownHostException(seed.host()) : last;
+      throw failure == null ? new UnknownHostException(seed.host()) : failure;
     }
     return targets;
   }

@@ -1,12 +1,19 @@
 package io.memberlist.internal.net;
 
+import static java.lang.Integer.parseInt;
+
+import io.memberlist.internal.net.DnsClient.RecordType;
 import java.io.IOException;
+import java.net.IDN;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -14,10 +21,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the first name server over a stream, whose answers are never cut short, then the system.
- * What goes wrong in the first step never ends a look-up.
+ * Gives a name the meaning that it has for other programs of the machine.
  *
- * <p>The first step takes dnsjava; without it only the system is asked for addresses.
+ * <p>Host names go to the operating system, which also knows sources other than DNS. If it finds
+ * nothing, the name servers are asked directly, because the JDK does not tell an unknown name from
+ * a failed name server. The name servers of a resolver file other than the system's come before the
+ * operating system, but after the hosts file. SRV records always come from the name servers.
  */
 public final class SystemResolver implements Resolver {
 
@@ -26,63 +35,145 @@ public final class SystemResolver implements Resolver {
   /** Counts look-ups, so that each has a spelling of its own. */
   private static final AtomicInteger SPELLINGS = new AtomicInteger();
 
-  /** The system's own look-up. */
+  /** The operating system's look-up of a host name. */
   @FunctionalInterface
   interface Lookup {
     InetAddress[] allByName(String host) throws UnknownHostException;
   }
 
-  private final Supplier<DnsClient> dns;
-  private final Path configuration;
-  private final Lookup system;
-
   /**
-   * With a resolver configuration file.
+   * What the operating system offers for resolving names.
    *
-   * @param dnsConfigPath read anew for every look-up; may be missing
+   * @param usesDns false if the JVM was told to resolve from a hosts file only
    */
-  public SystemResolver(String dnsConfigPath) {
-    this(DnsClient::ofClassPath, dnsConfigPath, InetAddress::getAllByName);
+  record Platform(Lookup lookup, Path resolverFile, Path hostsFile, boolean usesDns) {
+    static Platform current() {
+      return new Platform(
+          InetAddress::getAllByName,
+          Path.of("/etc/resolv.conf"),
+          HostsFile.ofSystem(),
+          System.getProperty(HostsFile.JDK_PROPERTY) == null);
+    }
   }
 
-  SystemResolver(Supplier<DnsClient> dns, String dnsConfigPath, Lookup system) {
-    this.dns = dns;
-    this.configuration = Path.of(dnsConfigPath);
-    this.system = system;
+  private final Path configuredFile;
+  private final Platform platform;
+  private final Supplier<NameServers> nameServersFactory;
+  private final AtomicBoolean warned = new AtomicBoolean();
+  private @Nullable NameServers nameServers;
+
+  /**
+   * Creates a resolver.
+   *
+   * @param dnsConfigPath the resolver file, which is read again for every look-up; the system's is
+   *     used while it cannot be read
+   */
+  public SystemResolver(String dnsConfigPath) {
+    this(Path.of(dnsConfigPath), Platform.current(), NameServers::ofClassPath);
+  }
+
+  SystemResolver(Path configuredFile, Platform platform, Supplier<NameServers> nameServersFactory) {
+    this.configuredFile = configuredFile;
+    this.platform = platform;
+    this.nameServersFactory = nameServersFactory;
+  }
+
+  /**
+   * Creates the clients on first use, so that a node whose seeds are addresses never loads them.
+   */
+  private synchronized NameServers nameServers() {
+    if (nameServers == null) {
+      nameServers = nameServersFactory.get();
+    }
+    return nameServers;
   }
 
   @Override
   public List<InetAddress> addresses(String host) throws UnknownHostException {
-    // the JDK takes "" for this machine and "10.1" for 10.0.0.1
+    // The JDK would take "" for this machine and "10.1" for 10.0.0.1.
     if (host.isEmpty() || host.matches("[0-9.]+")) {
       throw new UnknownHostException(host);
     }
-    if (host.indexOf('.') >= 0) {
-      var found = askNameServer(host);
-      if (!found.isEmpty()) {
-        return found;
+    var relative = withoutDot(host);
+    var listed = HostsFile.addresses(platform.hostsFile(), relative);
+    if (!listed.isEmpty() || relative.equalsIgnoreCase("localhost")) {
+      var found = askSystem(relative);
+      // musl compares the hosts file by spelling, so DNS may have answered instead.
+      return Collections.disjoint(found, listed) ? askSystemAsWritten(relative) : found;
+    }
+    var custom = customFile();
+    if (custom != null) {
+      return askNameServersFirst(custom, host);
+    }
+    if (!platform.usesDns()) {
+      return askSystem(relative);
+    }
+    var file = systemFile();
+    // The system would wait for a silent first server again for every target of an SRV record.
+    return nameServers().wasSilent(file.servers().get(0))
+        ? askNameServersFirst(file, host)
+        : askSystemFirst(file, host);
+  }
+
+  private List<InetAddress> askSystemFirst(ResolverFile file, String host)
+      throws UnknownHostException {
+    try {
+      return askSystem(host);
+    } catch (UnknownHostException unknown) {
+      var found = askNameServers(file, host);
+      if (found.isEmpty()) {
+        throw unknown;
+      }
+      return found;
+    }
+  }
+
+  private List<InetAddress> askNameServersFirst(ResolverFile file, String host)
+      throws UnknownHostException {
+    List<InetAddress> found;
+    try {
+      found = askNameServers(file, host);
+    } catch (NameServerException failure) {
+      try {
+        return askSystem(host);
+      } catch (UnknownHostException unknown) {
+        failure.addSuppressed(unknown);
+        throw failure;
       }
     }
-    return askSystem(host);
+    return found.isEmpty() ? askSystem(host) : found;
+  }
+
+  private List<InetAddress> askNameServers(ResolverFile file, String host)
+      throws NameServerException {
+    return nameServers().search(file, ascii(host), RecordType.A, RecordType.AAAA).stream()
+        .map(IpAddress::parse)
+        .filter(Objects::nonNull)
+        .map(IpAddress::inetAddress)
+        .toList();
   }
 
   /**
-   * The JDK remembers answers for 30 s, and for 10 s that there is none, while containers and their
-   * names come and go. It goes by the exact spelling, which means nothing to DNS.
+   * Asks with a new mix of upper and lower case each time. The JDK caches an answer for 30 s and a
+   * failure for 10 s by exact spelling, which is too long for containers that come and go.
    */
   private List<InetAddress> askSystem(String host) throws UnknownHostException {
     var respelled = spelling(host, SPELLINGS.incrementAndGet());
     if (!respelled.equals(host)) {
       try {
-        return List.of(system.allByName(respelled));
+        return askSystemAsWritten(respelled);
       } catch (UnknownHostException e) {
         log.debug("Asking for {} as it is written, since {} is unknown", host, respelled);
       }
     }
-    return List.of(system.allByName(host)); // a hosts file may go by the spelling (musl)
+    return askSystemAsWritten(host); // a source other than DNS may compare by spelling
   }
 
-  /** The name with capitals where the number has ones, counted by letters. */
+  private List<InetAddress> askSystemAsWritten(String host) throws UnknownHostException {
+    return List.of(platform.lookup().allByName(host));
+  }
+
+  /** Returns the name with its n-th letter in upper case if the n-th bit of the number is set. */
   static String spelling(String host, int number) {
     var text = new StringBuilder(host);
     int rest = number;
@@ -96,54 +187,75 @@ public final class SystemResolver implements Resolver {
     return text.toString();
   }
 
-  private List<InetAddress> askNameServer(String host) {
-    try {
-      return dns.get().addresses(ResolverFile.nameServer(configuration), host);
-    } catch (IOException e) {
-      log.debug("Asking the name server for {} failed, asking the system: {}", host, e.toString());
-      return List.of();
-    }
-  }
-
   @Override
   public List<InetSocketAddress> services(String name) throws UnknownHostException {
-    try {
-      boolean configured = Files.exists(configuration);
-      var client = configured ? dns.get() : new JdkDnsClient(); // which knows the system's servers
-      var server = configured ? ResolverFile.nameServer(configuration) : null;
-      for (var candidate : ResolverFile.candidates(configuration, name)) {
-        var services = services(client, server, candidate);
-        if (!services.isEmpty()) {
-          return services;
-        }
-      }
+    if (!nameServers().canQuery()) {
+      throw new NameServerException(
+          "this Java runtime cannot ask one; add the module jdk.naming.dns, or dnsjava:dnsjava");
+    }
+    var file = Objects.requireNonNullElseGet(customFile(), this::systemFile);
+    var targets =
+        nameServers().search(file, ascii(name), RecordType.SRV).stream()
+            .map(record -> record.split(" ", -1)) // priority, weight, port and target
+            // The target "." says that the service is not offered (RFC 2782).
+            .filter(fields -> fields.length == 4 && !fields[3].equals("."))
+            .sorted(
+                Comparator.comparingInt((String[] fields) -> parseInt(fields[0]))
+                    .thenComparingInt(fields -> -parseInt(fields[1])))
+            .map(fields -> target(fields[3], parseInt(fields[2])))
+            .toList();
+    if (targets.isEmpty()) {
       throw new UnknownHostException(name);
-    } catch (UnknownHostException e) {
-      throw e;
+    }
+    return targets;
+  }
+
+  /**
+   * A target keeps its final dot, because it is absolute and must not pass through the search list.
+   * Some registries put an IP address there instead of a name.
+   */
+  private static InetSocketAddress target(String name, int port) {
+    var literal = withoutDot(name);
+    return InetSocketAddress.createUnresolved(IpAddress.isLiteral(literal) ? literal : name, port);
+  }
+
+  /** Returns the configured resolver file, or null if it is the system's or cannot be read. */
+  private @Nullable ResolverFile customFile() {
+    if (configuredFile.equals(platform.resolverFile())) {
+      return null;
+    }
+    try {
+      return ResolverFile.read(configuredFile);
     } catch (IOException e) {
-      var unknown = new UnknownHostException(name);
-      unknown.initCause(e);
-      throw unknown;
+      if (warned.compareAndSet(false, true)) {
+        log.warn(
+            "Using the system's name servers, because dnsConfigPath (in Spring Boot"
+                + " memberlist.dns-config-path) is {}, which cannot be read: {}",
+            configuredFile,
+            e.toString());
+      }
+      return null;
     }
   }
 
-  /** Some firewalls allow DNS only over UDP, which the JDK's client uses. */
-  private static List<InetSocketAddress> services(
-      DnsClient client, @Nullable InetSocketAddress server, String name) throws IOException {
+  private ResolverFile systemFile() {
     try {
-      return client.services(server, name);
+      return ResolverFile.read(platform.resolverFile());
     } catch (IOException e) {
-      if (client instanceof JdkDnsClient) {
-        throw e;
-      }
-      log.debug(
-          "Could not ask the name server for {} over TCP, trying UDP: {}", name, e.toString());
-      try {
-        return new JdkDnsClient().services(server, name);
-      } catch (IOException again) {
-        e.addSuppressed(again);
-        throw e;
-      }
+      return ResolverFile.ABSENT;
     }
+  }
+
+  /** Returns an international name in Punycode, and an impossible name unchanged. */
+  private static String ascii(String name) {
+    try {
+      return IDN.toASCII(name);
+    } catch (IllegalArgumentException e) {
+      return name;
+    }
+  }
+
+  private static String withoutDot(String name) {
+    return name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
   }
 }

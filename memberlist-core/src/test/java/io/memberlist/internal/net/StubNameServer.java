@@ -1,110 +1,162 @@
 package io.memberlist.internal.net;
 
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.BindException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Flags;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
 
-/** A name server on loopback that answers every question the same way. */
+/** A name server on loopback that listens on one port for UDP and TCP. */
 final class StubNameServer implements AutoCloseable {
 
-  static final int REFUSED = 5;
+  private static final int UDP_LIMIT = 512;
 
-  private final ServerSocket socket;
+  /** The queries received so far, such as {@code udp A a.example.}. */
+  final List<String> queries = new CopyOnWriteArrayList<>();
+
   private final UnaryOperator<byte[]> reply;
-  private final BlockingQueue<byte[]> questions = new LinkedBlockingQueue<>();
+  private ServerSocket tcp;
+  private DatagramSocket udp;
 
-  /** With what makes the answer out of a question. */
+  /** Creates a server whose function turns a query into the response, or into null for silence. */
   StubNameServer(UnaryOperator<byte[]> reply) throws IOException {
     this.reply = reply;
-    socket = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"));
-    var thread = new Thread(this::serve, "stub-dns");
-    thread.setDaemon(true);
-    thread.start();
+    var loopback = InetAddress.getByName("127.0.0.1");
+    while (udp == null) {
+      tcp = new ServerSocket(0, 5, loopback);
+      try {
+        udp = new DatagramSocket(tcp.getLocalPort(), loopback);
+      } catch (BindException e) {
+        tcp.close(); // the port is free for TCP only
+      }
+    }
+    for (var loop : List.<Runnable>of(this::serveTcp, this::serveUdp)) {
+      var thread = new Thread(loop, "stub-dns");
+      thread.setDaemon(true);
+      thread.start();
+    }
   }
 
-  int port() {
-    return socket.getLocalPort();
+  /** Answers from records such as {@code a.example. A 10.0.0.1}, and follows one alias. */
+  static UnaryOperator<byte[]> zone(String... lines) throws IOException {
+    var records = new ArrayList<Record>();
+    for (var line : lines) {
+      var fields = line.split(" ", 3);
+      var name = Name.fromString(fields[0]);
+      records.add(
+          Record.fromString(name, Type.value(fields[1]), DClass.IN, 60, fields[2], Name.root));
+    }
+    return query -> {
+      var response = response(query);
+      var question = response.getQuestion();
+      var name = question.getName().toString();
+      response.getHeader().setRcode(Rcode.NXDOMAIN);
+      for (var record : records) {
+        if (record.getName().toString().equalsIgnoreCase(name)) {
+          response.getHeader().setRcode(Rcode.NOERROR);
+          if (record.getType() == question.getType() || record.getType() == Type.CNAME) {
+            response.addRecord(record, Section.ANSWER);
+          }
+          name = record.getType() == Type.CNAME ? record.rdataToString() : name;
+        }
+      }
+      return response.toWire();
+    };
   }
 
-  byte[] nextQuestion() throws InterruptedException {
-    return questions.take();
+  /** Answers every query with an error code. */
+  static UnaryOperator<byte[]> failing(int code) {
+    return query -> {
+      var response = response(query);
+      response.getHeader().setRcode(code);
+      return response.toWire();
+    };
   }
 
-  private void serve() {
-    while (!socket.isClosed()) {
-      try (var client = socket.accept()) {
+  static Message response(byte[] query) {
+    try {
+      var message = new Message(query);
+      message.getHeader().setFlag(Flags.QR);
+      return message;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  String address() {
+    return "127.0.0.1:" + udp.getLocalPort();
+  }
+
+  /** Returns this server's line in a resolver file. */
+  String line() {
+    return "nameserver " + address();
+  }
+
+  void closeTcp() throws IOException {
+    tcp.close();
+  }
+
+  private byte[] answer(String transport, byte[] query) {
+    var question = response(query).getQuestion();
+    queries.add(transport + " " + Type.string(question.getType()) + " " + question.getName());
+    return reply.apply(query);
+  }
+
+  private void serveTcp() {
+    while (!tcp.isClosed()) {
+      try (var client = tcp.accept()) {
         var in = new DataInputStream(client.getInputStream());
-        var question = in.readNBytes(in.readUnsignedShort());
-        questions.add(question);
-        var answer = reply.apply(question);
+        var answer = answer("tcp", in.readNBytes(in.readUnsignedShort()));
+        if (answer == null) {
+          in.readAllBytes(); // until the client gives up
+          continue;
+        }
         var out = new DataOutputStream(client.getOutputStream());
         out.writeShort(answer.length);
         out.write(answer);
       } catch (IOException e) {
-        continue; // closed, or the client did not wait for the answer
+        continue; // the server was closed, or the client did not wait
       }
     }
   }
 
-  /** An answer with a return code and finished records. */
-  static UnaryOperator<byte[]> answering(int code, byte[]... records) {
-    return question -> {
-      var answer = question.clone();
-      answer[2] |= (byte) 0x80;
-      answer[3] |= (byte) code;
-      answer[7] = (byte) records.length;
-      var out = new ByteArrayOutputStream();
-      out.writeBytes(answer);
-      for (var record : records) {
-        out.writeBytes(record);
+  private void serveUdp() {
+    while (!udp.isClosed()) {
+      try {
+        var packet = new DatagramPacket(new byte[UDP_LIMIT], UDP_LIMIT);
+        udp.receive(packet);
+        var answer = answer("udp", Arrays.copyOf(packet.getData(), packet.getLength()));
+        if (answer != null) {
+          packet.setData(
+              answer.length > UDP_LIMIT ? new Message(answer).toWire(UDP_LIMIT) : answer);
+          udp.send(packet);
+        }
+      } catch (IOException e) {
+        continue; // the server was closed
       }
-      return out.toByteArray();
-    };
-  }
-
-  /** A record about the name of the question. */
-  static byte[] record(int type, byte[] data) {
-    var out = new ByteArrayOutputStream();
-    out.writeBytes(
-        new byte[] {(byte) 0xc0, 12, 0, (byte) type, 0, 1, 0, 0, 0, 60, 0, (byte) data.length});
-    out.writeBytes(data);
-    return out.toByteArray();
-  }
-
-  static byte[] address(String literal) {
-    var ip = IpAddress.parse(literal);
-    return record(ip.length == 4 ? 1 : 28, ip);
-  }
-
-  static byte[] service(int priority, int weight, int port, String target) {
-    var out = new ByteArrayOutputStream();
-    for (int word : new int[] {priority, weight, port}) {
-      out.write(word >> 8);
-      out.write(word);
     }
-    out.writeBytes(name(target));
-    return record(33, out.toByteArray());
-  }
-
-  static byte[] name(String name) {
-    var out = new ByteArrayOutputStream();
-    for (var label : name.split("\\.", -1)) {
-      out.write(label.length());
-      out.writeBytes(label.getBytes(StandardCharsets.US_ASCII));
-    }
-    out.write(0);
-    return out.toByteArray();
   }
 
   @Override
   public void close() throws IOException {
-    socket.close();
+    tcp.close();
+    udp.close();
   }
 }

@@ -1,425 +1,513 @@
 package io.memberlist.internal.net;
 
-import static io.memberlist.internal.net.StubNameServer.address;
-import static io.memberlist.internal.net.StubNameServer.answering;
-import static io.memberlist.internal.net.StubNameServer.name;
-import static io.memberlist.internal.net.StubNameServer.record;
-import static io.memberlist.internal.net.StubNameServer.service;
+import static io.memberlist.internal.net.StubNameServer.failing;
+import static io.memberlist.internal.net.StubNameServer.zone;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.memberlist.internal.net.SystemResolver.Platform;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.DatagramPacket;
-import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HexFormat;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.CountDownLatch;
-import java.util.function.Supplier;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Type;
 
+/** Seeds against name servers on loopback. The operating system's look-up is a stand-in. */
 @Timeout(600)
 class SystemResolverTest {
 
-  private static final String NAME = "join.service.consul";
-  private static final InetAddress SYSTEMS_ANSWER = ip("10.7.7.7");
-  private static final Supplier<DnsClient> DNS = DnsClient::ofClassPath;
+  private static final Duration PATIENT = Duration.ofMinutes(1);
+  private static final String SERVICE = "srv+_gossip._tcp.example";
+  private static final String[] ZONE = {
+    "_gossip._tcp.example. SRV 1 1 7001 db.example.", "db.example. A 10.0.0.1"
+  };
+
+  /** The class paths of applications. */
+  enum Clients {
+    WITH_DNSJAVA,
+    WITHOUT_DNSJAVA;
+
+    List<DnsClient> waiting(Duration timeout) {
+      var jdk = new JdkDnsClient(timeout);
+      return this == WITH_DNSJAVA ? List.of(new DnsjavaClient(timeout), jdk) : List.of(jdk);
+    }
+  }
 
   @TempDir Path directory;
 
-  @Test
-  void firstNameServerIsAskedOverTcpForEverything() throws Exception {
-    try (var server =
-        new StubNameServer(answering(0, address("127.0.0.1"), address("2001:db8:a0b:12f0::1")))) {
-      var seeds = new SeedResolver(resolverAsking(server), 7946);
+  private final List<StubNameServer> servers = new ArrayList<>();
+  private final Map<String, String> knownToSystem = new HashMap<>();
+  private final List<String> askedOfSystem = new ArrayList<>();
+  private final AtomicLong now = new AtomicLong();
+  private SystemResolver.Lookup lookup = this::systemLookup;
+  private boolean usesDns = true;
 
-      var targets = seeds.resolve("join.service.consul");
-
-      assertThat(targets)
-          .containsExactly(
-              new SeedResolver.Target(new InetSocketAddress("127.0.0.1", 7946), null),
-              new SeedResolver.Target(new InetSocketAddress("2001:db8:a0b:12f0::1", 7946), null));
-      assertThat(targets.get(0).address().getAddress().getAddress()).hasSize(4);
-      assertThat(afterId(server.nextQuestion()))
-          .isEqualTo(
-              "0100"
-                  + "0001"
-                  + "0000"
-                  + "0000"
-                  + "0000"
-                  + "046a6f696e"
-                  + "0773657276696365"
-                  + "06636f6e73756c"
-                  + "00"
-                  + "00ff"
-                  + "0001");
+  @AfterEach
+  void closeServers() throws IOException {
+    for (var server : servers) {
+      server.close();
     }
   }
 
-  @Test
-  void trailingDotMakesNoDifference() throws Exception {
-    try (var server = new StubNameServer(answering(0, address("127.0.0.1")))) {
-      var resolver = resolverAsking(server);
+  @ParameterizedTest
+  @EnumSource
+  void hostsAndServicesComeFromTheConfiguredFile(Clients clients) throws Exception {
+    knownToSystem.put("db.example", "10.7.7.7");
+    var server =
+        server(
+            zone(
+                "_gossip._tcp.example. SRV 20 0 7003 10.0.0.3.",
+                "_gossip._tcp.example. SRV 10 1 7002 alias.example.",
+                "_gossip._tcp.example. SRV 10 5 7001 db.example.",
+                "alias.example. CNAME other.example.",
+                "other.example. A 10.0.0.2",
+                "db.example. A 10.0.0.1",
+                "db.example. AAAA 2001:db8::1"));
+    var resolver = configured(clients, server.line());
 
-      var without = resolver.addresses("join.service.consul");
-      var with = resolver.addresses("join.service.consul.");
-
-      assertThat(with).isEqualTo(without).hasSize(1);
-      assertThat(afterId(server.nextQuestion())).isEqualTo(afterId(server.nextQuestion()));
-    }
+    assertThat(resolve(resolver, "db.example"))
+        .containsExactly("10.0.0.1:7946", "[2001:db8::1]:7946");
+    assertThat(resolve(resolver, SERVICE))
+        .as("by priority, then by weight")
+        .containsExactly("10.0.0.1:7001", "[2001:db8::1]:7001", "10.0.0.2:7002", "10.0.0.3:7003");
+    assertThat(askedOfSystem).isEmpty();
   }
 
-  @Test
-  void failureOfTheFirstStepDoesNotSurface() throws Exception {
-    var missing = new SystemResolver(DNS, directory.resolve("missing").toString(), this::system);
-    assertThat(missing.addresses(NAME)).containsExactly(SYSTEMS_ANSWER);
-    for (var configuration :
+  @ParameterizedTest
+  @EnumSource
+  void theNextServerIsAskedIfOneIsDownOrReportsAnError(Clients clients) throws Exception {
+    var good = server(zone(ZONE));
+    for (var bad :
         List.of(
-            "# nothing here\nsearch example.org\n",
-            "nameserver not-an-address\n",
-            "nameserver 127.0.0.1:99999\n",
-            "nameserver 127.0.0.1:1\n",
-            "nameserver\n")) {
-      assertThat(resolver(configuration).addresses(NAME))
-          .as(configuration)
-          .containsExactly(SYSTEMS_ANSWER);
+            "nameserver 127.0.0.1:1",
+            "nameserver fe80::53%no-such-interface",
+            server(failing(Rcode.REFUSED)).line(),
+            server(failing(Rcode.SERVFAIL)).line(),
+            server(failing(Rcode.FORMERR)).line())) {
+      assertThat(resolve(configured(clients, bad, bad, good.line()), SERVICE))
+          .as(bad)
+          .containsExactly("10.0.0.1:7001");
     }
   }
 
-  @Test
-  void malformedAnswersDoNotSurface() throws Exception {
-    var whole = answering(0, address("127.0.0.9"));
-    assertSystemAnswers(question -> new byte[0]);
-    assertSystemAnswers(question -> Arrays.copyOf(question, question.length));
-    assertSystemAnswers(question -> Arrays.copyOf(whole.apply(question), question.length + 14));
-    assertSystemAnswers(
-        question -> {
-          var otherId = whole.apply(question);
-          otherId[0]++;
-          return otherId;
-        });
-    assertSystemAnswers(
-        question -> {
-          var manyRecords = whole.apply(question);
-          manyRecords[6] = (byte) 0xff;
-          return manyRecords;
-        });
-    assertSystemAnswers(answering(0, record(1, new byte[3])));
+  @ParameterizedTest
+  @EnumSource
+  void aNameThatTheFirstServerDeniesIsUnknown(Clients clients) throws Exception {
+    var second = server(zone(ZONE));
+    var resolver = configured(clients, server(zone()).line(), second.line());
+
+    assertUnknown(() -> resolve(resolver, SERVICE));
+    assertUnknown(() -> resolve(resolver, "db.example"));
+    assertThat(second.queries).isEmpty();
   }
 
-  @Test
-  void anyRefused() throws Exception {
-    assertSystemAnswers(answering(StubNameServer.REFUSED));
-  }
+  @ParameterizedTest
+  @EnumSource
+  void failedServersAreReportedWithWhatEachDid(Clients clients) throws Exception {
+    var refusing = server(failing(Rcode.REFUSED));
+    var broken = server(failing(Rcode.SERVFAIL));
+    String[] lines = {"nameserver 127.0.0.1:1", refusing.line(), broken.line()};
 
-  @Test
-  void anyAnsweredWithHostInformationOnly() throws Exception {
-    assertSystemAnswers(
-        answering(0, record(13, new byte[] {7, 'R', 'F', 'C', '8', '4', '8', '2', 0})));
-  }
-
-  @Test
-  void aliasOnly() throws Exception {
-    assertSystemAnswers(answering(0, record(5, name("elsewhere.example.org"))));
-  }
-
-  @Test
-  void nameWithoutDotGoesStraightToTheSystem() throws Exception {
-    try (var server = new StubNameServer(answering(0, address("10.9.9.9")))) {
-      assertThat(resolverAsking(server).addresses("host")).containsExactly(SYSTEMS_ANSWER);
+    for (var seed : List.of(SERVICE, "db.example", "db")) {
+      for (var resolver : List.of(configured(clients, lines), ofSystem(clients, lines))) {
+        assertThatThrownBy(() -> resolve(resolver, seed))
+            .isInstanceOf(NameServerException.class)
+            .hasMessage(
+                "name server failed: 127.0.0.1:1 did not answer, %s answered REFUSED, %s answered"
+                    + " SERVFAIL",
+                refusing.address(), broken.address());
+      }
     }
   }
 
-  @Test
-  void aliasBesideAddressesIsIgnored() throws Exception {
-    var reply = answering(0, record(5, name("elsewhere.example.org")), address("10.1.2.3"));
-    try (var server = new StubNameServer(reply)) {
-      assertThat(resolverAsking(server).addresses("a.example.org")).containsExactly(ip("10.1.2.3"));
+  @ParameterizedTest
+  @EnumSource
+  void aSilentServerIsGivenUp(Clients clients) throws Exception {
+    var silent = server(query -> null);
+    var impatient = clients.waiting(Duration.ofMillis(50));
+    var resolver = configured(new NameServers(impatient, t -> List.of(), now::get), silent.line());
+
+    assertThatThrownBy(() -> resolve(resolver, SERVICE))
+        .hasMessage("name server failed: " + silent.address() + " did not answer");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aTargetThatIsGoneDoesNotHideAFailedServer(Clients clients) throws Exception {
+    var zone =
+        zone(
+            "_gossip._tcp.example. SRV 1 1 7001 db.broken.",
+            "_gossip._tcp.example. SRV 2 1 7001 gone.example.");
+    var resolver = configured(clients, server(failingFor("broken.", zone)).line());
+
+    assertThatThrownBy(() -> resolve(resolver, SERVICE)).hasMessageEndingWith("answered SERVFAIL");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theSearchListAppliesToSeedsButNotToTargets(Clients clients) throws Exception {
+    var zone =
+        zone(
+            "_gossip._tcp.orders.svc. SRV 1 1 7001 db.example.",
+            "db.example. A 10.0.0.1",
+            "db.example.svc. A 10.0.0.2",
+            "orders.svc. A 10.0.0.3");
+    var server = server(failingFor("broken.", zone));
+    var resolver = configured(clients, server.line(), "search broken a svc", "options ndots:5");
+
+    assertThat(resolve(resolver, "orders")).containsExactly("10.0.0.3:7946");
+    assertThat(resolve(resolver, "db.example")).containsExactly("10.0.0.2:7946");
+    assertThat(resolve(resolver, "db.example.")).containsExactly("10.0.0.1:7946");
+    assertThat(resolve(resolver, "srv+_gossip._tcp.orders")).containsExactly("10.0.0.1:7001");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theHostsFileComesBeforeTheNameServers(Clients clients) throws Exception {
+    write("hosts", "# 10.0.0.8 db.example", "10.7.7.7 other DB.example # pinned", "x db.example");
+    knownToSystem.put("db.example", "10.7.7.7");
+    knownToSystem.put("localhost", "127.0.0.1");
+    var server = server(zone(ZONE));
+    var resolver = configured(clients, server.line());
+
+    assertThat(resolve(resolver, "db.example")).containsExactly("10.7.7.7:7946");
+    assertThat(resolve(resolver, "localhost")).containsExactly("127.0.0.1:7946");
+    assertThat(server.queries).isEmpty();
+    assertThat(resolve(resolver, SERVICE)).containsExactly("10.7.7.7:7001");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void byDefaultTheSystemDecidesAndIsAskedForAbsoluteTargets(Clients clients) throws Exception {
+    knownToSystem.put("db.example", "10.7.7.7");
+    knownToSystem.put("db.example.", "10.8.8.8");
+    var server = server(zone(ZONE));
+    var resolver = ofSystem(clients, server.line());
+
+    assertThat(resolve(resolver, "db.example")).containsExactly("10.7.7.7:7946");
+    assertThat(server.queries).isEmpty();
+    assertThat(resolve(resolver, SERVICE)).containsExactly("10.8.8.8:7001");
+    assertUnknown(() -> resolve(resolver, "gone.example"));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theSystemIsAskedForWhatTheConfiguredServersDoNotAnswer(Clients clients) throws Exception {
+    knownToSystem.put("db.example", "10.7.7.7");
+    for (var line :
+        List.of(
+            "nameserver 127.0.0.1:1",
+            server(zone()).line(),
+            server(zone("db.example. CNAME elsewhere.example.")).line(),
+            server(failing(Rcode.NOTIMP)).line())) {
+      assertThat(resolve(configured(clients, line), "db.example")).containsExactly("10.7.7.7:7946");
     }
   }
 
-  @Test
-  void bareIpv6NameServerIsUnderstood() throws Exception {
-    assertThat(nameServer("nameserver 2001:db8::1\n"))
-        .isEqualTo(new InetSocketAddress("2001:db8::1", 53));
-    assertThat(nameServer("nameserver [2001:db8::1]:5353\n"))
-        .isEqualTo(new InetSocketAddress("2001:db8::1", 5353));
-    assertThat(nameServer("nameserver 10.0.0.1\nnameserver 10.0.0.2\n"))
-        .isEqualTo(new InetSocketAddress("10.0.0.1", 53));
+  @ParameterizedTest
+  @EnumSource
+  void aServerThatFailsForIpv6StillGivesIpv4Addresses(Clients clients) throws Exception {
+    var zone = zone(ZONE);
+    var server =
+        server(
+            query ->
+                StubNameServer.response(query).getQuestion().getType() == Type.AAAA
+                    ? failing(Rcode.SERVFAIL).apply(query)
+                    : zone.apply(query));
+
+    assertThat(resolve(configured(clients, server.line()), "db.example"))
+        .containsExactly("10.0.0.1:7946");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void anAnswerThatIsTooLongForAPacketArrivesWhole(Clients clients) throws Exception {
+    var records = IntStream.range(0, 100).mapToObj(i -> "db.example. A 10.0.0." + i);
+    var server = server(zone(records.toArray(String[]::new)));
+
+    assertThat(resolve(configured(clients, server.line()), "db.example")).hasSize(100);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aServiceThatIsNotOfferedIsUnknown(Clients clients) throws Exception {
+    var resolver = configured(clients, server(zone("_gossip._tcp.example. SRV 0 0 0 .")).line());
+
+    assertUnknown(() -> resolve(resolver, SERVICE));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void anInternationalNameIsAskedForInAscii(Clients clients) throws Exception {
+    var server = server(zone("xn--bcher-kva.example. A 10.0.0.1"));
+
+    assertThat(resolve(configured(clients, server.line()), "b\u00fccher.example"))
+        .containsExactly("10.0.0.1:7946");
   }
 
   @Test
-  void servicesComeByPriorityThenWeight() throws Exception {
-    var reply =
-        answering(
-            0,
-            service(20, 0, 3, "c.example.org"),
-            service(10, 1, 2, "b.example.org"),
-            service(10, 5, 1, "a.example.org"),
-            address("10.1.2.3"));
-    try (var server = new StubNameServer(reply)) {
-      assertThat(resolverAsking(server).services("_gossip._tcp.example.org"))
-          .containsExactly(
-              InetSocketAddress.createUnresolved("a.example.org", 1),
-              InetSocketAddress.createUnresolved("b.example.org", 2),
-              InetSocketAddress.createUnresolved("c.example.org", 3));
-      assertThat(afterId(server.nextQuestion())).endsWith("0021" + "0001");
-    }
-  }
+  void dnsjavaAsksOverTcpAndLeavesNoThreadBehind() throws Exception {
+    var server = server(zone(ZONE));
 
-  @Test
-  void serviceWithoutAnswerIsUnknown() throws Exception {
-    try (var server = new StubNameServer(answering(3))) {
-      var resolver = resolverAsking(server);
+    resolve(configured(NameServers.ofClassPath(), server.line()), "db.example");
 
-      assertThatThrownBy(() -> resolver.services("_gossip._tcp.example.org"))
-          .isInstanceOf(UnknownHostException.class);
-    }
-    assertThatThrownBy(() -> resolver("").services("x.example.org"))
-        .isInstanceOf(UnknownHostException.class);
-  }
-
-  @Test
-  void serviceThatIsNotOfferedIsUnknown() throws Exception {
-    try (var server = new StubNameServer(answering(0, record(33, new byte[7])))) {
-      var resolver = resolverAsking(server);
-
-      assertThatThrownBy(() -> resolver.services("_gossip._tcp.example.org"))
-          .isInstanceOf(UnknownHostException.class);
-    }
-  }
-
-  @Test
-  void nameServerThatDoesNotAnswerIsGivenUp() throws Exception {
-    var silence = new CountDownLatch(1);
-    try (var server =
-        new StubNameServer(
-            question -> {
-              await(silence);
-              return question;
-            })) {
-      var impatient = new DnsjavaClient(Duration.ofMillis(50));
-      var resolver =
-          new SystemResolver(() -> impatient, configuration(server).toString(), this::system);
-
-      assertThat(resolver.addresses(NAME)).containsExactly(SYSTEMS_ANSWER);
-      silence.countDown();
-    }
-  }
-
-  @Test
-  void internationalNameIsAskedForInAscii() throws Exception {
-    try (var server = new StubNameServer(answering(0, address("10.1.2.3")))) {
-      resolverAsking(server).addresses("b\u00fccher.example");
-
-      assertThat(new String(server.nextQuestion(), StandardCharsets.ISO_8859_1))
-          .contains("xn--bcher-kva");
-    }
-  }
-
-  @Test
-  void lookUpLeavesNoThreadBehind() throws Exception {
-    try (var server = new StubNameServer(answering(0, address("10.1.2.3")))) {
-      resolverAsking(server).addresses(NAME);
-    }
-
+    assertThat(server.queries).startsWith("tcp A db.example.");
     assertThat(Thread.getAllStackTraces().keySet())
         .extracting(Thread::getName)
         .noneMatch(name -> name.contains("dnsjava"));
   }
 
   @Test
-  void nameThatPointsToItselfEnds() throws Exception {
-    var reply = answering(0, record(33, new byte[] {0, 1, 0, 1, 0, 1, (byte) 0xc0, 49}));
-    try (var server = new StubNameServer(reply)) {
-      var resolver = resolverAsking(server);
+  void aServerWithoutTcpIsAskedOverUdp() throws Exception {
+    var server = server(zone(ZONE));
+    server.closeTcp();
 
-      assertThatThrownBy(() -> resolver.services("a.example.org"))
-          .isInstanceOf(UnknownHostException.class)
-          .hasRootCauseInstanceOf(IOException.class)
-          .hasRootCauseMessage("bad compression");
+    assertThat(resolve(configured(Clients.WITH_DNSJAVA, server.line()), SERVICE))
+        .containsExactly("10.0.0.1:7001");
+  }
+
+  @Test
+  void aMalformedResponseCountsAsNone() throws Exception {
+    var whole = zone(ZONE);
+    var good = server(whole);
+    List<UnaryOperator<byte[]>> malformed =
+        List.of(
+            query -> new byte[0],
+            query -> Arrays.copyOf(whole.apply(query), query.length + 14),
+            query -> with(whole.apply(query), 0, query[0] + 1), // another ID
+            query -> with(whole.apply(query), 6, 0xff), // more records than bytes
+            query -> with(whole.apply(query), query.length + 1, query.length)); // a pointer loop
+    for (var reply : malformed) {
+      var bad = server(reply);
+      var tcp = new NameServers(List.of(new DnsjavaClient(PATIENT)), t -> List.of(), now::get);
+
+      assertThat(resolve(configured(tcp, bad.line(), good.line()), "db.example"))
+          .containsExactly("10.0.0.1:7946");
+      assertThat(bad.queries).isNotEmpty();
     }
   }
 
   @Test
-  void theJdksMemoryOfNamesHoldsNothingBack() throws Exception {
+  void aSilentServerIsAskedLastForAWhile() throws Exception {
+    var asked = new ArrayList<Integer>();
+    DnsClient firstIsSilent =
+        (server, name, type) -> {
+          asked.add(server.getPort());
+          if (server.getPort() == 1) {
+            throw new SocketTimeoutException();
+          }
+          return switch (type) {
+            case SRV -> List.of("1 1 7001 db.example.");
+            case A -> List.of("10.0.0.1");
+            case AAAA -> List.of();
+          };
+        };
+    var nameServers = new NameServers(List.of(firstIsSilent), t -> List.of(), now::get);
+    var file = write("system.conf", "nameserver 127.0.0.1:1", "nameserver 127.0.0.1:2");
+    var resolver = resolver(file, nameServers);
+
+    assertThat(resolve(resolver, SERVICE)).containsExactly("10.0.0.1:7001");
+    assertThat(asked).containsExactly(1, 2, 2, 2);
+    assertThat(askedOfSystem).as("it would wait for the first server again").isEmpty();
+
+    asked.clear();
+    now.addAndGet(NameServers.DEMOTION.toNanos());
+    resolver.services("_gossip._tcp.example");
+    assertThat(asked).containsExactly(1, 2);
+  }
+
+  @Test
+  void slowServersGetTheFilesTimeoutOnceAllHaveHadAShortOne() throws Exception {
     var asked = new ArrayList<String>();
+    var nameServers =
+        new NameServers(
+            List.of(silent(asked, "short")), t -> List.of(silent(asked, t.toString())), now::get);
     var resolver =
-        new SystemResolver(
-            JdkDnsClient::new,
-            directory.resolve("missing").toString(),
-            host -> {
-              asked.add(host);
-              return new InetAddress[] {SYSTEMS_ANSWER};
-            });
+        configured(
+            nameServers,
+            "nameserver 127.0.0.1:1",
+            "nameserver 127.0.0.1:2",
+            "search a b c",
+            "options timeout:3");
+
+    assertThatThrownBy(() -> resolve(resolver, "db")).isInstanceOf(NameServerException.class);
+    assertThat(asked)
+        .as("the rest of the search list is not waited for")
+        .containsExactly("1 short", "2 short", "1 PT3S", "2 PT3S");
+  }
+
+  @Test
+  void theSystemsFileStandsInForOneThatCannotBeRead() throws Exception {
+    write("system.conf", server(zone(ZONE)).line());
+    var resolver = resolver(directory.resolve("missing"), nameServers(Clients.WITHOUT_DNSJAVA));
+
+    assertThat(resolve(resolver, SERVICE)).containsExactly("10.0.0.1:7001");
+  }
+
+  @Test
+  void withoutAnyFileThePlatformsServersAreAsked() {
+    var nameServers =
+        new NameServers(List.of(silent(new ArrayList<>(), "")), t -> List.of(), now::get);
+    var resolver = resolver(directory.resolve("system.conf"), nameServers);
+
+    assertThatThrownBy(() -> resolve(resolver, SERVICE))
+        .hasMessage("name server failed: the system's name server did not answer");
+  }
+
+  @Test
+  void aJvmThatResolvesFromAHostsFileOnlyAsksNoServerForHosts() throws Exception {
+    usesDns = false;
+    var server = server(zone(ZONE));
+
+    assertUnknown(() -> resolve(ofSystem(Clients.WITH_DNSJAVA, server.line()), "db.example"));
+    assertThat(server.queries).isEmpty();
+  }
+
+  @Test
+  void aRuntimeWithoutADnsClientResolvesHostsAndSaysWhatServicesNeed() throws Exception {
+    knownToSystem.put("db.example", "10.7.7.7");
+    var resolver = configured(new NameServers(List.of(), t -> List.of(), now::get));
+
+    assertThat(resolve(resolver, "db.example")).containsExactly("10.7.7.7:7946");
+    assertUnknown(() -> resolve(resolver, "gone.example"));
+    assertThatThrownBy(() -> resolve(resolver, SERVICE)).hasMessageContaining("jdk.naming.dns");
+  }
+
+  @Test
+  void everyLookUpBypassesTheJdksCache() throws Exception {
+    knownToSystem.put("orders", "10.7.7.7");
+    var resolver = ofSystem(Clients.WITHOUT_DNSJAVA, server(zone()).line());
 
     for (int i = 0; i < 6; i++) {
       resolver.addresses("orders");
     }
 
-    assertThat(asked).doesNotHaveDuplicates().allMatch("orders"::equalsIgnoreCase);
+    assertThat(askedOfSystem).doesNotHaveDuplicates().allMatch("orders"::equalsIgnoreCase);
   }
 
   @Test
-  void aHostsFileThatGoesByTheSpellingIsHeard() throws Exception {
-    var resolver =
-        new SystemResolver(
-            JdkDnsClient::new,
-            directory.resolve("missing").toString(),
-            host -> {
-              if (!host.equals("orders")) {
-                throw new UnknownHostException(host);
-              }
-              return new InetAddress[] {SYSTEMS_ANSWER};
-            });
+  void aHostsFileThatIsComparedBySpellingStillComesFirst() throws Exception {
+    write("hosts", "10.7.7.7 orders");
+    lookup = host -> new InetAddress[] {ip(host.equals("orders") ? "10.7.7.7" : "10.0.0.1")};
+    var resolver = ofSystem(Clients.WITHOUT_DNSJAVA, server(zone()).line());
 
-    assertThat(resolver.addresses("orders")).containsExactly(SYSTEMS_ANSWER);
-  }
-
-  @Test
-  void servicesAreLookedForInTheSearchListAsHostsAre() throws Exception {
-    var kubernetes =
-        write(
-            "search a.svc.cluster.local svc.cluster.local\nnameserver 10.0.0.1\noptions ndots:5\n");
-    assertThat(ResolverFile.candidates(kubernetes, "_gossip._tcp.orders"))
-        .containsExactly(
-            "_gossip._tcp.orders.a.svc.cluster.local",
-            "_gossip._tcp.orders.svc.cluster.local",
-            "_gossip._tcp.orders");
-    var usual = write("nameserver 10.0.0.1\nsearch example\n");
-    assertThat(ResolverFile.candidates(usual, "_gossip._tcp.orders"))
-        .containsExactly("_gossip._tcp.orders", "_gossip._tcp.orders.example");
-    assertThat(ResolverFile.candidates(usual, "_gossip._tcp.orders."))
-        .containsExactly("_gossip._tcp.orders.");
-  }
-
-  @Test
-  void theJdkKnowsServicesWithoutAnotherLibrary() throws Exception {
-    var reply = answering(0, service(20, 0, 3, "c.example"), service(10, 5, 1, "a.example"));
-    try (var socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-      var server = new Thread(() -> answerOne(socket, reply));
-      server.start();
-
-      var found =
-          new JdkDnsClient()
-              .services(
-                  new InetSocketAddress(InetAddress.getLoopbackAddress(), socket.getLocalPort()),
-                  "_gossip._tcp.example.org");
-
-      assertThat(found)
-          .containsExactly(
-              InetSocketAddress.createUnresolved("a.example", 1),
-              InetSocketAddress.createUnresolved("c.example", 3));
-      server.join();
+    for (int i = 0; i < 2; i++) { // one of two spellings differs from the file's
+      assertThat(resolve(resolver, "orders")).containsExactly("10.7.7.7:7946");
     }
   }
 
   @Test
-  void aNameServerBehindAFirewallIsAskedInPackets() throws Exception {
-    try (var socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-      var server = new Thread(() -> answerOne(socket, answering(0, service(1, 1, 1, "a.example"))));
-      server.start();
-      var resolver = resolver("nameserver 127.0.0.1:" + socket.getLocalPort() + "\n");
+  void impossibleNamesAndWhatTheJdkMistakesForAddressesAreUnknown() throws Exception {
+    var server = server(failing(Rcode.SERVFAIL));
+    var resolver = configured(Clients.WITH_DNSJAVA, server.line(), "search example");
 
-      assertThat(resolver.services("_gossip._tcp.example.org"))
-          .containsExactly(InetSocketAddress.createUnresolved("a.example", 1));
-      server.join();
-    }
-  }
-
-  private static void answerOne(DatagramSocket socket, UnaryOperator<byte[]> reply) {
-    try {
-      var packet = new DatagramPacket(new byte[512], 512);
-      socket.receive(packet);
-      packet.setData(reply.apply(Arrays.copyOf(packet.getData(), packet.getLength())));
-      socket.send(packet);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  @Test
-  void whatTheJdkMistakesForAddressesIsUnknown() {
     for (var host : List.of("", "10.1", "8301", "010.0.0.1", "1.2.3.4.5")) {
-      assertThatThrownBy(() -> resolver("").addresses(host))
-          .isInstanceOf(UnknownHostException.class);
+      assertUnknown(() -> resolver.addresses(host));
     }
-  }
-
-  @Test
-  void impossibleNamesAreUnknown() {
-    for (var host :
-        List.of(
-            "a..invalid",
-            "x".repeat(64) + ".invalid",
-            "x.".repeat(130) + "invalid",
-            "\ud800.invalid")) {
-      assertThatThrownBy(() -> resolver("nameserver 127.0.0.1:1\n").addresses(host))
-          .isInstanceOf(UnknownHostException.class);
+    assertThat(askedOfSystem).isEmpty();
+    for (var name : List.of("a..b", "x".repeat(64), "x.".repeat(130) + "b", "\ud800.b", "a\\b")) {
+      assertUnknown(() -> resolver.addresses(name));
+      assertUnknown(() -> resolver.services(name));
     }
+    assertThat(server.queries).isEmpty();
   }
 
-  private void assertSystemAnswers(UnaryOperator<byte[]> reply) throws Exception {
-    try (var server = new StubNameServer(reply)) {
-      assertThat(resolverAsking(server).addresses(NAME)).containsExactly(SYSTEMS_ANSWER);
-      assertThat(server.nextQuestion()).isNotEmpty();
-    }
+  private static void assertUnknown(ThrowingCallable lookUp) {
+    assertThatThrownBy(lookUp).isExactlyInstanceOf(UnknownHostException.class);
   }
 
-  private SystemResolver resolverAsking(StubNameServer server) throws IOException {
-    return new SystemResolver(DNS, configuration(server).toString(), this::system);
+  private static List<String> resolve(Resolver resolver, String seed) throws UnknownHostException {
+    return new SeedResolver(resolver, 7946)
+        .resolve(seed).stream()
+            .map(
+                target -> IpAddress.text(target.address().getAddress(), target.address().getPort()))
+            .toList();
   }
 
-  private Path configuration(StubNameServer server) throws IOException {
-    return write(
-        "# comment\n nameserver  127.0.0.1:" + server.port() + " # more\nnameserver 192.0.2.1\n");
+  private StubNameServer server(UnaryOperator<byte[]> reply) throws IOException {
+    var server = new StubNameServer(reply);
+    servers.add(server);
+    return server;
   }
 
-  private static void await(CountDownLatch latch) {
-    try {
-      latch.await();
-    } catch (InterruptedException e) {
-      throw new AssertionError(e);
-    }
+  private static UnaryOperator<byte[]> failingFor(String domain, UnaryOperator<byte[]> otherwise) {
+    return query ->
+        StubNameServer.response(query).getQuestion().getName().toString().endsWith(domain)
+            ? failing(Rcode.SERVFAIL).apply(query)
+            : otherwise.apply(query);
   }
 
-  private SystemResolver resolver(String configuration) throws IOException {
-    return new SystemResolver(DNS, write(configuration).toString(), this::system);
+  private static DnsClient silent(List<String> asked, String round) {
+    return (server, name, type) -> {
+      asked.add(server.getPort() + " " + round);
+      throw new SocketTimeoutException();
+    };
   }
 
-  private InetSocketAddress nameServer(String configuration) throws IOException {
-    return ResolverFile.nameServer(write(configuration));
+  private static byte[] with(byte[] bytes, int index, int value) {
+    bytes[index] = (byte) value;
+    return bytes;
   }
 
-  private Path write(String configuration) throws IOException {
-    return Files.writeString(directory.resolve("resolv.conf"), configuration);
+  private NameServers nameServers(Clients clients) {
+    return new NameServers(clients.waiting(PATIENT), timeout -> List.of(), now::get);
   }
 
-  private InetAddress[] system(String host) throws UnknownHostException {
-    if (host.toLowerCase(Locale.ROOT).endsWith("invalid")) {
+  /** Returns a resolver whose {@code dnsConfigPath} is a file with these lines. */
+  private SystemResolver configured(Clients clients, String... lines) throws IOException {
+    return configured(nameServers(clients), lines);
+  }
+
+  private SystemResolver configured(NameServers nameServers, String... lines) throws IOException {
+    return resolver(write("custom.conf", lines), nameServers);
+  }
+
+  /** Returns a resolver with the default settings on a system whose file has these lines. */
+  private SystemResolver ofSystem(Clients clients, String... lines) throws IOException {
+    return resolver(write("system.conf", lines), nameServers(clients));
+  }
+
+  private SystemResolver resolver(Path file, NameServers nameServers) {
+    var platform =
+        new Platform(lookup, directory.resolve("system.conf"), directory.resolve("hosts"), usesDns);
+    return new SystemResolver(file, platform, () -> nameServers);
+  }
+
+  /** Writes a file. The empty search list keeps the domain of the machine's name out of a test. */
+  private Path write(String name, String... lines) throws IOException {
+    return Files.writeString(directory.resolve(name), "search .\n" + String.join("\n", lines));
+  }
+
+  private InetAddress[] systemLookup(String host) throws UnknownHostException {
+    askedOfSystem.add(host);
+    var address = knownToSystem.get(host.toLowerCase(Locale.ROOT));
+    if (address == null) {
       throw new UnknownHostException(host);
     }
-    return new InetAddress[] {SYSTEMS_ANSWER};
+    return new InetAddress[] {ip(address)};
   }
 
   private static InetAddress ip(String text) {
     return IpAddress.inetAddress(IpAddress.parse(text));
-  }
-
-  private static String afterId(byte[] question) {
-    return HexFormat.of().formatHex(question, 2, question.length);
   }
 }

@@ -3,56 +3,33 @@ package io.memberlist.internal.net;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What an application sees that does not bring dnsjava. */
 class WithoutDnsjavaTest {
 
-  private static final InetAddress SYSTEMS_ANSWER = InetAddress.getLoopbackAddress();
-
   private final DnsjavaMissing loader = new DnsjavaMissing();
 
   @Test
-  void namesAreLookedUpByTheSystem() throws Exception {
-    var resolver = resolver();
+  void theConfiguredNameServerIsAskedWithTheJdksClient(@TempDir Path directory) throws Exception {
+    try (var server = new StubNameServer(StubNameServer.zone("seed.example. A 10.0.0.1"))) {
+      var file = Files.writeString(directory.resolve("resolv.conf"), server.line());
+      var type = loader.loadClass(SystemResolver.class.getName());
+      var resolver = type.getConstructor(String.class).newInstance(file.toString());
 
-    var found = call(resolver, "addresses", "seed.example.org");
+      var found = type.getMethod("addresses", String.class).invoke(resolver, "seed.example");
 
-    assertThat(found).isEqualTo(List.of(SYSTEMS_ANSWER));
+      assertThat(found).isEqualTo(List.of(InetAddress.getByName("10.0.0.1")));
+      assertThat(server.queries).startsWith("udp A seed.example.");
+    }
     assertThat(loader.missed).containsOnly("org.xbill.DNS.Message");
     assertThat(loader.loaded).doesNotContain(DnsjavaClient.class.getName());
-  }
-
-  private Object resolver() throws Exception {
-    var dns = loader.loadClass(DnsClient.class.getName()).getDeclaredMethod("ofClassPath");
-    dns.setAccessible(true);
-    var lookup = loader.loadClass(SystemResolver.Lookup.class.getName());
-    var system =
-        Proxy.newProxyInstance(
-            loader,
-            new Class<?>[] {lookup},
-            (proxy, method, arguments) -> new InetAddress[] {SYSTEMS_ANSWER});
-    var constructor =
-        loader
-            .loadClass(SystemResolver.class.getName())
-            .getDeclaredConstructor(Supplier.class, String.class, lookup);
-    constructor.setAccessible(true);
-    var none = dns.invoke(null);
-    return constructor.newInstance((Supplier<?>) () -> none, "/etc/resolv.conf", system);
-  }
-
-  private static Object call(Object resolver, String method, String argument) throws Exception {
-    try {
-      return resolver.getClass().getMethod(method, String.class).invoke(resolver, argument);
-    } catch (InvocationTargetException e) {
-      throw e.getCause() instanceof Exception cause ? cause : e;
-    }
   }
 
   /** Loads the library anew, as if dnsjava were not there. */
