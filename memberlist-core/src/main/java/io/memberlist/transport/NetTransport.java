@@ -6,6 +6,7 @@ import io.memberlist.NoAdvertiseAddressException;
 import io.memberlist.internal.guard.AsyncLog;
 import io.memberlist.internal.guard.Guard;
 import io.memberlist.internal.net.AddressChoice;
+import io.memberlist.internal.net.ConnectFailures;
 import io.memberlist.internal.net.IpAddress;
 import io.memberlist.internal.net.MachineAddress;
 import io.memberlist.metrics.Statistics;
@@ -37,7 +38,6 @@ public final class NetTransport implements Transport {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.transport");
   private static final long THREAD_END_SECONDS = 5;
-  private static final long REFUSAL_NANOS = 2_000_000_000;
 
   private final String nodeName;
   private final List<String> bindAddrs;
@@ -197,26 +197,14 @@ public final class NetTransport implements Transport {
     } catch (IOException | IllegalArgumentException e) {
       socket.close();
       if (e instanceof ConnectException refused) {
-        throw refusedOrTimedOut(refused, System.nanoTime() - start, to);
+        throw ConnectFailures.classify(
+            refused, Duration.ofNanos(System.nanoTime() - start), to.toString());
       }
       throw e instanceof IOException io
           ? io
           : new IOException("cannot connect to " + to + ": " + e.getMessage(), e);
     }
     return opened(socket);
-  }
-
-  /**
-   * The system reports its own time limit as it does a refusal, but for the text, which is in its
-   * language. A refusal comes at once; the shortest limits that can be set are longer.
-   */
-  static IOException refusedOrTimedOut(ConnectException e, long nanos, Address to) {
-    if (nanos < REFUSAL_NANOS) {
-      return e;
-    }
-    var timedOut = new SocketTimeoutException("no answer from " + to + ": " + e.getMessage());
-    timedOut.initCause(e);
-    return timedOut;
   }
 
   private static void requireResolved(Address to) throws UnknownHostException {

@@ -135,18 +135,6 @@ class NetTransportTest {
   }
 
   @Test
-  void aRefusalIsToldFromTheSystemsTimeLimitInAnyLanguage() {
-    var to = new Address(new InetSocketAddress("127.0.0.1", 1), null);
-    var refused = new ConnectException("Verbindungsaufbau abgelehnt");
-    var timedOut = new ConnectException("Die Wartezeit f\u00fcr die Verbindung ist abgelaufen");
-
-    assertThat(NetTransport.refusedOrTimedOut(refused, 50_000_000L, to)).isSameAs(refused);
-    assertThat(NetTransport.refusedOrTimedOut(timedOut, 3_000_000_000L, to))
-        .isInstanceOf(SocketTimeoutException.class)
-        .hasMessageContaining("127.0.0.1:1");
-  }
-
-  @Test
   void namesAreNoBindAddresses() {
     assertThatThrownBy(() -> bound("localhost", 0))
         .isInstanceOf(IllegalArgumentException.class)

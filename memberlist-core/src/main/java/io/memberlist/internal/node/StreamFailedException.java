@@ -6,6 +6,7 @@ import io.memberlist.TransportException;
 import io.memberlist.VetoException;
 import io.memberlist.internal.core.Output.StreamResult;
 import io.memberlist.internal.log.LogText;
+import io.memberlist.internal.net.ConnectFailures.SystemTimeoutException;
 import io.memberlist.internal.wire.MalformedMessageException;
 import io.memberlist.internal.wire.MalformedMessageException.Reason;
 import io.memberlist.internal.wire.Refusal;
@@ -80,7 +81,8 @@ public final class StreamFailedException extends RuntimeException {
       return new StreamFailedException("failed: " + text, typed, true);
     }
     if (e instanceof SocketTimeoutException) {
-      var reason = "timed out after " + LogText.of(limit);
+      var applied = e instanceof SystemTimeoutException system ? system.elapsed() : limit;
+      var reason = "timed out after " + LogText.of(applied);
       return new StreamFailedException(to, reason, "", e, connected);
     }
     if (e instanceof ConnectException && !connected) { // its text is in the system's language
