@@ -10,6 +10,7 @@ import io.memberlist.cli.AccessOptions;
 import io.memberlist.internal.codec.CodecSettings;
 import io.memberlist.internal.codec.NonceSource;
 import io.memberlist.internal.codec.StreamCodec;
+import io.memberlist.internal.net.NameServerException;
 import io.memberlist.internal.net.Resolver;
 import io.memberlist.internal.net.Seed;
 import io.memberlist.internal.net.SeedResolver;
@@ -205,8 +206,8 @@ final class ExchangeSource implements Source {
   }
 
   private String reason(Exception e) {
-    if (e instanceof UnknownHostException) {
-      return "unknown host";
+    if (e instanceof UnknownHostException unknown) {
+      return NameServerException.reason(unknown);
     }
     if (e instanceof SocketTimeoutException) {
       return "no answer within " + timeout.toMillis() + " ms; try a longer --timeout";

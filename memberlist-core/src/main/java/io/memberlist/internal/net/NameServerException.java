@@ -9,12 +9,9 @@ import java.net.UnknownHostException;
 public final class NameServerException extends UnknownHostException {
   private static final long serialVersionUID = 1L;
 
-  /** The beginning of every message, by which the reason of a failed join is recognised. */
-  public static final String PREFIX = "name server failed: ";
-
   /** Creates an exception from a description such as {@code 10.0.0.2:53 did not answer}. */
   public NameServerException(String description) {
-    super(PREFIX + description);
+    super("name server failed: " + description);
   }
 
   /** Returns the reason to show to a user for a failed look-up of either kind. */

@@ -101,7 +101,7 @@ final class StubNameServer implements AutoCloseable {
   }
 
   String address() {
-    return "127.0.0.1:" + udp.getLocalPort();
+    return "127.0.0.1:" + tcp.getLocalPort();
   }
 
   /** Returns this server's line in a resolver file. */

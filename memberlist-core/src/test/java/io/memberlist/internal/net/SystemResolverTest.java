@@ -99,11 +99,11 @@ class SystemResolverTest {
     var good = server(zone(ZONE));
     for (var bad :
         List.of(
-            "nameserver 127.0.0.1:1",
             "nameserver fe80::53%no-such-interface",
             server(failing(Rcode.REFUSED)).line(),
             server(failing(Rcode.SERVFAIL)).line(),
-            server(failing(Rcode.FORMERR)).line())) {
+            server(failing(Rcode.FORMERR)).line(),
+            down().line())) {
       assertThat(resolve(configured(clients, bad, bad, good.line()), SERVICE))
           .as(bad)
           .containsExactly("10.0.0.1:7001");
@@ -126,16 +126,17 @@ class SystemResolverTest {
   void failedServersAreReportedWithWhatEachDid(Clients clients) throws Exception {
     var refusing = server(failing(Rcode.REFUSED));
     var broken = server(failing(Rcode.SERVFAIL));
-    String[] lines = {"nameserver 127.0.0.1:1", refusing.line(), broken.line()};
+    var down = down();
+    String[] lines = {down.line(), refusing.line(), broken.line()};
 
     for (var seed : List.of(SERVICE, "db.example", "db")) {
       for (var resolver : List.of(configured(clients, lines), ofSystem(clients, lines))) {
         assertThatThrownBy(() -> resolve(resolver, seed))
             .isInstanceOf(NameServerException.class)
             .hasMessage(
-                "name server failed: 127.0.0.1:1 did not answer, %s answered REFUSED, %s answered"
+                "name server failed: %s did not answer, %s answered REFUSED, %s answered"
                     + " SERVFAIL",
-                refusing.address(), broken.address());
+                down.address(), refusing.address(), broken.address());
       }
     }
   }
@@ -216,10 +217,10 @@ class SystemResolverTest {
     knownToSystem.put("db.example", "10.7.7.7");
     for (var line :
         List.of(
-            "nameserver 127.0.0.1:1",
             server(zone()).line(),
             server(zone("db.example. CNAME elsewhere.example.")).line(),
-            server(failing(Rcode.NOTIMP)).line())) {
+            server(failing(Rcode.NOTIMP)).line(),
+            down().line())) {
       assertThat(resolve(configured(clients, line), "db.example")).containsExactly("10.7.7.7:7946");
     }
   }
@@ -447,6 +448,12 @@ class SystemResolverTest {
   private StubNameServer server(UnaryOperator<byte[]> reply) throws IOException {
     var server = new StubNameServer(reply);
     servers.add(server);
+    return server;
+  }
+
+  private StubNameServer down() throws IOException {
+    var server = server(query -> null);
+    server.close();
     return server;
   }
 

@@ -38,10 +38,16 @@ final class MemberlistFailureAnalyzer implements FailureAnalyzer {
       "Set 'memberlist.encryption.keyring-file' to the path of a file that this application may"
           + " read, with keys such as [\"<base64>\", \"<base64>\"], the first of which encrypts.";
 
-  private static final String JOIN_ACTION =
+  private static final String SEEDS_ACTION =
       "Check that the seeds are running and reachable by TCP and UDP, and that 'memberlist.label'"
-          + " and the encryption keys are the same there. Set 'memberlist.join.fail-fast' to false"
-          + " to start anyway and keep trying.";
+          + " and the encryption keys are the same there. ";
+
+  private static final String NAME_SERVERS_ACTION =
+      "Check that the name servers in %s ('memberlist.dns-config-path') are running, reachable by"
+          + " UDP and TCP, and answer this machine, or give IP addresses as seeds. ";
+
+  private static final String START_ANYWAY_ACTION =
+      "Set 'memberlist.join.fail-fast' to false to start anyway and keep trying.";
 
   private final Environment environment;
   private final PropertyOrigins origins;
@@ -226,8 +232,20 @@ final class MemberlistFailureAnalyzer implements FailureAnalyzer {
                         + ": "
                         + what,
                     "")),
-        JOIN_ACTION,
+        joinAction(failures),
         cause);
+  }
+
+  private String joinAction(List<SeedFailure> failures) {
+    long byNameServers =
+        failures.stream()
+            .filter(failure -> failure.address() == null)
+            .filter(failure -> failure.reason().contains("name server"))
+            .count();
+    var file = environment.getProperty("memberlist.dns-config-path", "/etc/resolv.conf");
+    return (byNameServers > 0 ? NAME_SERVERS_ACTION.formatted(file) : "")
+        + (byNameServers == 0 || byNameServers < failures.size() ? SEEDS_ACTION : "")
+        + START_ANYWAY_ACTION;
   }
 
   private static String seed(SeedFailure failure) {
