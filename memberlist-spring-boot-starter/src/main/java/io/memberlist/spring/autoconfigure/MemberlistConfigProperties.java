@@ -180,7 +180,7 @@ public abstract class MemberlistConfigProperties {
   /** Highest version of the application's own protocol that this node understands. */
   private int delegateProtocolMax = 0;
 
-  /** Resolver configuration, whose first name server is asked over TCP. */
+  /** Resolver file with the name servers and the search list for seeds. */
   private String dnsConfigPath = "/etc/resolv.conf";
 
   /** How many received messages may wait in each queue before more are dropped. */
