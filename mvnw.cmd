@@ -4,7 +4,16 @@ rem Set MVNW_REPOURL to a Maven repository to download it from there.
 rem Two digests are pinned: one of the archive, checked before it is unpacked, and one of the programs in it (of the list
 rem of the digests of all files, as in mvnw), checked at every start. Settings in conf may be edited.
 rem Folders reach PowerShell as variables, because a user's name may have an apostrophe.
-setlocal
+setlocal DisableDelayedExpansion
+
+rem People put quotes around JAVA_HOME, since it has blanks.
+if not defined JAVA_HOME goto settings
+set "JAVA_HOME=%JAVA_HOME:"=%"
+
+:settings
+rem With the module path of PowerShell 7, Windows PowerShell does not find its own commands, such as Get-FileHash.
+set "CALLERS_MODULE_PATH=%PSModulePath%"
+set "PSModulePath="
 
 set "VERSION=3.9.16"
 set "SHA512=ed41650d42485cfc243fad22158caf9cbb5dc408ce7a09ddb94dd42a019de929ca43065bfa450612cf12bf78b5cafa3884b96c090de326ff590448c933454af3"
@@ -16,10 +25,11 @@ set "HOME_DIR=%CACHE%\%NAME%"
 
 if exist "%HOME_DIR%\bin\mvn.cmd" goto run
 
+rem The errors of javac are not redirected: Windows PowerShell would stop at the notice "Picked up JAVA_TOOL_OPTIONS".
 powershell -NoProfile -ExecutionPolicy Bypass -Command ^
   "$ErrorActionPreference = 'Stop';" ^
   "$javac = if ($env:JAVA_HOME) { Join-Path $env:JAVA_HOME 'bin\javac.exe' } else { (Get-Command javac -ErrorAction SilentlyContinue).Source };" ^
-  "$major = if ($javac -and (Test-Path $javac)) { [int]((& $javac -version 2>&1 | Out-String) -replace '(?s)^\D*(\d+).*$', '$1') } else { 0 };" ^
+  "$major = if ($javac -and (Test-Path $javac) -and ((& $javac -version | Out-String) -match '(?m)^javac (\d+)')) { [int]$Matches[1] } else { 0 };" ^
   "if ($major -lt 17) { [Console]::Error.WriteLine('mvnw: a JDK of version 17 or newer is needed: install one and set JAVA_HOME to it, or put its bin folder on the PATH'); exit 1 };" ^
   "$file = '%NAME%-bin.zip'; $tmp = Join-Path $env:CACHE ('tmp.' + [Guid]::NewGuid()); New-Item -ItemType Directory -Force $tmp | Out-Null;" ^
   "$zip = Join-Path $tmp $file;" ^
@@ -46,5 +56,6 @@ powershell -NoProfile -ExecutionPolicy Bypass -Command ^
   "$digest = [Security.Cryptography.SHA512]::Create().ComputeHash([Text.Encoding]::ASCII.GetBytes($lines -join ''));" ^
   "if (([BitConverter]::ToString($digest) -replace '-', '') -ne '%PROGRAMS%') { [Console]::Error.WriteLine('mvnw: the programs in ' + $env:HOME_DIR + ' are not those that were published: remove that folder and start again'); exit 1 }"
 if errorlevel 1 exit /b 1
+set "PSModulePath=%CALLERS_MODULE_PATH%"
 call "%HOME_DIR%\bin\mvn.cmd" %*
 exit /b %ERRORLEVEL%

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The command for Windows, as far as any system can tell, against the one for shells. */
+/** Checks the batch files for Windows as far as that is possible without running them. */
 class LauncherTest {
 
   private static List<String> found(String text, String pattern) {
@@ -36,5 +36,28 @@ class LauncherTest {
     assertThat(found(windows, "^:(\\w+)$"))
         .containsAll(found(windows, "(?:goto|call) :(\\w+)"))
         .isNotEmpty();
+  }
+
+  @Test
+  void theMavenWrapperReadsTheVersionOfJavacBehindOtherOutput() throws IOException {
+    var wrapper = Files.readString(Path.of("../mvnw.cmd"));
+    var pattern = found(wrapper, "\\$javac -version \\| Out-String\\) -match '([^']+)'");
+    var output = "Picked up JAVA_TOOL_OPTIONS: -Dfile.encoding=UTF-8\r\njavac 17.0.15\r\n";
+
+    assertThat(pattern).hasSize(1);
+    assertThat(found(output, pattern.get(0))).containsExactly("17");
+  }
+
+  @Test
+  void theMavenWrapperKeepsTheCallersModulePathFromWindowsPowerShell() throws IOException {
+    var wrapper = Files.readString(Path.of("../mvnw.cmd"));
+
+    assertThat(found(wrapper, "^(set \"PSModulePath=.*\"|powershell|call)"))
+        .containsExactly(
+            "set \"PSModulePath=\"",
+            "powershell",
+            "powershell",
+            "set \"PSModulePath=%CALLERS_MODULE_PATH%\"",
+            "call");
   }
 }
