@@ -29,7 +29,7 @@ public final class EventQueue {
 
   /** Creates an event from its origin. Must not throw. */
   @FunctionalInterface
-  interface EventFactory extends Function<EventOrigin, MemberlistEvent> {}
+  public interface EventFactory extends Function<EventOrigin, MemberlistEvent> {}
 
   /**
    * An event that is created on delivery: the node bean may not exist yet when it is queued, and
@@ -78,7 +78,8 @@ public final class EventQueue {
     add(event);
   }
 
-  synchronized void add(EventFactory event) {
+  /** Adds an event without waiting for room, unless events are disabled. */
+  public synchronized void add(EventFactory event) {
     if (!enabled) {
       return;
     }

@@ -7,7 +7,13 @@ public final class InvalidMemberlistKeyException extends RuntimeException {
   private final String property;
   private final String problem;
 
-  InvalidMemberlistKeyException(String property, String problem) {
+  /**
+   * Creates an exception for the given property.
+   *
+   * @param property the full name of the property
+   * @param problem a sentence that does not reveal the key
+   */
+  public InvalidMemberlistKeyException(String property, String problem) {
     super("The encryption key in '" + property + "' is not valid: " + problem);
     this.property = property;
     this.problem = problem;

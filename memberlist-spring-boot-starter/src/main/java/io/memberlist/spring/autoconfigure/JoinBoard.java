@@ -24,7 +24,8 @@ public final class JoinBoard implements Supplier<JoinProgress> {
     return status;
   }
 
-  synchronized void update(UnaryOperator<JoinStatus> change) {
+  /** Applies a change to the status atomically. */
+  public synchronized void update(UnaryOperator<JoinStatus> change) {
     status = change.apply(status);
   }
 }

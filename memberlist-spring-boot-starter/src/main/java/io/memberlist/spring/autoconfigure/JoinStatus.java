@@ -32,11 +32,13 @@ public record JoinStatus(
     return new JoinStatus(List.copyOf(seeds), false, 0, null, null, Map.of(), null);
   }
 
-  JoinStatus succeeded(Instant at) {
+  /** Returns the status after a successful attempt. */
+  public JoinStatus succeeded(Instant at) {
     return new JoinStatus(seeds, true, attempts + 1, at, lastFailure, failures, null);
   }
 
-  JoinStatus failed(Instant at, Map<String, String> reasons, @Nullable Instant next) {
+  /** Returns the status after a failed attempt. */
+  public JoinStatus failed(Instant at, Map<String, String> reasons, @Nullable Instant next) {
     return new JoinStatus(seeds, joined, attempts + 1, lastSuccess, at, reasons, next);
   }
 }

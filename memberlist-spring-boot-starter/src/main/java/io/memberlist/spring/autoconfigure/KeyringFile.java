@@ -28,7 +28,9 @@ import org.springframework.util.ResourceUtils;
 public final class KeyringFile {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.lifecycle");
-  static final String PROPERTY = "memberlist.encryption.keyring-file";
+
+  /** The property that names the file. */
+  public static final String PROPERTY = "memberlist.encryption.keyring-file";
 
   private final Resource resource;
 
@@ -42,7 +44,7 @@ public final class KeyringFile {
    *
    * @throws InvalidMemberlistKeyException if the property is set but empty
    */
-  static @Nullable KeyringFile of(MemberlistProperties properties, Environment environment) {
+  public static @Nullable KeyringFile of(MemberlistProperties properties, Environment environment) {
     var text = MemberlistConfigProperties.plain(environment.getProperty(PROPERTY));
     if (text != null && text.isEmpty()) {
       throw new InvalidMemberlistKeyException(
@@ -60,7 +62,7 @@ public final class KeyringFile {
   }
 
   /** Returns the keys as strings. */
-  List<String> keys() {
+  public List<String> keys() {
     List<Object> entries;
     try {
       var text = SettingText.decode(resource.getContentAsByteArray());

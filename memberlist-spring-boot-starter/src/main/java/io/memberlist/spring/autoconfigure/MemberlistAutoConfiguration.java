@@ -5,8 +5,11 @@ import io.memberlist.Keyring;
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.announce.ServiceAnnouncement;
 import io.memberlist.spring.internal.config.CompositeConnectionDetails;
+import io.memberlist.spring.internal.config.ConfigFactory;
+import io.memberlist.spring.internal.config.PropertiesMemberlistConnectionDetails;
 import io.memberlist.spring.internal.config.PropertyAdvice;
 import io.memberlist.spring.internal.delegate.DelegateBeans;
+import io.memberlist.spring.internal.lifecycle.KeepAlive;
 import io.memberlist.spring.internal.lifecycle.WorkerThreads;
 import io.memberlist.transport.TransportFactory;
 import java.util.Objects;
@@ -41,7 +44,7 @@ public final class MemberlistAutoConfiguration {
   @Bean
   @ConditionalOnMissingBean
   MemberlistConnectionDetails memberlistConnectionDetails(MemberlistProperties properties) {
-    return new PropertiesMemberlistConnectionDetails(properties);
+    return new PropertiesMemberlistConnectionDetails(properties, properties.getJoin()::typedSeeds);
   }
 
   @Bean
@@ -73,7 +76,7 @@ public final class MemberlistAutoConfiguration {
     return Objects.requireNonNull(file, KeyringFile.PROPERTY);
   }
 
-  /** Not lazy even if everything else is: it has to be there before the node starts. */
+  /** The announcement is never lazy, because it must exist before the node starts. */
   @Bean
   @Lazy(false)
   @ConditionalOnMissingBean
@@ -140,10 +143,10 @@ public final class MemberlistAutoConfiguration {
     var config =
         factory.build(builder, others.flatMap(other -> other.violations().stream()).toList());
     if (keyProblem != null) {
-      throw keyProblem; // after the violations of all other properties
+      throw keyProblem; // reported only if no other property is invalid
     }
     tags.requireNoneReserved();
-    // beside the start, which it would make longer by some milliseconds
+    // The check runs in the background, because it would delay startup by a few milliseconds.
     WorkerThreads.of(environment, factory.name(), "advice")
         .newThread(() -> PropertyAdvice.log(environment))
         .start();
@@ -161,7 +164,7 @@ public final class MemberlistAutoConfiguration {
     return new MemberlistEventPublisher(memberlist, publisher, queue);
   }
 
-  /** The node and its lifecycle; a node of the application's own is only observed. */
+  /** Defines the node and its lifecycle. A node that the application defines is only observed. */
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnMissingBean(Memberlist.class)
   static final class NodeConfiguration {

@@ -6,6 +6,9 @@ import io.memberlist.Node;
 import io.memberlist.OperationTimeoutException;
 import io.memberlist.spring.event.MemberlistStartedEvent;
 import io.memberlist.spring.internal.config.Durations;
+import io.memberlist.spring.internal.lifecycle.JoinTask;
+import io.memberlist.spring.internal.lifecycle.KeepAlive;
+import io.memberlist.spring.internal.lifecycle.NodeRestarter;
 import io.memberlist.spring.internal.lifecycle.Phases;
 import io.memberlist.spring.internal.lifecycle.StartupLog;
 import io.memberlist.spring.internal.lifecycle.WorkerThreads;
@@ -169,7 +172,7 @@ public class MemberlistLifecycle implements SmartLifecycle {
     }
   }
 
-  /** Whether this is a node: a mock that a test puts in its place has no configuration. */
+  /** Returns false for a mock, which has no configuration. */
   static boolean isRealNode(Memberlist memberlist) {
     return memberlist.config() != null;
   }
@@ -180,6 +183,7 @@ public class MemberlistLifecycle implements SmartLifecycle {
             memberlist,
             seeds,
             properties.getJoin(),
+            properties.getJoin().getRetry().toBackoff(),
             events,
             board,
             WorkerThreads.of(environment, memberlist.config().name(), "join"));

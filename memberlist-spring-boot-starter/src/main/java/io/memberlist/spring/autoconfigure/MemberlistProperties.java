@@ -194,7 +194,7 @@ public class MemberlistProperties extends MemberlistConfigProperties {
     }
   }
 
-  /** Finding the cluster. */
+  /** Joining the cluster at startup. */
   public static class Join {
 
     /** Members to join at start: [name/]host[:port]. Names are looked up again for each attempt. */
@@ -228,7 +228,7 @@ public class MemberlistProperties extends MemberlistConfigProperties {
       this.seeds = new ArrayList<>(SettingText.seeds(seeds));
     }
 
-    /** As they were typed, so that a wrong one is named by its place. */
+    /** Returns the seeds as they were written, so that a malformed one is reported by its index. */
     List<String> typedSeeds() {
       return typedSeeds;
     }
@@ -441,7 +441,7 @@ public class MemberlistProperties extends MemberlistConfigProperties {
     }
   }
 
-  /** Bounds. */
+  /** Resource limits. */
   public static class Limits {
 
     /** How many incoming TCP connections are served at the same time. */
@@ -456,7 +456,7 @@ public class MemberlistProperties extends MemberlistConfigProperties {
     }
   }
 
-  /** Compatibility. */
+  /** Compatibility with other implementations. */
   public static class Interop {
 
     /**
@@ -581,7 +581,7 @@ public class MemberlistProperties extends MemberlistConfigProperties {
   /** Meters. */
   public static class Metrics {
 
-    /** Kinds of names. */
+    /** Naming schemes for meters. */
     public enum Names {
       /** Lower case with dots. */
       STANDARD,

@@ -2,6 +2,7 @@ package io.memberlist.spring.autoconfigure;
 
 import io.memberlist.MemberlistException;
 import io.memberlist.SeedFailure;
+import io.memberlist.spring.internal.lifecycle.JoinProblem;
 import java.util.List;
 
 /**
@@ -11,19 +12,22 @@ import java.util.List;
 public final class NotEnoughSeedsException extends MemberlistException {
   private static final long serialVersionUID = 1L;
 
-  static final String REFUSED =
-      "answered, but this node refuses the members there ('memberlist.cidrs-allowed' or an"
-          + " AliveDelegate)";
-
   private final int answered;
   private final int wanted;
   private final transient List<SeedFailure> failures;
 
-  NotEnoughSeedsException(int answered, int wanted, List<SeedFailure> failures) {
+  /**
+   * Creates an exception for the given outcome of a join.
+   *
+   * @param answered the number of addresses that responded
+   * @param wanted the number of responses required
+   * @param failures the failures of the other seeds
+   */
+  public NotEnoughSeedsException(int answered, int wanted, List<SeedFailure> failures) {
     super(
         answered < wanted
             ? answered + " of the seeds answered, but " + wanted + " are required"
-            : answered + " of the seeds " + REFUSED);
+            : answered + " of the seeds " + JoinProblem.REFUSED);
     this.answered = answered;
     this.wanted = wanted;
     this.failures = List.copyOf(failures);

@@ -46,7 +46,7 @@ public final class MemberlistEndpointAutoConfiguration {
   @Deprecated(since = "1.0")
   public MemberlistEndpointAutoConfiguration() {}
 
-  /** With {@code management.info.memberlist.enabled=true}. */
+  /** Defines the info contributor if {@code management.info.memberlist.enabled} is true. */
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnNotExcluded(MemberlistInfoContributorAutoConfiguration.class)
   @ConditionalOnEnabledInfoContributor(
@@ -73,13 +73,13 @@ public final class MemberlistEndpointAutoConfiguration {
     }
   }
 
-  /** The endpoint; a node that is not the starter's has one as well. */
+  /** Defines the endpoint, also for a node that the application defines itself. */
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnAvailableEndpoint(MemberlistEndpoint.class)
   @ConditionalOnBean(MemberlistAutoConfiguration.class)
   static class Exposed {
 
-    /** Not lazy even if everything else is: it sees the first event of the node. */
+    /** The history is never lazy, so that it sees the node's first event. */
     @Bean
     @Lazy(false)
     static EventHistory memberlistEventHistory() {

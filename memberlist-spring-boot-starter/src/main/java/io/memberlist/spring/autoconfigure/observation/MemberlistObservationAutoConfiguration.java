@@ -29,8 +29,8 @@ public final class MemberlistObservationAutoConfiguration {
   MemberlistObservationAutoConfiguration() {}
 
   /**
-   * Everything is looked up when it is needed: handlers of the registry may need beans that need
-   * the node, and most applications start without any observation.
+   * Looks up its dependencies lazily, because the registry's handlers may depend on the node, and
+   * most applications observe nothing during startup.
    */
   @Bean
   @ConditionalOnMissingBean(name = "memberlistObservation")

@@ -1,8 +1,12 @@
-package io.memberlist.spring.autoconfigure;
+package io.memberlist.spring.internal.config;
 
 import io.memberlist.InvalidKeyException;
 import io.memberlist.Keyring;
 import io.memberlist.SettingText;
+import io.memberlist.spring.autoconfigure.InvalidMemberlistKeyException;
+import io.memberlist.spring.autoconfigure.KeyringFile;
+import io.memberlist.spring.autoconfigure.MemberlistConnectionDetails;
+import io.memberlist.spring.autoconfigure.MemberlistProperties;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -44,7 +48,8 @@ record KeyProperties(
     if (file != null) {
       return new KeyProperties(null, sourcedKeys(KeyringFile.PROPERTY, file.keys()), null);
     }
-    var secret = MemberlistConfigProperties.plain(properties.getSecretKey());
+    var rawSecret = properties.getSecretKey();
+    var secret = rawSecret == null ? null : SettingText.plain(rawSecret);
     return new KeyProperties(
         secret == null || secret.isEmpty() ? null : new SourcedKey(SECRET_KEY, secret),
         sourcedKeys(KEYS, properties.getEncryption().getKeys()),

@@ -1,4 +1,4 @@
-package io.memberlist.spring.autoconfigure;
+package io.memberlist.spring.internal.lifecycle;
 
 import io.memberlist.MemberlistException;
 import io.memberlist.NameTakenException;
@@ -6,12 +6,18 @@ import io.memberlist.NoSeedReachableException;
 import io.memberlist.ProtocolMismatchException;
 import io.memberlist.SeedFailure;
 import io.memberlist.join.JoinFailure;
+import io.memberlist.spring.autoconfigure.NotEnoughSeedsException;
 import io.memberlist.transport.Address;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Describes a failed attempt to join in terms of the properties that can remedy it. */
-record JoinProblem(JoinFailure failure, int minSeeds) {
+public record JoinProblem(JoinFailure failure, int minSeeds) {
+
+  /** The reason for a seed that answered, but whose members this node rejects. */
+  public static final String REFUSED =
+      "answered, but this node refuses the members there ('memberlist.cidrs-allowed' or an"
+          + " AliveDelegate)";
 
   /** Returns the exception that a fail-fast start ends with. */
   MemberlistException exception() {
@@ -46,7 +52,7 @@ record JoinProblem(JoinFailure failure, int minSeeds) {
     if (answered > 0) {
       return answered < minSeeds
           ? "answered, but 'memberlist.join.min-seeds' is " + minSeeds
-          : NotEnoughSeedsException.REFUSED;
+          : REFUSED;
     }
     if (failure.cause() instanceof NameTakenException taken) {
       return "the name "

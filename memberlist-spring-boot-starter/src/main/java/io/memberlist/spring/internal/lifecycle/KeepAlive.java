@@ -1,4 +1,4 @@
-package io.memberlist.spring.autoconfigure;
+package io.memberlist.spring.internal.lifecycle;
 
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
@@ -13,7 +13,7 @@ import org.springframework.util.ClassUtils;
  * node are daemons, so the JVM would otherwise exit when {@code main} returns. A job is left to
  * exit, unless {@code memberlist.keep-alive} is set.
  */
-final class KeepAlive implements AutoCloseable {
+public final class KeepAlive implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.lifecycle");
 
@@ -26,13 +26,13 @@ final class KeepAlive implements AutoCloseable {
   private final CountDownLatch closed = new CountDownLatch(1);
   private boolean begun;
 
-  KeepAlive(ApplicationContext context, boolean requested) {
+  public KeepAlive(ApplicationContext context, boolean requested) {
     this.context = context;
     this.requested = requested;
   }
 
   /** Starts the thread, except in Spring tests, whose contexts are only closed at JVM exit. */
-  synchronized void begin() {
+  public synchronized void begin() {
     if (begun || isTest()) {
       return;
     }

@@ -1,4 +1,4 @@
-package io.memberlist.spring.autoconfigure;
+package io.memberlist.spring.internal.lifecycle;
 
 import io.memberlist.join.Backoff;
 import io.memberlist.spring.internal.config.Durations;
@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * cannot start or soon fails again. Runs on the caller's thread, because there may not be enough
  * memory for a new one.
  */
-final class NodeRestarter {
+public final class NodeRestarter {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.lifecycle");
   private static final long BACKOFF_RESET_NANOS = TimeUnit.MINUTES.toNanos(10);
@@ -30,13 +30,13 @@ final class NodeRestarter {
   private CountDownLatch cancelled = new CountDownLatch(1);
 
   /** Calls {@code start}, which throws if the node cannot start yet. */
-  NodeRestarter(Backoff retry, Runnable start) {
+  public NodeRestarter(Backoff retry, Runnable start) {
     this.retry = retry;
     this.start = start;
   }
 
   /** Blocks until the node has started or the restart is cancelled. */
-  void restart() {
+  public void restart() {
     var cancellation = new CountDownLatch(1);
     synchronized (this) {
       restartingThread = Thread.currentThread();
@@ -67,12 +67,12 @@ final class NodeRestarter {
     try {
       log.warn("Could not restart the node: {}", failure.toString());
     } catch (Error e) {
-      LockSupport.parkNanos(SECOND_NANOS); // there is no memory yet, not even to say so
+      LockSupport.parkNanos(SECOND_NANOS); // there is not even enough memory to log
     }
   }
 
   /** Cancels a pending restart and waits a limited time for one in progress. */
-  void cancel() {
+  public void cancel() {
     Thread thread;
     synchronized (this) {
       cancelled.countDown();

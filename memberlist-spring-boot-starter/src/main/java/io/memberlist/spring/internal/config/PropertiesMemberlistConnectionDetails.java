@@ -1,37 +1,47 @@
-package io.memberlist.spring.autoconfigure;
+package io.memberlist.spring.internal.config;
 
 import io.memberlist.ConfigException.Violation;
 import io.memberlist.SettingText;
+import io.memberlist.spring.autoconfigure.MemberlistConnectionDetails;
+import io.memberlist.spring.autoconfigure.MemberlistProperties;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Connection details that are read from the properties. */
-final class PropertiesMemberlistConnectionDetails implements MemberlistConnectionDetails {
+public final class PropertiesMemberlistConnectionDetails implements MemberlistConnectionDetails {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.join");
 
   private final MemberlistProperties properties;
+  private final Supplier<List<String>> rawSeeds;
   private final Set<Violation> loggedOnce = ConcurrentHashMap.newKeySet();
 
-  PropertiesMemberlistConnectionDetails(MemberlistProperties properties) {
+  public PropertiesMemberlistConnectionDetails(
+      MemberlistProperties properties, Supplier<List<String>> rawSeeds) {
     this.properties = properties;
+    this.rawSeeds = rawSeeds;
+  }
+
+  /** Returns the seeds as they were written, so that a malformed one is reported by its index. */
+  List<String> rawSeeds() {
+    return rawSeeds.get();
   }
 
   /** Skips malformed seeds with a warning, provided that a usable one remains. */
   @Override
   public List<String> getSeeds() {
-    var join = properties.getJoin();
-    var seeds = SettingText.seeds(join.getSeeds());
+    var seeds = SettingText.seeds(properties.getJoin().getSeeds());
     var usable = seeds.stream().filter(PropertyChecks::isUsableSeed).toList();
     if (usable.isEmpty() || usable.size() == seeds.size()) {
       return seeds;
     }
-    for (var violation : PropertyChecks.malformedSeeds(join.typedSeeds())) {
+    for (var violation : PropertyChecks.malformedSeeds(rawSeeds())) {
       if (loggedOnce.add(violation)) {
         log.warn(
             "Ignoring the seed {} = {}, which {}. Correct or remove it",

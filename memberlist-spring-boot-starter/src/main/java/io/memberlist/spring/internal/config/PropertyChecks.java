@@ -1,9 +1,10 @@
-package io.memberlist.spring.autoconfigure;
+package io.memberlist.spring.internal.config;
 
 import io.memberlist.Config;
 import io.memberlist.ConfigException.Violation;
 import io.memberlist.SettingText;
-import io.memberlist.spring.internal.config.Durations;
+import io.memberlist.spring.autoconfigure.MemberlistProperties;
+import io.memberlist.spring.autoconfigure.PropertyViolations;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

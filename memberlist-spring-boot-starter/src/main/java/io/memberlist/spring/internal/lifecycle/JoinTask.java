@@ -1,10 +1,15 @@
-package io.memberlist.spring.autoconfigure;
+package io.memberlist.spring.internal.lifecycle;
 
 import io.memberlist.Memberlist;
 import io.memberlist.MemberlistException;
+import io.memberlist.join.Backoff;
 import io.memberlist.join.JoinFailure;
 import io.memberlist.join.JoinListener;
 import io.memberlist.join.RetryingJoin;
+import io.memberlist.spring.autoconfigure.EventQueue;
+import io.memberlist.spring.autoconfigure.JoinBoard;
+import io.memberlist.spring.autoconfigure.MemberlistProperties;
+import io.memberlist.spring.autoconfigure.Seeds;
 import io.memberlist.spring.event.JoinAbandonedEvent;
 import io.memberlist.spring.event.JoinFailedEvent;
 import io.memberlist.spring.event.JoinSucceededEvent;
@@ -21,7 +26,7 @@ import org.slf4j.event.Level;
  * Runs a {@link RetryingJoin} with the {@code memberlist.join} properties, and turns its progress
  * into application events, log lines and the join status.
  */
-final class JoinTask implements JoinListener {
+public final class JoinTask implements JoinListener {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.join");
 
@@ -38,10 +43,11 @@ final class JoinTask implements JoinListener {
   private boolean cancelled;
   private volatile @Nullable JoinProblem lastProblem;
 
-  JoinTask(
+  public JoinTask(
       Memberlist memberlist,
       Seeds seeds,
       MemberlistProperties.Join properties,
+      Backoff backoff,
       EventQueue events,
       JoinBoard board,
       ThreadFactory threads) {
@@ -52,7 +58,7 @@ final class JoinTask implements JoinListener {
     maxRetries = Objects.requireNonNullElse(properties.getRetry().getMaxRetries(), Long.MAX_VALUE);
     builder =
         RetryingJoin.builder(memberlist, seeds::forJoin)
-            .backoff(properties.getRetry().toBackoff())
+            .backoff(backoff)
             .maxRetries(maxRetries)
             .minSeeds(minSeeds)
             .threads(threads);
@@ -61,7 +67,7 @@ final class JoinTask implements JoinListener {
     }
   }
 
-  synchronized void start() {
+  public synchronized void start() {
     join = builder.listener(this).start();
     if (cancelled) {
       join.close();
@@ -69,7 +75,7 @@ final class JoinTask implements JoinListener {
   }
 
   /** Interrupts an attempt in progress, and waits for its end, so that no event comes later. */
-  synchronized void cancel() {
+  public synchronized void cancel() {
     cancelled = true;
     if (join != null) {
       join.close();
@@ -81,7 +87,7 @@ final class JoinTask implements JoinListener {
    *
    * @throws MemberlistException the last failure, if the time-out or the retries have run out
    */
-  void await() {
+  public void await() {
     try {
       started().await();
     } catch (MemberlistException e) {

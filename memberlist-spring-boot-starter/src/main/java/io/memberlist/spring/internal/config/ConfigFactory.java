@@ -1,11 +1,13 @@
-package io.memberlist.spring.autoconfigure;
+package io.memberlist.spring.internal.config;
 
 import io.memberlist.Config;
 import io.memberlist.ConfigException;
 import io.memberlist.ConfigException.Violation;
 import io.memberlist.Keyring;
-import io.memberlist.spring.internal.config.NodeNames;
-import io.memberlist.spring.internal.config.PropertyNames;
+import io.memberlist.spring.autoconfigure.InvalidMemberlistKeyException;
+import io.memberlist.spring.autoconfigure.InvalidMemberlistPropertyException;
+import io.memberlist.spring.autoconfigure.MemberlistConnectionDetails;
+import io.memberlist.spring.autoconfigure.MemberlistProperties;
 import java.util.LinkedHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,14 +17,14 @@ import org.springframework.core.env.Environment;
  * Builds the node's configuration from the preset and the properties that override it. All
  * violations are reported at once.
  */
-final class ConfigFactory {
+public final class ConfigFactory {
 
   private final MemberlistProperties properties;
   private final MemberlistConnectionDetails details;
   private final Environment environment;
   private final String name;
 
-  ConfigFactory(
+  public ConfigFactory(
       MemberlistProperties properties,
       MemberlistConnectionDetails details,
       Environment environment) {
@@ -37,7 +39,7 @@ final class ConfigFactory {
   }
 
   /** Returns the configured node name, or else the default. */
-  String name() {
+  public String name() {
     return name;
   }
 
@@ -45,7 +47,8 @@ final class ConfigFactory {
    * Adds the keyring. An invalid key is returned, not thrown, because other violations are reported
    * first.
    */
-  @Nullable InvalidMemberlistKeyException addKeys(Config.Builder builder, @Nullable Keyring bean) {
+  public @Nullable InvalidMemberlistKeyException addKeys(
+      Config.Builder builder, @Nullable Keyring bean) {
     try {
       var ring = KeyProperties.of(details, properties, environment).keyring(bean);
       builder.keyring(ring != null ? ring : Keyring.empty()); // keys can be added later
@@ -56,7 +59,7 @@ final class ConfigFactory {
   }
 
   /** Returns a builder with all properties applied, except the keys. */
-  Config.Builder builder() {
+  public Config.Builder builder() {
     var builder = properties.getPreset().builder();
     for (var setting : Config.settings()) {
       var value = setting.equals("secretKey") ? null : properties.value(setting);
@@ -83,7 +86,7 @@ final class ConfigFactory {
    *
    * @param others the violations of other properties beans
    */
-  Config build(Config.Builder builder, List<Violation> others) {
+  public Config build(Config.Builder builder, List<Violation> others) {
     var violations = new LinkedHashMap<String, Violation>();
     Config config = null;
     try {
@@ -96,8 +99,9 @@ final class ConfigFactory {
     // The starter's violation replaces the core's for the same property.
     PropertyChecks.check(properties, config)
         .forEach(violation -> violations.put(violation.field(), violation));
-    if (details instanceof PropertiesMemberlistConnectionDetails && !properties.isStandalone()) {
-      PropertyChecks.seeds(properties.getJoin().typedSeeds())
+    if (details instanceof PropertiesMemberlistConnectionDetails fromProperties
+        && !properties.isStandalone()) {
+      PropertyChecks.seeds(fromProperties.rawSeeds())
           .forEach(violation -> violations.put(violation.toString(), violation));
     }
     others.forEach(violation -> violations.put(violation.field(), violation));
