@@ -1,5 +1,6 @@
 package io.memberlist.spring.autoconfigure;
 
+import io.memberlist.Internal;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -10,7 +11,10 @@ import org.springframework.context.annotation.Conditional;
  * Matches unless the given auto-configuration is excluded. On a nested configuration that used to
  * be standalone, it lets users exclude just that part by its old name. Without a value, it keeps an
  * excluded auto-configuration inactive even when a deprecated one imports it.
+ *
+ * @hidden
  */
+@Internal
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 @Conditional(OnNotExcludedCondition.class)

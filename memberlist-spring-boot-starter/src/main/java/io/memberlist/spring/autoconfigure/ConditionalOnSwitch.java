@@ -1,5 +1,6 @@
 package io.memberlist.spring.autoconfigure;
 
+import io.memberlist.Internal;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -10,7 +11,10 @@ import org.springframework.context.annotation.Conditional;
 /**
  * Matches if the given properties are enabled. Unlike Spring Boot's own condition, it accepts
  * {@code yes}, {@code on} and {@code 1} as well as {@code true}, as property binding does.
+ *
+ * @hidden
  */
+@Internal
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})

@@ -1,5 +1,6 @@
 package io.memberlist.spring.autoconfigure;
 
+import io.memberlist.Internal;
 import io.memberlist.Memberlist;
 import io.memberlist.spring.event.EventOrigin;
 import io.memberlist.spring.event.MemberlistEvent;
@@ -18,7 +19,10 @@ import org.slf4j.LoggerFactory;
  * A queue of consecutively numbered events awaiting publication, shared by the lifecycle beans,
  * which must not depend on one another. A backlog is logged. If it grows large, further membership
  * changes are held in the node, which coalesces those that cancel out.
+ *
+ * @hidden
  */
+@Internal
 public final class EventQueue {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.events");

@@ -1,5 +1,6 @@
 package io.memberlist.spring.autoconfigure;
 
+import io.memberlist.Internal;
 import io.memberlist.JoinProgress;
 import java.time.Instant;
 import java.util.List;
@@ -17,7 +18,9 @@ import org.jspecify.annotations.Nullable;
  * @param lastFailure null if there was none
  * @param failures the reasons for the last failed attempt, by seed
  * @param nextAttempt null unless a retry is scheduled
+ * @hidden
  */
+@Internal
 public record JoinStatus(
     List<String> seeds,
     boolean joined,

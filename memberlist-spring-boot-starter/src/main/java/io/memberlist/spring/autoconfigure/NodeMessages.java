@@ -1,8 +1,14 @@
 package io.memberlist.spring.autoconfigure;
 
+import io.memberlist.Internal;
 import io.memberlist.broadcast.TransmitLimitedQueue;
 
-/** Sends and receives user messages through the node, unless a Delegate bean handles them. */
+/**
+ * Sends and receives user messages through the node, unless a Delegate bean handles them.
+ *
+ * @hidden
+ */
+@Internal
 public interface NodeMessages {
 
   /**

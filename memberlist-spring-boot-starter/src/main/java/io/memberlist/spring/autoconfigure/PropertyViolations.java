@@ -1,12 +1,18 @@
 package io.memberlist.spring.autoconfigure;
 
 import io.memberlist.ConfigException.Violation;
+import io.memberlist.Internal;
 import io.memberlist.spring.internal.config.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects violations for the properties under one prefix. Not thread-safe. */
+/**
+ * Collects violations for the properties under one prefix. Not thread-safe.
+ *
+ * @hidden
+ */
+@Internal
 public final class PropertyViolations {
 
   private static final int MAX_PORT = 65_535;

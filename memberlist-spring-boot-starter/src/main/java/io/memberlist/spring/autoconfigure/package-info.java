@@ -1,11 +1,26 @@
 /**
- * Auto-configuration of a node: properties, beans, lifecycle.
+ * Auto-configuration of a node. Start at {@link
+ * io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration}.
  *
- * <p>Start at {@link io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration}.
- *
- * <p>The conditions, {@code CheckedProperties}, {@code PropertyViolations}, {@code NodeDecorator}
- * and {@code NodeMessages} are public only for the starter's other packages. They are not meant for
- * applications.
+ * <ul>
+ *   <li>{@link io.memberlist.spring.autoconfigure.MemberlistProperties}, its base class {@link
+ *       io.memberlist.spring.autoconfigure.MemberlistConfigProperties}, and {@link
+ *       io.memberlist.spring.autoconfigure.MemberlistDiscoveryProperties} hold the properties.
+ *   <li>Define a {@link io.memberlist.spring.autoconfigure.MemberlistConfigCustomizer}, {@link
+ *       io.memberlist.spring.autoconfigure.MemberlistConnectionDetails} or {@link
+ *       io.memberlist.spring.autoconfigure.SeedProvider} bean to configure the node in code.
+ *   <li>Inject {@link io.memberlist.spring.autoconfigure.NodeTags} to change tags at runtime,
+ *       {@link io.memberlist.spring.autoconfigure.MemberlistLifecycle} and {@link
+ *       io.memberlist.spring.autoconfigure.MemberlistShutdownLifecycle} to start and stop the node
+ *       yourself, and {@link io.memberlist.spring.autoconfigure.MemberlistEventPublisher} to wait
+ *       for the delivery of events.
+ *   <li>A failed start throws {@link
+ *       io.memberlist.spring.autoconfigure.InvalidMemberlistPropertyException}, {@link
+ *       io.memberlist.spring.autoconfigure.InvalidMemberlistKeyException} or {@link
+ *       io.memberlist.spring.autoconfigure.NotEnoughSeedsException}.
+ *   <li>{@link io.memberlist.spring.autoconfigure.MemberlistWebServerAutoConfiguration} is
+ *       deprecated, and remains for applications that exclude or import it.
+ * </ul>
  */
 @NullMarked
 package io.memberlist.spring.autoconfigure;

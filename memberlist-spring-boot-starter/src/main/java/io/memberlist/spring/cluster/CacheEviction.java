@@ -1,5 +1,6 @@
 package io.memberlist.spring.cluster;
 
+import io.memberlist.Internal;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Map;
@@ -16,7 +17,9 @@ import org.springframework.core.convert.support.DefaultConversionService;
  * @param cache the cache name
  * @param type the key type, null for the whole cache
  * @param key the key as a string, null for the whole cache
+ * @hidden
  */
+@Internal
 @ClusterEvent("memberlist.cache-eviction")
 public record CacheEviction(String cache, @Nullable String type, @Nullable String key) {
 

@@ -1,5 +1,6 @@
 package io.memberlist.spring.cluster;
 
+import io.memberlist.Internal;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,7 +29,10 @@ import org.springframework.core.InfrastructureProxy;
  * {@code @CachePut} evicts the key on the others; storing a value after a cache miss does not.
  * Within a transaction the eviction is sent after the commit, so that the others cannot reload the
  * old value. An eviction that cannot be sent still takes effect locally.
+ *
+ * @hidden
  */
+@Internal
 public final class CacheEvictions
     implements BeanPostProcessor, BeanFactoryAware, SmartInitializingSingleton {
 

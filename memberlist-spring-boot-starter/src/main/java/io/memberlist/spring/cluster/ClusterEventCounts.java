@@ -1,9 +1,15 @@
 package io.memberlist.spring.cluster;
 
+import io.memberlist.Internal;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/** Counts the cluster events on this node by outcome. Thread-safe. */
+/**
+ * Counts the cluster events on this node by outcome. Thread-safe.
+ *
+ * @hidden
+ */
+@Internal
 public final class ClusterEventCounts {
 
   /** The outcome of a cluster event. */

@@ -1,5 +1,6 @@
 package io.memberlist.spring.cluster;
 
+import io.memberlist.Internal;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -18,7 +19,10 @@ import org.springframework.util.ClassUtils;
 /**
  * The registry of event types that may be read from the network, keyed by wire name. No other type
  * is ever instantiated from a peer's data, and class names are never transmitted.
+ *
+ * @hidden
  */
+@Internal
 public final class ClusterEventTypes {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");

@@ -1,5 +1,6 @@
 package io.memberlist.spring.cluster;
 
+import io.memberlist.Internal;
 import java.util.Arrays;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +10,12 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A {@link ClusterEventCodec} that reads and writes JSON using Jackson. */
+/**
+ * A {@link ClusterEventCodec} that reads and writes JSON using Jackson.
+ *
+ * @hidden
+ */
+@Internal
 public final class JacksonClusterEventCodec implements ClusterEventCodec {
 
   private static final byte[] THE_SAME = {};

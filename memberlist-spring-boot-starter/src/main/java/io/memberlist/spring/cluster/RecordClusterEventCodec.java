@@ -1,5 +1,6 @@
 package io.memberlist.spring.cluster;
 
+import io.memberlist.Internal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Constructor;
@@ -27,7 +28,10 @@ import org.springframework.util.ReflectionUtils;
  * A MessagePack codec for applications without Jackson. Supports records of strings, numbers,
  * booleans, enums, bytes, other records, lists and maps with string keys. Deserialization uses only
  * the declared types.
+ *
+ * @hidden
  */
+@Internal
 public final class RecordClusterEventCodec implements ClusterEventCodec {
 
   private final Map<Class<?>, Shape> shapes = new ConcurrentHashMap<>();

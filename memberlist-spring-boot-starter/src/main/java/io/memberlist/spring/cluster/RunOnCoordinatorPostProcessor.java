@@ -1,5 +1,6 @@
 package io.memberlist.spring.cluster;
 
+import io.memberlist.Internal;
 import io.memberlist.spring.event.MemberlistEvent;
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -31,7 +32,10 @@ import org.springframework.util.ClassUtils;
 /**
  * Proxies beans so that {@link RunOnCoordinator} methods run only on the coordinator. Because it
  * sees every bean at startup, it skips Spring's own classes and sets up proxying lazily.
+ *
+ * @hidden
  */
+@Internal
 public final class RunOnCoordinatorPostProcessor
     implements BeanPostProcessor, BeanFactoryAware, Ordered {
 

@@ -3,7 +3,10 @@
  * application.
  *
  * <p>Start at {@link io.memberlist.spring.cluster.ClusterEventPublisher} and {@link
- * io.memberlist.spring.cluster.MemberlistCoordinator}.
+ * io.memberlist.spring.cluster.MemberlistCoordinator}. A {@link
+ * io.memberlist.spring.cluster.ClusterEventCodec} bean replaces the serialization of events. An
+ * application with its own {@code Delegate} bean passes messages to {@link
+ * io.memberlist.spring.cluster.ClusterEvents}.
  */
 @NullMarked
 package io.memberlist.spring.cluster;

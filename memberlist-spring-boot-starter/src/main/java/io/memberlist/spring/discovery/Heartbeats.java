@@ -1,5 +1,6 @@
 package io.memberlist.spring.discovery;
 
+import io.memberlist.Internal;
 import io.memberlist.spring.event.MemberlistEvent;
 import io.memberlist.spring.event.MemberlistStartedEvent;
 import io.memberlist.spring.event.NodeEvent;
@@ -21,7 +22,10 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 /**
  * Notifies Spring Cloud when the discovered instances change. Publishes at most one event per 100
  * ms and never drops the last change. Stays idle until {@link HeartbeatEvent} has a listener.
+ *
+ * @hidden
  */
+@Internal
 public final class Heartbeats implements ApplicationListener<MemberlistEvent>, AutoCloseable {
 
   private static final long MIN_INTERVAL_MILLIS = 100;

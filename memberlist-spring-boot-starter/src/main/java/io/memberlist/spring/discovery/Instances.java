@@ -1,5 +1,6 @@
 package io.memberlist.spring.discovery;
 
+import io.memberlist.Internal;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
@@ -12,7 +13,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The service instances among the current members. Queries read a snapshot and never block. */
+/**
+ * The service instances among the current members. Queries read a snapshot and never block.
+ *
+ * @hidden
+ */
+@Internal
 public final class Instances {
 
   /** When suspected members count as instances. */

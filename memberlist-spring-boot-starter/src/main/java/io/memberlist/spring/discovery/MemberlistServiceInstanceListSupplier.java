@@ -1,5 +1,6 @@
 package io.memberlist.spring.discovery;
 
+import io.memberlist.Internal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -11,7 +12,10 @@ import reactor.core.publisher.Flux;
 /**
  * Supplies the members that currently offer a service, so a member is never chosen after it has
  * left. If no member offers the service, other discovery clients are asked.
+ *
+ * @hidden
  */
+@Internal
 public final class MemberlistServiceInstanceListSupplier implements ServiceInstanceListSupplier {
 
   private static final Duration RTT_TOLERANCE = Duration.ofMillis(1);

@@ -1,6 +1,7 @@
 package io.memberlist.spring.observation;
 
 import io.memberlist.Config;
+import io.memberlist.Internal;
 import io.memberlist.JoinResult;
 import io.memberlist.Keyring;
 import io.memberlist.Memberlist;
@@ -23,7 +24,12 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A decorator that observes joins, leaves and reliable sends, and delegates everything else. */
+/**
+ * A decorator that observes joins, leaves and reliable sends, and delegates everything else.
+ *
+ * @hidden
+ */
+@Internal
 public final class ObservedMemberlist implements Memberlist {
 
   /**

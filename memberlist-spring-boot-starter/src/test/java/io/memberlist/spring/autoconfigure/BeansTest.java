@@ -77,7 +77,7 @@ class BeansTest {
               "memberlistClusterEventTypes",
               "memberlistJacksonClusterEventCodec",
               "memberlistSanitizingFunction")
-          .hasSizeLessThanOrEqualTo(21);
+          .hasSizeLessThanOrEqualTo(23);
     }
   }
 

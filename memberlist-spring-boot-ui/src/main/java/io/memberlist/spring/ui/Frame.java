@@ -1,5 +1,6 @@
 package io.memberlist.spring.ui;
 
+import io.memberlist.Internal;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +10,9 @@ import org.jspecify.annotations.Nullable;
  * @param id {@code instance-seq}, or null for an event that is not replayed after a reconnect
  * @param event the name of the event
  * @param data JSON on one line
+ * @hidden
  */
+@Internal
 public record Frame(@Nullable String id, String event, String data) {
 
   /** Returns the size in UTF-8, by which queues are bounded. */

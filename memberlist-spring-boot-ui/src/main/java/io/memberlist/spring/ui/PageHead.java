@@ -1,6 +1,7 @@
 package io.memberlist.spring.ui;
 
 import io.memberlist.Config;
+import io.memberlist.Internal;
 import io.memberlist.Keyring;
 
 /**
@@ -8,7 +9,9 @@ import io.memberlist.Keyring;
  *
  * @param application the name of the application
  * @param traffic whether individual messages can be shown
+ * @hidden
  */
+@Internal
 public record PageHead(String application, boolean traffic) {
 
   private static final int VERSION = 1;

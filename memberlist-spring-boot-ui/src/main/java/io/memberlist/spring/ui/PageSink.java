@@ -1,8 +1,14 @@
 package io.memberlist.spring.ui;
 
+import io.memberlist.Internal;
 import java.io.IOException;
 
-/** The MVC or WebFlux response to which the events of one open page are written. */
+/**
+ * The MVC or WebFlux response to which the events of one open page are written.
+ *
+ * @hidden
+ */
+@Internal
 public interface PageSink {
 
   /**

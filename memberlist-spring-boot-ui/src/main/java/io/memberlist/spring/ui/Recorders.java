@@ -1,11 +1,17 @@
 package io.memberlist.spring.ui;
 
+import io.memberlist.Internal;
 import java.time.Clock;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Holds the {@link ViewRecorder} of every view. */
+/**
+ * Holds the {@link ViewRecorder} of every view.
+ *
+ * @hidden
+ */
+@Internal
 public final class Recorders {
 
   private final Map<String, ViewRecorder> byView = new ConcurrentHashMap<>();

@@ -1,5 +1,6 @@
 package io.memberlist.spring.ui;
 
+import io.memberlist.Internal;
 import io.memberlist.JoinProgress;
 import io.memberlist.Node;
 import java.time.Clock;
@@ -22,7 +23,10 @@ import org.slf4j.LoggerFactory;
  * Tracks the open pages and sends them changes. It has no thread and samples nothing while no page
  * is open. Feeds and sequence numbers are confined to the ticker thread. Each page has a writer
  * thread of its own, so a slow one delays no other.
+ *
+ * @hidden
  */
+@Internal
 public final class UiHub {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.ui");

@@ -2,6 +2,7 @@ package io.memberlist.spring.ui;
 
 import io.memberlist.ConflictDelegate;
 import io.memberlist.EventDelegate;
+import io.memberlist.Internal;
 import io.memberlist.JoinResult;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
@@ -16,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Records the recent events of one node, even while no page is open, so that the first visitor sees
  * the history. Thread-safe.
+ *
+ * @hidden
  */
+@Internal
 public final class ViewRecorder implements EventDelegate, ConflictDelegate {
 
   private static final int MAX_ENTRIES = 100;

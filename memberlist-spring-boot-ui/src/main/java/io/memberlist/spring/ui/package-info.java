@@ -1,10 +1,9 @@
 /**
- * The live page: what the server side of it knows and pushes. Reads the public API of the nodes and
- * is told of events like every other delegate; knows nothing of MVC or WebFlux, whose routes are in
- * {@code autoconfigure.ui}.
+ * The server side of the live page. It reads the nodes through their public API and receives events
+ * as a delegate. The routes for Spring MVC and WebFlux are in {@code autoconfigure.ui}.
  *
- * <p>Start at {@link io.memberlist.spring.ui.UiHub}. {@code docs/dev/live-page.md} describes the
- * events that it sends.
+ * <p>A process with several nodes can define a {@link io.memberlist.spring.ui.ClusterViews} bean to
+ * show all of them. {@code UiHub} sends the events that {@code docs/dev/live-page.md} describes.
  */
 @NullMarked
 package io.memberlist.spring.ui;

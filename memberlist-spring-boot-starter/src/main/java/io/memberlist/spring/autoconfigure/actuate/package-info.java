@@ -1,9 +1,21 @@
 /**
  * The actuator endpoint {@code memberlist} and the info contributor.
  *
- * <p>Start at {@link io.memberlist.spring.autoconfigure.actuate.MemberlistEndpoint}. Responses are
- * machine-readable, so fields may be added, but keep their names and order. Absent ones are left
- * out. Instants and durations are formatted here, so that they do not depend on the application's
+ * <p>{@link io.memberlist.spring.autoconfigure.actuate.MemberlistEndpointAutoConfiguration} defines
+ * {@link io.memberlist.spring.autoconfigure.actuate.MemberlistEndpoint}, which {@link
+ * io.memberlist.spring.autoconfigure.actuate.MemberlistEndpointWebExtension} exposes over HTTP and
+ * {@link io.memberlist.spring.autoconfigure.actuate.MemberlistEndpointJmxExtension} over JMX.
+ * {@link io.memberlist.spring.autoconfigure.actuate.MemberlistSanitizingAutoConfiguration} masks
+ * keys in other endpoints. {@link
+ * io.memberlist.spring.autoconfigure.actuate.MemberlistInfoContributorAutoConfiguration} is
+ * deprecated, and remains for applications that exclude or import it.
+ *
+ * <p>{@link io.memberlist.spring.autoconfigure.actuate.MemberlistDescriptor}, {@link
+ * io.memberlist.spring.autoconfigure.actuate.MemberDescriptor}, {@link
+ * io.memberlist.spring.autoconfigure.actuate.EventDescriptor} and {@link
+ * io.memberlist.spring.autoconfigure.actuate.OperationDescriptors} describe the responses. Programs
+ * read them, so fields may be added, but keep their names and order. Absent ones are left out.
+ * Instants and durations are formatted here, so that they do not depend on the application's
  * Jackson. Request bodies are flat objects, because Boot reads them as maps of strings. Every
  * blocking operation has a timeout.
  */

@@ -1,5 +1,6 @@
 package io.memberlist.spring.autoconfigure.announce;
 
+import io.memberlist.Internal;
 import io.memberlist.Memberlist;
 import io.memberlist.MemberlistException;
 import io.memberlist.NodeMetadataException;
@@ -23,7 +24,10 @@ import org.springframework.core.env.Environment;
 /**
  * Announces this application as an instance of a service, in tags of the node. The ports are known
  * before the node starts; afterwards only readiness changes.
+ *
+ * @hidden
  */
+@Internal
 public final class ServiceAnnouncement
     implements ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
 

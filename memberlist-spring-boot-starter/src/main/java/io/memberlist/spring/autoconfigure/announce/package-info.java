@@ -1,8 +1,4 @@
-/**
- * Announces the application as a service instance. Does not require Spring Cloud.
- *
- * <p>Start at {@link io.memberlist.spring.autoconfigure.announce.ServiceAnnouncement}.
- */
+/** Announces the application as a service instance. Does not require Spring Cloud. */
 @NullMarked
 package io.memberlist.spring.autoconfigure.announce;
 

@@ -1,5 +1,6 @@
 package io.memberlist.spring.autoconfigure.cloud;
 
+import io.memberlist.Internal;
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistDiscoveryProperties;
 import io.memberlist.spring.discovery.Instances;
@@ -23,7 +24,10 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 /**
  * Configures the context that Spring Cloud creates for each service; not a {@code @Configuration},
  * so that no component scan picks it up.
+ *
+ * @hidden
  */
+@Internal
 public class MemberlistLoadBalancerClientConfiguration {
 
   private static final String CONFIGURATIONS = "configurations";

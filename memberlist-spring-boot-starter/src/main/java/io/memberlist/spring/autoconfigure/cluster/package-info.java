@@ -1,8 +1,16 @@
 /**
  * Auto-configuration for cluster events and the coordinator, controlled by properties.
  *
- * <p>Start at {@link
- * io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration}.
+ * <p>{@link io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration}
+ * configures cluster events from {@link
+ * io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsProperties}, and {@link
+ * io.memberlist.spring.autoconfigure.cluster.MemberlistCoordinatorAutoConfiguration} the
+ * coordinator from {@link
+ * io.memberlist.spring.autoconfigure.cluster.MemberlistCoordinatorProperties}. {@link
+ * io.memberlist.spring.autoconfigure.cluster.MemberlistCacheEvictionProperties} names the shared
+ * caches. Exclude {@link
+ * io.memberlist.spring.autoconfigure.cluster.MemberlistCacheEvictionAutoConfiguration} to disable
+ * their eviction.
  */
 @NullMarked
 package io.memberlist.spring.autoconfigure.cluster;

@@ -1,8 +1,4 @@
-/**
- * Support for using members in Docker Compose or Testcontainers containers as seeds.
- *
- * <p>Start at {@link io.memberlist.spring.autoconfigure.docker.KnownImages}.
- */
+/** Uses members in Docker Compose or Testcontainers containers as seeds. */
 @NullMarked
 package io.memberlist.spring.autoconfigure.docker;
 

@@ -1,6 +1,10 @@
 /**
- * The live page's beans, and its routes in MVC and WebFlux. Off unless {@code
- * memberlist.ui.enabled=true}.
+ * Auto-configuration for the live page, which is off unless {@code memberlist.ui.enabled} is true.
+ *
+ * <p>{@link io.memberlist.spring.autoconfigure.ui.MemberlistUiAutoConfiguration} defines its beans
+ * from {@link io.memberlist.spring.autoconfigure.ui.MemberlistUiProperties}. {@link
+ * io.memberlist.spring.autoconfigure.ui.MemberlistMvcUiAutoConfiguration} and {@link
+ * io.memberlist.spring.autoconfigure.ui.MemberlistReactiveUiAutoConfiguration} add its routes.
  */
 @NullMarked
 package io.memberlist.spring.autoconfigure.ui;
