@@ -590,7 +590,8 @@ public class MemberlistProperties extends MemberlistConfigProperties {
     }
 
     /**
-     * Names of the meters: with dots as usual, or the key paths of the reference implementation.
+     * Names of the meters: standard (lower case with dots) or reference (the key paths of
+     * HashiCorp's memberlist).
      */
     private Names names = Names.STANDARD;
 
