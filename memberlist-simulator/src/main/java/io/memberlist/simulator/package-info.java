@@ -3,6 +3,11 @@
  * protocol, codec and delegates as in production. A seed determines every random choice.
  *
  * <p>Start at {@link io.memberlist.simulator.SimCluster}.
+ *
+ * <p>A {@link io.memberlist.simulator.SimClusterBuilder} sets up the cluster and the {@link
+ * io.memberlist.simulator.Variant} of the protocol. An {@link io.memberlist.simulator.EventLog}
+ * writes down a run, and a run that breaks an invariant ends with a {@link
+ * io.memberlist.simulator.SimulationFailure}.
  */
 @NullMarked
 package io.memberlist.simulator;

@@ -1,5 +1,6 @@
 package io.memberlist.simulator.campaign;
 
+import io.memberlist.Internal;
 import io.memberlist.simulator.check.Coverage;
 import java.time.Duration;
 import java.util.Map;
@@ -17,7 +18,9 @@ import java.util.Map;
  * @param bound that was computed for that
  * @param falseDeaths living members that were declared dead, once per member and fault, by rule
  * @param coverage what was met
+ * @hidden
  */
+@Internal
 public record CampaignResult(
     long seed,
     int nodes,

@@ -1,8 +1,14 @@
 package io.memberlist.simulator.check;
 
+import io.memberlist.Internal;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that the address of an alive or suspect node never changes. */
+/**
+ * Checks that the address of an alive or suspect node never changes.
+ *
+ * @hidden
+ */
+@Internal
 public final class AddressKept implements Invariant {
 
   @Override

@@ -1,11 +1,17 @@
 package io.memberlist.simulator.check;
 
+import io.memberlist.Internal;
 import io.memberlist.NodeState;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that a node leaks no records, queued broadcasts, suspicions or timers. */
+/**
+ * Checks that a node leaks no records, queued broadcasts, suspicions or timers.
+ *
+ * @hidden
+ */
+@Internal
 public final class Bounds implements Invariant {
 
   /**

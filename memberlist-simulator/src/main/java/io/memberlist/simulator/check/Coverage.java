@@ -1,5 +1,6 @@
 package io.memberlist.simulator.check;
 
+import io.memberlist.Internal;
 import io.memberlist.NodeState;
 import io.memberlist.internal.core.MemberEvent;
 import io.memberlist.internal.core.MemberEvent.Kind;
@@ -11,10 +12,19 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Counts the situations that a run has exercised, because a run without any proves nothing. */
+/**
+ * Counts the situations that a run has exercised, because a run without any proves nothing.
+ *
+ * @hidden
+ */
+@Internal
 public final class Coverage implements NodeObserver {
 
-  /** A situation that a run can exercise. */
+  /**
+   * A situation that a run can exercise.
+   *
+   * @hidden
+   */
   public enum Met {
     SUSPICION,
     REFUTATION,

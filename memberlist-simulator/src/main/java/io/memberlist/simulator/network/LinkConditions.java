@@ -1,5 +1,6 @@
 package io.memberlist.simulator.network;
 
+import io.memberlist.Internal;
 import java.time.Duration;
 
 /**
@@ -17,7 +18,9 @@ import java.time.Duration;
  * @param streamRefusal a connection is refused, as by a firewall that says so
  * @param streamCut what one side writes breaks off somewhere
  * @param streamLoss a stream that is dialled this way is never connected
+ * @hidden
  */
+@Internal
 public record LinkConditions(
     long minDelayNanos,
     long maxDelayNanos,

@@ -1,8 +1,14 @@
 package io.memberlist.simulator.network;
 
+import io.memberlist.Internal;
 import io.memberlist.internal.wire.NodeAddress;
 
-/** Who is attached to the network. */
+/**
+ * Who is attached to the network.
+ *
+ * @hidden
+ */
+@Internal
 public interface NetworkEndpoint {
 
   /** Its number, 0 up, which keeps through address changes. */

@@ -1,11 +1,15 @@
 package io.memberlist.simulator.network;
 
+import io.memberlist.Internal;
 import io.memberlist.internal.wire.NodeAddress;
 
 /**
  * Is told of all traffic. Endpoints are given by number, times in nanoseconds of virtual time;
  * arrays are not to be kept or changed.
+ *
+ * @hidden
  */
+@Internal
 public interface NetworkObserver {
 
   /** An endpoint sent a packet, the first {@code length} bytes of the buffer. */

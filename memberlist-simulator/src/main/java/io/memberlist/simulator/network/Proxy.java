@@ -1,6 +1,13 @@
 package io.memberlist.simulator.network;
 
-/** The state of a TCP proxy in front of an endpoint, such as a sidecar. Packets bypass it. */
+import io.memberlist.Internal;
+
+/**
+ * The state of a TCP proxy in front of an endpoint, such as a sidecar. Packets bypass it.
+ *
+ * @hidden
+ */
+@Internal
 public enum Proxy {
   /** There is no proxy. */
   NONE,

@@ -1,6 +1,13 @@
 package io.memberlist.simulator.network;
 
-/** What somebody meets who dials an endpoint. */
+import io.memberlist.Internal;
+
+/**
+ * What somebody meets who dials an endpoint.
+ *
+ * @hidden
+ */
+@Internal
 public enum Reach {
   /** A process listens. */
   LISTENING,

@@ -1,5 +1,6 @@
 package io.memberlist.simulator.network;
 
+import io.memberlist.Internal;
 import io.memberlist.internal.wire.NodeAddress;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -7,7 +8,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * One stream: connect, one request, at most one answer. Connecting takes three ways, each direction
  * of data one more. Cuts are noticed as on real networks: by silence, until a deadline.
+ *
+ * @hidden
  */
+@Internal
 public final class SimStream {
 
   private final SimNetwork network;

@@ -1,6 +1,13 @@
 package io.memberlist.simulator.network;
 
-/** The dialling side of a stream; each stream ends with exactly one of the last three calls. */
+import io.memberlist.Internal;
+
+/**
+ * The dialling side of a stream; each stream ends with exactly one of the last three calls.
+ *
+ * @hidden
+ */
+@Internal
 public interface StreamCaller {
 
   /** The connection is there: time to {@link SimStream#write}. */

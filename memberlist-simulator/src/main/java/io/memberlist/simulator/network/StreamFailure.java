@@ -1,6 +1,13 @@
 package io.memberlist.simulator.network;
 
-/** Why a stream came to nothing. */
+import io.memberlist.Internal;
+
+/**
+ * Why a stream came to nothing.
+ *
+ * @hidden
+ */
+@Internal
 public enum StreamFailure {
   /** Nobody listens there. */
   REFUSED,

@@ -1,5 +1,6 @@
 package io.memberlist.simulator.node;
 
+import io.memberlist.Internal;
 import java.time.Duration;
 
 /**
@@ -11,7 +12,9 @@ import java.time.Duration;
  * @param handlerNanos how long the application's message handler takes
  * @param clockStart the first reading of the node's monotonic clock, which may be any value
  * @param driftPartsPerBillion how much faster than virtual time that clock runs
+ * @hidden
  */
+@Internal
 public record Behaviour(
     long processingNanos,
     int receiveBuffer,

@@ -1,9 +1,15 @@
 package io.memberlist.simulator.node;
 
+import io.memberlist.Internal;
 import io.memberlist.internal.core.MemberEvent;
 import io.memberlist.internal.log.LogEvent;
 
-/** Observes the nodes of a run. Times are nanoseconds of virtual time. */
+/**
+ * Observes the nodes of a run. Times are nanoseconds of virtual time.
+ *
+ * @hidden
+ */
+@Internal
 public interface NodeObserver {
 
   /** Called for each membership event, before the node's delegate receives it. */

@@ -1,10 +1,16 @@
 package io.memberlist.simulator.node;
 
+import io.memberlist.Internal;
 import io.memberlist.JoinResult;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The handle of a simulated node's join. */
+/**
+ * The handle of a simulated node's join.
+ *
+ * @hidden
+ */
+@Internal
 public final class SimJoin {
 
   private @Nullable JoinResult result;

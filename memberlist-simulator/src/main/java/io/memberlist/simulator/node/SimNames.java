@@ -1,5 +1,6 @@
 package io.memberlist.simulator.node;
 
+import io.memberlist.Internal;
 import io.memberlist.internal.net.IpAddress;
 import io.memberlist.internal.net.Resolver;
 import io.memberlist.internal.wire.NodeAddress;
@@ -10,7 +11,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The name server of the virtual network. Its entries can change during a run. */
+/**
+ * The name server of the virtual network. Its entries can change during a run.
+ *
+ * @hidden
+ */
+@Internal
 public final class SimNames implements Resolver {
 
   private final Map<String, List<NodeAddress>> hosts = new HashMap<>();

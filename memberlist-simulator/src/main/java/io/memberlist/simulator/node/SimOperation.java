@@ -1,8 +1,14 @@
 package io.memberlist.simulator.node;
 
+import io.memberlist.Internal;
 import org.jspecify.annotations.Nullable;
 
-/** The handle of an operation that takes virtual time, such as a leave or a push/pull. */
+/**
+ * The handle of an operation that takes virtual time, such as a leave or a push/pull.
+ *
+ * @hidden
+ */
+@Internal
 public final class SimOperation {
 
   private long endedAt = -1;

@@ -1,6 +1,13 @@
 package io.memberlist.simulator.node;
 
-/** Observes nodes after every input. It is a separate interface because steps are very frequent. */
+import io.memberlist.Internal;
+
+/**
+ * Observes nodes after every input. It is a separate interface because steps are very frequent.
+ *
+ * @hidden
+ */
+@Internal
 @FunctionalInterface
 public interface StepObserver extends NodeObserver {
 

@@ -1,5 +1,6 @@
 package io.memberlist.simulator.node;
 
+import io.memberlist.Internal;
 import io.memberlist.internal.core.MemberEvent;
 import io.memberlist.internal.core.Protocol;
 import io.memberlist.internal.log.LogEvent;
@@ -14,7 +15,12 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The environment that the nodes of a run share: clock, network, host names and observers. */
+/**
+ * The environment that the nodes of a run share: clock, network, host names and observers.
+ *
+ * @hidden
+ */
+@Internal
 public final class World {
 
   private static final Duration FOREVER = Duration.ofDays(3650);

@@ -1,6 +1,13 @@
 package io.memberlist.simulator.time;
 
-/** A node's monotonic clock, which has an arbitrary origin and may run fast or slow. */
+import io.memberlist.Internal;
+
+/**
+ * A node's monotonic clock, which has an arbitrary origin and may run fast or slow.
+ *
+ * @hidden
+ */
+@Internal
 public final class DriftingClock {
 
   private static final long BILLION = 1_000_000_000;

@@ -1,6 +1,13 @@
 package io.memberlist.simulator.time;
 
-/** An action at a virtual time. An event must not be scheduled again while it is pending. */
+import io.memberlist.Internal;
+
+/**
+ * An action at a virtual time. An event must not be scheduled again while it is pending.
+ *
+ * @hidden
+ */
+@Internal
 public abstract class SimEvent {
 
   long at;

@@ -6,7 +6,11 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** Holds the join status, written by the lifecycle and read by the endpoint and the live page. */
+/**
+ * Holds the join status, written by the lifecycle and read by the endpoint and the live page.
+ *
+ * @hidden
+ */
 @Internal
 public final class JoinBoard implements Supplier<JoinProgress> {
 

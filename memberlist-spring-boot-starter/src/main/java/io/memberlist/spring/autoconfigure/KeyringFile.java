@@ -23,6 +23,8 @@ import org.springframework.util.ResourceUtils;
 /**
  * A keyring file in Serf's format, a JSON array of base64 strings with the primary key first. If
  * the file is writable, it is rewritten whenever the keys of the running node change.
+ *
+ * @hidden
  */
 @Internal
 public final class KeyringFile {

@@ -5,7 +5,11 @@ import io.memberlist.Internal;
 import io.memberlist.Node;
 import java.nio.file.Path;
 
-/** The bean for {@code memberlist.rejoin.peers-file}. See {@link io.memberlist.join.PeersFile}. */
+/**
+ * The bean for {@code memberlist.rejoin.peers-file}. See {@link io.memberlist.join.PeersFile}.
+ *
+ * @hidden
+ */
 @Internal
 public final class PeersFile implements EventDelegate, AutoCloseable {
 

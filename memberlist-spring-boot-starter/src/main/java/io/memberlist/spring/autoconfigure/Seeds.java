@@ -12,6 +12,8 @@ import org.springframework.beans.factory.ObjectProvider;
 /**
  * Supplies the members to join. Each call queries the connection details, then every {@link
  * SeedProvider}, then the members known before the node started.
+ *
+ * @hidden
  */
 @Internal
 public final class Seeds implements Supplier<List<String>> {
