@@ -43,12 +43,20 @@ func (h *host) run(command string, first, second int) int64 {
 		for i := first; i < second; i++ {
 			h.start(h.firstPort + i)
 		}
-	case "await", "alive": // the library does not report suspicions
+	case "await":
 		for _, member := range h.members {
 			for member.NumMembers() != first {
 				time.Sleep(2 * time.Millisecond)
 			}
 		}
+	case "fewest":
+		fewest := h.members[0].NumMembers()
+		for _, member := range h.members {
+			if count := member.NumMembers(); count < fewest {
+				fewest = count
+			}
+		}
+		return int64(fewest)
 	case "sent":
 		sent := h.traffic.read()
 		return sent.packetBytes + sent.streamBytes

@@ -111,7 +111,8 @@ final class Crowd {
     try (socket) {
       var frame = streams.accept(socket.getInputStream());
       if (frame.type() == MessageType.PING) {
-        socket.getOutputStream().write(streams.encodeAck(new Ack(frame.readPing().seqNo(), null)));
+        var keptOpen = new Ack(frame.readPing().seqNo(), new byte[] {1});
+        socket.getOutputStream().write(streams.encodeAck(keptOpen));
         socket.getInputStream().readAllBytes(); // a member that watches this one hangs up first
         return null;
       }

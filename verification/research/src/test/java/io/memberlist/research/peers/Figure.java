@@ -1,12 +1,15 @@
 package io.memberlist.research.peers;
 
+import java.util.EnumSet;
 import java.util.List;
 
 /** What is measured, and for which numbers of members the table shows it. */
 enum Figure {
-  KILLED("a killed process is known to %d others, s", 8, 32),
-  AVOIDED("a frozen process no longer counts as alive for %d others, s", 8, 32),
-  FROZEN("a frozen process is declared dead by %d others, s", 8, 32),
+  KILLED("a killed process is dropped by %d others, s", 8, 32),
+  QUARTER_KILLED("8 members that are killed at once are dropped by %d others, s", 24),
+  FROZEN("a frozen process is dropped by %d others, s", 8, 32),
+  PAUSE("beside %d others, a member survives a pause of, s", 8, 32),
+  SUSPECTED("a frozen process is suspected by %d others, s", 8, 32),
   CONVERGED("%d members know each other after the first is up, s", 8, 32),
   START_JIT("share of the JIT compilers in the CPU time of that start, %%", 32),
   CPU("idle CPU of one of %d members in a process, %% of a core", 8, 32),
@@ -25,6 +28,8 @@ enum Figure {
   CROWD_HEAP("heap of that member, KiB", 500),
   CROWD_TRAFFIC("bytes a second that it sends", 500),
   SIMULATED_CONVERGED("%d simulated members know each other, s");
+
+  static final EnumSet<Figure> FAILURES = EnumSet.range(KILLED, SUSPECTED);
 
   final String title;
   final List<Integer> rows;

@@ -19,6 +19,7 @@ import java.util.function.ToIntFunction;
  * start FROM TO     starts the members with these numbers, one by one; each joins member 0
  * await N           waits until each of its members lists N members
  * alive N           the same for the members that it does not report as suspected
+ * fewest            the smallest number of members that one of its members lists
  * sent              bytes sent so far
  * flood SIZE COUNT  the first member sends random bytes to the second; answers how many arrived
  * stop              stops all members; answers the bytes of heap that this has freed
@@ -79,6 +80,7 @@ final class Host {
       case "start" -> start(first, second);
       case "await" -> await(first, Peer::members);
       case "alive" -> await(first, Peer::aliveMembers);
+      case "fewest" -> peers.stream().mapToInt(Peer::members).min().orElse(0);
       case "sent" -> peers.stream().mapToLong(Peer::bytesSent).sum();
       case "flood" -> flood(first, second);
       case "stop" -> stop();

@@ -20,10 +20,10 @@ final class HostProcess {
   private final Library library;
   private final Process process;
 
-  HostProcess(Library library, int firstPort) throws IOException {
+  HostProcess(Library library, int firstPort, String... jvmOptions) throws IOException {
     this.library = library;
     process =
-        new ProcessBuilder(library.command(firstPort))
+        new ProcessBuilder(library.command(firstPort, jvmOptions))
             .redirectError(Redirect.appendTo(LOG))
             .start();
   }
@@ -98,8 +98,8 @@ final class HostProcess {
     return new Usage(System.nanoTime(), cpuSeconds(), jitNanos / 1e9, sent, wakeUps);
   }
 
-  void freeze() throws IOException, InterruptedException {
-    new ProcessBuilder("sh", "-c", "kill -STOP " + process.pid()).start().waitFor();
+  void signal(String name) throws IOException, InterruptedException {
+    new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid()).start().waitFor();
   }
 
   void kill() {

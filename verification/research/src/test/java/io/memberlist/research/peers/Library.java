@@ -1,6 +1,7 @@
 package io.memberlist.research.peers;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /** What is compared. */
@@ -20,13 +21,17 @@ enum Library {
     this.largest = largest;
   }
 
-  /** Starts a {@link Host}; JVMs keep their default options. */
-  List<String> command(int firstPort) {
+  /** Returns the command that starts a {@link Host}. */
+  List<String> command(int firstPort, String... jvmOptions) {
     var port = String.valueOf(firstPort);
     var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     var classPath = System.getProperty("java.class.path");
-    return this == GO
-        ? List.of(GO_PROGRAM.toString(), "host", port)
-        : List.of(java, "-cp", classPath, Host.class.getName(), name(), port);
+    if (this == GO) {
+      return List.of(GO_PROGRAM.toString(), "host", port);
+    }
+    var command = new ArrayList<>(List.of(java, "-cp", classPath));
+    command.addAll(List.of(jvmOptions));
+    command.addAll(List.of(Host.class.getName(), name(), port));
+    return command;
   }
 }

@@ -5,6 +5,7 @@ import io.memberlist.research.experiment.Svg;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,13 +30,13 @@ final class PeerFigures {
   }
 
   /** Markdown with medians, and the range where it differs from them. */
-  String table() {
+  String table(EnumSet<Figure> figures) {
     var table = new StringBuilder("| |");
     for (var library : Library.values()) {
       table.append(' ').append(library.title).append(" |");
     }
     table.append("\n|---|").append("---|".repeat(Library.values().length));
-    for (var figure : Figure.values()) {
+    for (var figure : figures) {
       for (int members : figure.rows) {
         table.append("\n| ").append(figure.title.formatted(members)).append(" |");
         for (var library : Library.values()) {

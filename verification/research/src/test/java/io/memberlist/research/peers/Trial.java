@@ -9,7 +9,7 @@ import java.util.Map;
 
 /**
  * One cluster of one library. Its members share a process, except for one more that has a process
- * of its own, so that it can be killed and frozen.
+ * of its own, to show what that costs.
  */
 final class Trial {
 
@@ -47,16 +47,8 @@ final class Trial {
     }
   }
 
-  /** Starts the cluster while others are starting too, which would distort the times. */
-  void startUnmeasured() throws IOException {
-    shared = launch();
-    shared.ask("start 0 1");
-    shared.ask("start 1 " + size);
-    shared.ask("await " + size);
-  }
-
   void addSingle() throws IOException {
-    if (wanted(Figure.KILLED)) {
+    if (wanted(Figure.OWN_CPU)) {
       int number = size + processes.size();
       single = launch();
       single.ask("start " + number + " " + (number + 1));
@@ -87,22 +79,10 @@ final class Trial {
     add(wakeUps, usage.wakeUpsPerSecondSince(before.get(process)));
   }
 
-  void kill() throws IOException {
-    if (wanted(Figure.KILLED)) {
-      long begin = System.nanoTime();
+  void removeSingle() throws IOException {
+    if (wanted(Figure.OWN_CPU)) {
       single.kill();
-      awaitSize(Figure.KILLED, begin);
-    }
-  }
-
-  void freeze() throws IOException, InterruptedException {
-    if (wanted(Figure.FROZEN)) {
-      long begin = System.nanoTime();
-      single.freeze();
-      shared.ask("alive " + size);
-      add(Figure.AVOIDED, (System.nanoTime() - begin) / 1e9);
-      awaitSize(Figure.FROZEN, begin);
-      single.kill();
+      shared.ask("await " + size);
     }
   }
 
