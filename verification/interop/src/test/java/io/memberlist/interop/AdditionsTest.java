@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.memberlist.NodeState;
 import io.memberlist.interop.ClusterNode.Side;
 import io.memberlist.interop.ClusterNode.What;
+import io.memberlist.metrics.Metric;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -24,16 +25,21 @@ class AdditionsTest {
     return Stream.of(Kind.GO_0_5_4, Kind.GO_0_7_0);
   }
 
-  /** Suspicions last longer than the test, so nothing but the refused connection can decide. */
+  /** Suspicions last longer than the test, so nothing but crash evidence can decide. */
   @ParameterizedTest
   @MethodSource("others")
   void crashEvidenceOfOursIsBelievedByOthers(Kind other) {
-    var ours = cluster.startJava(NodeSpec.named("ours").set(Setting.CRASH_EVIDENCE, true));
-    var b = cluster.start(other, NodeSpec.named("b"));
-    var c = cluster.start(other, NodeSpec.named("c"));
+    var ours = cluster.startJava(watching("ours"));
+    var b = cluster.start(other, withoutPushPulls("b"));
+    var c = cluster.startJava(watching("c"));
     b.join(ours);
     c.join(ours);
     Cluster.awaitComplete(ours, b, c);
+    Await.until(
+        "a standing connection", () -> c.memberlist().statistics().get(Metric.TCP_ACCEPT) > 0);
+    ours.send(true, "c", new byte[1]); // accepted later than the standing connection's ping
+    Await.until("the message", () -> !c.messages().isEmpty());
+    ours.ping("c");
 
     c.kill();
 
@@ -42,6 +48,14 @@ class AdditionsTest {
           observer.name() + " has lost c",
           () -> observer.members().equals(Set.of("ours", "b")) && leaves(observer) == 1);
     }
+  }
+
+  private static NodeSpec watching(String name) {
+    return withoutPushPulls(name).set(Setting.CRASH_EVIDENCE, true);
+  }
+
+  private static NodeSpec withoutPushPulls(String name) {
+    return NodeSpec.named(name).set(Setting.PUSH_PULL_INTERVAL, Duration.ZERO);
   }
 
   /** A stopped process has a machine that takes connections, and so is treated as before. */
@@ -111,7 +125,9 @@ class AdditionsTest {
                 .set(Setting.LIVING_ACCUSERS, true));
     var b = cluster.start(other, NodeSpec.named("b"));
     var c = cluster.start(other, NodeSpec.named("c"));
-    var d = cluster.startJava(NodeSpec.named("d").set(Setting.CRASH_EVIDENCE, true));
+    var d =
+        cluster.startJava(
+            NodeSpec.named("d").noticesDeaths().set(Setting.SUSPICION_MAX_TIMEOUT_MULT, 1));
     for (var node : new ClusterNode[] {b, c, d}) {
       node.join(ours);
     }

@@ -65,7 +65,6 @@ final class NodeSpec {
     return set(Setting.REJOIN, true)
         .set(Setting.RESYNC, true)
         .set(Setting.CRASH_EVIDENCE, true)
-        .set(Setting.LIVING_ACCUSERS, true)
         .set(Setting.PROMPT_REFUTATION, true);
   }
 

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Machines on one switch, which can lose packets and be cut in two. They are network namespaces of
@@ -14,9 +15,11 @@ import java.util.List;
  */
 final class SoakNetwork implements AutoCloseable {
 
+  private static final AtomicInteger COUNT = new AtomicInteger();
   private static final String SUBNET = "10.9.0.";
 
-  private final String prefix = "memberlist-%d-".formatted(ProcessHandle.current().pid());
+  private final String prefix =
+      "memberlist-%d-net%d-".formatted(ProcessHandle.current().pid(), COUNT.incrementAndGet());
   private final String hub = prefix + "hub";
   private final List<String> namespaces = new ArrayList<>();
   private final Path rules;
@@ -48,6 +51,8 @@ final class SoakNetwork implements AutoCloseable {
     run("ip -n %s link add eth0 type veth peer name p%d netns %s".formatted(machine, number, hub));
     run("ip -n %s link set p%d master br0 up".formatted(hub, number));
     run("ip -n " + machine + " addr add " + address + "/24 dev eth0");
+    // Linux sends few ICMP errors a second, and a rejection without one looks like a drop
+    run("ip netns exec " + machine + " sysctl -qw net.ipv4.icmp_ratelimit=0");
     run("ip -n " + machine + " link set lo up");
     run("ip -n " + machine + " link set eth0 up");
     return address;
@@ -55,7 +60,11 @@ final class SoakNetwork implements AutoCloseable {
 
   /** What to put in front of a command to run it on the machine with that address. */
   List<String> on(String address) {
-    return List.of("ip", "netns", "exec", prefix + address.substring(SUBNET.length()));
+    return List.of("ip", "netns", "exec", namespace(address));
+  }
+
+  private String namespace(String address) {
+    return prefix + address.substring(SUBNET.length());
   }
 
   /** From now on the switch loses that share of everything it forwards. */
@@ -87,13 +96,22 @@ final class SoakNetwork implements AutoCloseable {
     if (lossPercent > 0) {
       text.append("    ether type ip numgen random mod 100 < %d drop\n".formatted(lossPercent));
     }
-    text.append("  }\n}\n");
+    load(hub, text.append("  }\n}\n"));
+  }
+
+  /** Replaces the rule for what comes in to the machine with that address; empty for none. */
+  void filterInput(String address, String rule) {
+    var chain = "chain input {\ntype filter hook input priority 0;\n" + rule + "\n}";
+    load(namespace(address), "flush ruleset\ntable ip filter {\n" + chain + "\n}\n");
+  }
+
+  private void load(String namespace, CharSequence text) {
     try {
       Files.writeString(rules, text);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    run("ip netns exec " + hub + " nft -f " + rules);
+    run("ip netns exec " + namespace + " nft -f " + rules);
   }
 
   private static void run(String command) {
