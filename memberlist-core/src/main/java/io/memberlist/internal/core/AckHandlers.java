@@ -38,14 +38,14 @@ final class AckHandlers {
   private final Map<Integer, Waiting> waiting = new HashMap<>();
   private final Map<Long, StreamHandler> streams = new HashMap<>();
   private int sequence;
-  private long lastStream;
+  private long lastStreamId;
 
   AckHandlers(TimerQueue timers) {
     this.timers = timers;
   }
 
   /** The next sequence number; u32, wraps. */
-  int next() {
+  int nextSeqNo() {
     return ++sequence;
   }
 
@@ -98,9 +98,9 @@ final class AckHandlers {
   }
 
   /** A number for a new stream. */
-  long beginStream(StreamHandler handler) {
-    streams.put(++lastStream, handler);
-    return lastStream;
+  long registerStream(StreamHandler handler) {
+    streams.put(++lastStreamId, handler);
+    return lastStreamId;
   }
 
   /** Stops waiting for the stream, without calling its handler. */

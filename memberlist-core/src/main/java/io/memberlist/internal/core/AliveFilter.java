@@ -23,7 +23,7 @@ final class AliveFilter {
         hooks.addressAllowed(source)
             && (!message.address().usable() || hooks.addressAllowed(message.address()));
     if (!allowed) {
-      String text = "Dropped alive message of " + who(message) + ", sent by " + source;
+      String text = "Dropped alive message of " + describe(message) + ", sent by " + source;
       notifier.log(Level.DEBUG, text + ": not an allowed network");
     }
     return allowed;
@@ -37,12 +37,12 @@ final class AliveFilter {
   /** Whether its versions are possible and the alive delegate has nothing against it. */
   boolean admitted(Alive message, long now) {
     byte[] versions = message.versions();
-    if (impossible(versions)) {
+    if (invalidVersions(versions)) {
       return ignore(
           message,
           "understands protocol versions " + (versions[0] & 255) + " to " + (versions[1] & 255));
     }
-    if (!hooks.asksAliveDelegate()) {
+    if (!hooks.hasAliveDelegate()) {
       return true;
     }
     if (versions.length < NodeInfo.VERSIONS_LENGTH) {
@@ -54,18 +54,18 @@ final class AliveFilter {
     return hooks.admits(candidate) || ignore(message, "refused by the alive delegate");
   }
 
-  private static boolean impossible(byte[] versions) {
+  private static boolean invalidVersions(byte[] versions) {
     return versions.length >= 3
         && (versions[0] == 0 || versions[1] == 0 || (versions[0] & 255) > (versions[1] & 255));
   }
 
   /** Logs the reason and returns false. */
   private boolean ignore(Alive message, String reason) {
-    notifier.log(Level.WARN, "Ignored alive message of " + who(message) + ": " + reason);
+    notifier.log(Level.WARN, "Ignored alive message of " + describe(message) + ": " + reason);
     return false;
   }
 
-  static String who(Alive message) {
+  static String describe(Alive message) {
     return message.node() + " at " + message.address();
   }
 }

@@ -25,7 +25,7 @@ class Broadcasts {
   private static final int USER_SHARE = 4;
 
   /** Most parts of a compound. */
-  private static final int MOST_PARTS = 255;
+  private static final int MAX_PARTS = 255;
 
   /** Type byte and count of a compound. */
   private static final int COMPOUND_OVERHEAD = 2;
@@ -55,9 +55,9 @@ class Broadcasts {
   private final Output output;
   private final Hooks hooks;
   private final int udpBufferSize;
-  private final boolean gossips;
-  private @Nullable Rumour goodbye;
-  private int goodbyeTransmits;
+  private final boolean gossipEnabled;
+  private @Nullable Rumour pendingLeave;
+  private int leaveTransmits;
 
   Broadcasts(ProtocolContext context) {
     this.context = context;
@@ -65,7 +65,7 @@ class Broadcasts {
     hooks = context.hooks;
     var config = context.config;
     udpBufferSize = config.udpBufferSize();
-    gossips = !config.gossipInterval().isZero() && config.gossipNodes() > 0;
+    gossipEnabled = !config.gossipInterval().isZero() && config.gossipNodes() > 0;
     queue = new TransmitLimitedQueue(config.retransmitMult(), context.table::size);
   }
 
@@ -74,28 +74,28 @@ class Broadcasts {
    * enough or replaced.
    */
   void queue(String name, Message message, @Nullable Runnable done) {
-    finishGoodbye(name);
+    finishLeave(name);
     var rumour = new Rumour(name, writer.encode(message), done);
-    queue.queueBroadcast(done == null ? hooks.shared(rumour) : rumour);
+    queue.queueBroadcast(done == null ? hooks.intern(rumour) : rumour);
   }
 
   /** Queues the own goodbye, which goes first into every packet until it is finished. */
   void queueLeave(String name, Message message, @Nullable Runnable done) {
     drop(name);
-    goodbye = new Rumour(name, writer.encode(message), done);
-    goodbyeTransmits = 0;
+    pendingLeave = new Rumour(name, writer.encode(message), done);
+    leaveTransmits = 0;
   }
 
   /** Drops the rumour about a node. */
   void drop(String name) {
-    finishGoodbye(name);
+    finishLeave(name);
     queue.remove(name);
   }
 
-  private void finishGoodbye(String name) {
-    var pending = goodbye;
+  private void finishLeave(String name) {
+    var pending = pendingLeave;
     if (pending != null && pending.name.equals(name)) {
-      goodbye = null;
+      pendingLeave = null;
       pending.finished();
     }
   }
@@ -103,10 +103,10 @@ class Broadcasts {
   /** Sends a ping, ping-req or ack with piggybacked rumours. */
   SendResult send(NodeAddress to, String name, Message message) {
     var first = writer.encode(message);
-    if (queued() == 0 && !hooks.mayHaveUserBroadcasts()) {
+    if (numQueued() == 0 && !hooks.mayHaveUserBroadcasts()) {
       return send(to, name, List.of(first), false, Metric.MESSAGES_SENT_PROBE);
     }
-    var rumours = collectToRide(budget(false) - first.length - PART_OVERHEAD);
+    var rumours = collectPiggyback(budget(false) - first.length - PART_OVERHEAD);
     var messages = new ArrayList<byte[]>(1 + rumours.size());
     messages.add(first);
     messages.addAll(rumours);
@@ -114,7 +114,7 @@ class Broadcasts {
   }
 
   /** Sends exactly these messages. */
-  SendResult bare(NodeAddress to, String name, boolean crc, Message... messages) {
+  SendResult sendBare(NodeAddress to, String name, boolean crc, Message... messages) {
     var encoded = new ArrayList<byte[]>();
     for (var message : messages) {
       encoded.add(writer.encode(message));
@@ -150,12 +150,12 @@ class Broadcasts {
       send(to, name, accusations, crc, Metric.MESSAGES_SENT_GOSSIP);
     }
     if (!withheld.isEmpty()) {
-      int seqNo = context.acks.next();
+      int seqNo = context.acks.nextSeqNo();
       context.acks.await(
           seqNo,
           now + context.config.probeTimeout().toNanos(),
           (payload, received, then) -> send(to, name, withheld, crc, Metric.MESSAGES_SENT_GOSSIP));
-      bare(to, name, crc, context.ping(seqNo, name));
+      sendBare(to, name, crc, context.ping(seqNo, name));
     }
     return !accusations.isEmpty() || !withheld.isEmpty();
   }
@@ -178,11 +178,11 @@ class Broadcasts {
    */
   private SendResult send(
       NodeAddress to, String name, List<byte[]> messages, boolean crc, Metric kind) {
-    if (messages.size() <= MOST_PARTS) {
+    if (messages.size() <= MAX_PARTS) {
       return output.send(to, name, messages, crc, kind);
     }
-    var result = output.send(to, name, messages.subList(0, MOST_PARTS), crc, kind);
-    send(to, name, messages.subList(MOST_PARTS, messages.size()), crc, kind);
+    var result = output.send(to, name, messages.subList(0, MAX_PARTS), crc, kind);
+    send(to, name, messages.subList(MAX_PARTS, messages.size()), crc, kind);
     return result;
   }
 
@@ -193,11 +193,11 @@ class Broadcasts {
    */
   private List<byte[]> collect(int limit) {
     var messages = new ArrayList<byte[]>();
-    int free = limit - takeGoodbye(limit, messages);
+    int free = limit - addLeave(limit, messages);
     if (free <= PART_OVERHEAD) {
       return messages;
     }
-    if (crowded(limit)) {
+    if (rumoursFillPacket(limit)) {
       var user = userBroadcasts(Math.min(free, limit / USER_SHARE));
       messages.addAll(queue.getBroadcasts(PART_OVERHEAD, free - cost(user)));
       messages.addAll(user);
@@ -213,11 +213,11 @@ class Broadcasts {
    * As {@link #collect}, to piggyback on a ping or ack. A piggybacked leave does not count as
    * transmitted, because acks to a single member could use up its limit.
    */
-  private List<byte[]> collectToRide(int limit) {
-    int before = goodbyeTransmits;
+  private List<byte[]> collectPiggyback(int limit) {
+    int before = leaveTransmits;
     var messages = collect(limit);
-    if (gossips) {
-      goodbyeTransmits = before;
+    if (gossipEnabled) {
+      leaveTransmits = before;
     } else {
       endOfRound();
     }
@@ -226,22 +226,22 @@ class Broadcasts {
 
   /** Finishes a leave only between gossip rounds, so that every target of the round gets it. */
   void endOfRound() {
-    if (goodbye != null && goodbyeTransmits >= queue.transmitLimit()) {
-      finishGoodbye(goodbye.name);
+    if (pendingLeave != null && leaveTransmits >= queue.transmitLimit()) {
+      finishLeave(pendingLeave.name);
     }
   }
 
-  private int takeGoodbye(int limit, List<byte[]> messages) {
-    var pending = goodbye;
+  private int addLeave(int limit, List<byte[]> messages) {
+    var pending = pendingLeave;
     if (pending == null || pending.message.length + PART_OVERHEAD > limit) {
       return 0;
     }
     messages.add(pending.message);
-    goodbyeTransmits++;
+    leaveTransmits++;
     return pending.message.length + PART_OVERHEAD;
   }
 
-  private boolean crowded(int limit) {
+  private boolean rumoursFillPacket(int limit) {
     return hooks.mayHaveUserBroadcasts()
         && USER_SHARE * (queue.queuedBytes() + (long) PART_OVERHEAD * queue.numQueued())
             > (USER_SHARE - 1L) * limit;
@@ -275,12 +275,12 @@ class Broadcasts {
   /** How often the queued rumours have been transmitted. */
   Protocol.RumourProgress progress() {
     int limit = queue.transmitLimit();
-    int sent = Math.max(queue.mostSent(), goodbye == null ? 0 : goodbyeTransmits);
+    int sent = Math.max(queue.mostSent(), pendingLeave == null ? 0 : leaveTransmits);
     return new Protocol.RumourProgress(Math.min(sent, limit), limit);
   }
 
   /** Number of rumours waiting. */
-  int queued() {
-    return queue.numQueued() + (goodbye == null ? 0 : 1);
+  int numQueued() {
+    return queue.numQueued() + (pendingLeave == null ? 0 : 1);
   }
 }

@@ -64,7 +64,7 @@ final class ChangeNotifier {
 
   /** A record was removed; {@code node} as it was. */
   void reaped(Node node) {
-    gauge();
+    updateGauges();
     output.event(new MemberEvent.Change(Kind.REAP, node, List.of()));
   }
 
@@ -114,7 +114,7 @@ final class ChangeNotifier {
 
   private void change(Kind kind, Metric counter, MemberRecord record, String... accusers) {
     if (kind != Kind.UPDATE) {
-      gauge();
+      updateGauges();
     }
     if (!context.isLocal(record)) {
       output.count(counter, 1);
@@ -123,7 +123,7 @@ final class ChangeNotifier {
         new MemberEvent.Change(kind, record.toNode(context.hooks::instant), List.of(accusers)));
   }
 
-  private void gauge() {
+  private void updateGauges() {
     output.gauge(Metric.MEMBERS, table.numMembers());
     output.gauge(Metric.NODE_INSTANCES_ALIVE, table.count(NodeState.ALIVE));
     output.gauge(Metric.NODE_INSTANCES_SUSPECT, table.count(NodeState.SUSPECT));

@@ -64,8 +64,8 @@ final class CrashCheck {
     context = prober.context;
     target = member.info();
     incarnation = member.incarnation();
-    ping = context.ping(context.acks.next(), target.name());
-    helperSeqNo = context.acks.next();
+    ping = context.ping(context.acks.nextSeqNo(), target.name());
+    helperSeqNo = context.acks.nextSeqNo();
   }
 
   void begin(long now) {
@@ -91,14 +91,14 @@ final class CrashCheck {
 
   private void pingDirectly() {
     prober.task.onSend();
-    prober.broadcasts.bare(target.address(), target.name(), false, ping);
+    prober.broadcasts.sendBare(target.address(), target.name(), false, ping);
   }
 
   private void dial(long now) {
     if (cancelled) {
       return;
     }
-    streamId = context.acks.beginStream(this::onStreamEnded);
+    streamId = context.acks.registerStream(this::onStreamEnded);
     long deadline = now + prober.timeoutNanos / 2;
     context.output.startStreamPing(streamId, target.address(), target.name(), ping, deadline);
   }
@@ -125,7 +125,7 @@ final class CrashCheck {
     int count = Math.max(MIN_HELPERS, context.config.indirectChecks());
     for (var helper : context.table.random(count, this::canHelp)) {
       var receipt = context.ping(helperSeqNo, helper.name());
-      prober.broadcasts.bare(helper.info().address(), helper.name(), false, request, receipt);
+      prober.broadcasts.sendBare(helper.info().address(), helper.name(), false, request, receipt);
     }
   }
 

@@ -27,9 +27,9 @@ final class Gossip {
   private final PeriodicTask task;
   private final int fanOut;
   private final long intervalNanos;
-  private final long deadNanos;
+  private final long gossipToTheDeadNanos;
   private int announcedTo;
-  private long grid;
+  private long firstTick;
   private boolean started;
   private TimerQueue.@Nullable Timer timer;
 
@@ -39,13 +39,13 @@ final class Gossip {
     this.task = task;
     this.fanOut = context.config.gossipNodes();
     this.intervalNanos = context.config.gossipInterval().toNanos();
-    this.deadNanos = context.config.gossipToTheDeadTime().toNanos();
+    this.gossipToTheDeadNanos = context.config.gossipToTheDeadTime().toNanos();
   }
 
   /** Fixes the grid, at random, so that nodes are not in step. */
   void start(long now) {
     started = intervalNanos > 0 && fanOut > 0;
-    grid = now + Formulas.randomOffset(context.random, intervalNanos);
+    firstTick = now + Formulas.randomOffset(context.random, intervalNanos);
   }
 
   /**
@@ -56,8 +56,8 @@ final class Gossip {
     if (started
         && timer == null
         && context.table.size() > 1
-        && (broadcasts.queued() > 0 || context.hooks.mayHaveUserBroadcasts())) {
-      timer = task.schedule(Formulas.nextTick(grid, intervalNanos, now), this::round);
+        && (broadcasts.numQueued() > 0 || context.hooks.mayHaveUserBroadcasts())) {
+      timer = task.schedule(Formulas.nextTick(firstTick, intervalNanos, now), this::round);
     }
   }
 
@@ -66,7 +66,7 @@ final class Gossip {
    * since gossip takes several rounds and may miss one. A join ends once for each seed, so this is
    * repeated only if the cluster turns out to be twice as large.
    */
-  void joined(PeerAddress seed) {
+  void onJoined(PeerAddress seed) {
     int members = context.table.numMembers();
     if (context.left || !announcesDirectly() || members < 2 * announcedTo) {
       return;
@@ -85,7 +85,7 @@ final class Gossip {
    * With {@code join.resync}, the goodbye goes to every member directly too. A member that gossip
    * misses would report a failure, and the node is no longer there to correct it.
    */
-  void leaving() {
+  void announceLeave() {
     if (announcesDirectly()) {
       announce(
           new Dead(context.localRecord.incarnation(), context.localName, context.localName),
@@ -100,15 +100,16 @@ final class Gossip {
   private void announce(Message message, Predicate<MemberRecord> to) {
     for (var member : context.table.records()) {
       if (member.isMember() && !context.isLocal(member) && to.test(member)) {
-        broadcasts.bare(member.info().address(), member.name(), member.info().readsCrc(), message);
+        broadcasts.sendBare(
+            member.info().address(), member.name(), member.info().readsCrc(), message);
       }
     }
   }
 
   private void round(long now) {
     timer = null;
-    long begin = context.hooks.nanos();
-    for (var member : context.table.random(fanOut, candidate -> wanted(candidate, now))) {
+    long begin = context.hooks.nanoTime();
+    for (var member : context.table.random(fanOut, candidate -> isGossipTarget(candidate, now))) {
       var info = member.info();
       boolean sent =
           broadcasts.needsNameCheck(member)
@@ -120,14 +121,15 @@ final class Gossip {
       task.onSend();
     }
     broadcasts.endOfRound();
-    context.output.sample(Metric.GOSSIP, Math.max(0, context.hooks.nanos() - begin));
+    context.output.sample(Metric.GOSSIP, Math.max(0, context.hooks.nanoTime() - begin));
     arm(now);
   }
 
   /** Includes recently dead members, so that they can refute a false verdict. */
-  private boolean wanted(MemberRecord member, long now) {
+  private boolean isGossipTarget(MemberRecord member, long now) {
     return !context.isLocal(member)
         && member.state() != NodeState.LEFT
-        && (member.state() != NodeState.DEAD || now - member.stateChangedAt() <= deadNanos);
+        && (member.state() != NodeState.DEAD
+            || now - member.stateChangedAt() <= gossipToTheDeadNanos);
   }
 }

@@ -5,19 +5,19 @@ import io.memberlist.metrics.Metric;
 /** Lifeguard's local health score. Zero is healthy, and each point adds one probe interval. */
 final class HealthScore {
 
-  private final int worst;
+  private final int maxScore;
   private final Output output;
   private int score;
   private long version;
 
   /** {@code maxMultiplier} 1 switches it off. */
   HealthScore(int maxMultiplier, Output output) {
-    this.worst = maxMultiplier - 1;
+    this.maxScore = maxMultiplier - 1;
     this.output = output;
   }
 
   void apply(int delta) {
-    int changed = Math.max(0, Math.min(worst, score + delta));
+    int changed = Math.max(0, Math.min(maxScore, score + delta));
     if (changed != score) {
       score = changed;
       version++;

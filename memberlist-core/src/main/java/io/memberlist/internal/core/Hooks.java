@@ -15,7 +15,7 @@ public interface Hooks {
   boolean admits(Node candidate);
 
   /** Whether there is an alive delegate at all. */
-  boolean asksAliveDelegate();
+  boolean hasAliveDelegate();
 
   /** Whether the allow list, if there is one, has the address. */
   boolean addressAllowed(NodeAddress address);
@@ -45,18 +45,18 @@ public interface Hooks {
    * Reading of the monotonic clock, to measure how long something took; decisions are made by the
    * {@code now} of each input.
    */
-  long nanos();
+  long nanoTime();
 
   /**
    * The same announcement, perhaps a copy that other tables hold, too: many nodes in one process
    * save memory with it.
    */
-  default NodeInfo shared(NodeInfo announced) {
+  default NodeInfo intern(NodeInfo announced) {
     return announced;
   }
 
   /** The same rumour, perhaps a copy that other queues hold, too, for the same reason. */
-  default NamedBroadcast shared(NamedBroadcast rumour) {
+  default NamedBroadcast intern(NamedBroadcast rumour) {
     return rumour;
   }
 

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class MemberFlood {
   /** Twice the largest cluster that this library is tested with. */
-  private static final int IMPLAUSIBLE = 20_000;
+  private static final int IMPLAUSIBLE_BURST = 20_000;
 
   /** The start of a burst is left to probing: it may be a real cluster that has just formed. */
-  private static final int TOLERATED = 1_000;
+  private static final int TOLERATED_BURST = 1_000;
 
   private static final long GAP_BETWEEN_BURSTS = Duration.ofSeconds(5).toNanos();
   private static final int ROUNDS = 3;
@@ -40,7 +40,7 @@ final class MemberFlood {
 
   private int burst = 1;
   private int size;
-  private int checkAtSize = IMPLAUSIBLE;
+  private int checkAtSize = IMPLAUSIBLE_BURST;
   private long lastArrival;
   private TimerQueue.@Nullable Timer nextStep;
 
@@ -57,7 +57,7 @@ final class MemberFlood {
       endBurst();
     }
     lastArrival = now;
-    if (++size > TOLERATED) {
+    if (++size > TOLERATED_BURST) {
       record.burst = burst;
     }
     if (size >= checkAtSize && nextStep == null && roundNanos > 0) {
@@ -66,7 +66,7 @@ final class MemberFlood {
   }
 
   /** Exempts the member at an address from which something came during the check. */
-  void heardFrom(NodeAddress source) {
+  void onPacketFrom(NodeAddress source) {
     var sender = nextStep == null ? null : context.table.senderAt(source);
     if (sender != null) {
       sender.burst = 0;
@@ -76,7 +76,7 @@ final class MemberFlood {
   private void endBurst() {
     burst++;
     size = 0;
-    checkAtSize = IMPLAUSIBLE;
+    checkAtSize = IMPLAUSIBLE_BURST;
     if (nextStep != null) {
       context.timers.cancel(nextStep);
       nextStep = null;
@@ -94,9 +94,9 @@ final class MemberFlood {
             deadline, round < ROUNDS ? at -> pingSample(round + 1, at) : this::drop);
     var sample = context.table.random(PINGS_PER_ROUND, this::unverified);
     for (var member : sample) {
-      var ping = context.ping(context.acks.next(), member.name());
+      var ping = context.ping(context.acks.nextSeqNo(), member.name());
       context.acks.await(ping.seqNo(), deadline, (payload, received, at) -> endBurst());
-      broadcasts.bare(member.info().address(), member.name(), false, ping);
+      broadcasts.sendBare(member.info().address(), member.name(), false, ping);
     }
     if (!sample.isEmpty() && context.mayPingByStream(sample.get(0).info())) {
       pingByStream(sample.get(0).info(), deadline); // a real cluster may have UDP blocked
@@ -105,13 +105,13 @@ final class MemberFlood {
 
   private void pingByStream(NodeInfo member, long deadline) {
     long id =
-        context.acks.beginStream(
+        context.acks.registerStream(
             (result, at) -> {
               if (result == StreamResult.SUCCESS) {
                 endBurst();
               }
             });
-    var ping = context.ping(context.acks.next(), member.name());
+    var ping = context.ping(context.acks.nextSeqNo(), member.name());
     context.output.startStreamPing(id, member.address(), member.name(), ping, deadline);
   }
 
@@ -125,7 +125,7 @@ final class MemberFlood {
     if (batch.size() < BATCH) {
       context.timers.cancel(next);
       nextStep = null;
-      checkAtSize = size + TOLERATED; // the flood may go on
+      checkAtSize = size + TOLERATED_BURST; // the flood may go on
       var text =
           "Dropped most of "
               + size

@@ -42,7 +42,7 @@ final class Membership {
   /**
    * Set while another node may hold this name, so that rumours piggybacked on its acks are ignored.
    */
-  private boolean keptOut;
+  private boolean ignoringGossip;
 
   Membership(ProtocolContext context, Broadcasts broadcasts, Rejoin rejoin) {
     this.context = context;
@@ -100,7 +100,7 @@ final class Membership {
   }
 
   /** As {@link #announce}, after the own node has left. */
-  boolean announceAnew(byte @Nullable [] meta, long now) {
+  boolean reannounce(byte @Nullable [] meta, long now) {
     context.left = false;
     boolean accepted = announce(meta, null, now);
     context.left = !accepted;
@@ -111,7 +111,7 @@ final class Membership {
    * An announcement in a packet: checks the allow list, and adds the port that old peers leave out.
    */
   void aliveFromPacket(Alive message, NodeAddress source, long now) {
-    if (keptOut) {
+    if (ignoringGossip) {
       return;
     }
     if (!filter.sourceAllowed(message, source)) {
@@ -122,15 +122,15 @@ final class Membership {
   }
 
   /** An announcement of another node. {@code packet}: it came in a packet, not in a push/pull. */
-  private void alive(Alive message, boolean packet, long now) {
-    boolean own = context.isLocal(message.node());
-    if ((own && context.left) || !message.address().usable() || !filter.admitted(message, now)) {
+  private void alive(Alive message, boolean fromPacket, long now) {
+    boolean local = context.isLocal(message.node());
+    if ((local && context.left) || !message.address().usable() || !filter.admitted(message, now)) {
       return;
     }
     var record = table.find(message.node());
     if (record == null) {
       if (filter.addressAllowed(message) && message.incarnation() != 0) {
-        var added = table.add(context.hooks.shared(NodeInfo.of(message)), now);
+        var added = table.add(context.hooks.intern(NodeInfo.of(message)), now);
         flood.arrived(added, now);
         accept(added, message, null, now);
       }
@@ -142,25 +142,27 @@ final class Membership {
     }
     boolean newer = record.isOlderThan(message.incarnation());
     if (record.state() == NodeState.LEFT && !newer) {
-      if (packet && mayTellAgain(record, now)) { // it does not know that it has left
-        broadcasts.bare(message.address(), record.name(), false, deadMessage(record));
+      if (fromPacket && mayRepeatDeathNotice(record, now)) { // it does not know that it has left
+        broadcasts.sendBare(message.address(), record.name(), false, deadMessage(record));
       }
       return;
     }
     if (moved && !mayMove(record, message, now)) {
       return;
     }
-    if (own) {
+    if (local) {
       aliveAboutSelf(message);
     } else if (moved || newer) {
       accept(record, message, null, now);
-    } else if (packet && record.state() == NodeState.DEAD && mayTellAgain(record, now)) {
+    } else if (fromPacket
+        && record.state() == NodeState.DEAD
+        && mayRepeatDeathNotice(record, now)) {
       broadcasts.queue(record.name(), deadMessage(record), null);
     }
   }
 
   /** A member that counts as dead or left is told so at most once per probe interval. */
-  private boolean mayTellAgain(MemberRecord record, long now) {
+  private boolean mayRepeatDeathNotice(MemberRecord record, long now) {
     boolean due = now - record.lastDeathNoticeAt >= repeatNanos;
     if (due) {
       record.lastDeathNoticeAt = now;
@@ -179,7 +181,8 @@ final class Membership {
     if (record.state() == NodeState.LEFT || (record.state() == NodeState.DEAD && reclaimable)) {
       var before = record.info().address();
       notifier.log(
-          Level.INFO, "Node " + AliveFilter.who(message) + " takes over the name from " + before);
+          Level.INFO,
+          "Node " + AliveFilter.describe(message) + " takes over the name from " + before);
       return true;
     }
     notifier.conflict(record, message, now);
@@ -215,14 +218,14 @@ final class Membership {
     suspicions.end(record.name());
     broadcasts.queue(record.name(), message, done);
     if (changed) {
-      table.setInfo(record, context.hooks.shared(known.updated(message)));
+      table.setInfo(record, context.hooks.intern(known.updated(message)));
     }
     table.setIncarnation(record, message.incarnation());
     if (before != NodeState.ALIVE) {
       table.setState(record, NodeState.ALIVE, now);
     }
     context.output.count(Metric.MSG_ALIVE, 1);
-    tell(record, before, known);
+    notifyChange(record, before, known);
     if (!context.isLocal(record) && (before.deadOrLeft() || changed)) {
       rejoin.revived(record.name(), now);
       var older = table.otherMemberAt(message.address(), record.name());
@@ -232,7 +235,7 @@ final class Membership {
     }
   }
 
-  private void tell(MemberRecord record, NodeState before, NodeInfo known) {
+  private void notifyChange(MemberRecord record, NodeState before, NodeInfo known) {
     if (before.deadOrLeft()) {
       notifier.joined(record);
       return;
@@ -248,11 +251,11 @@ final class Membership {
 
   /** Somebody suspects a member: starts or confirms a suspicion, or refutes it for the own node. */
   void suspect(Suspect message, long now) {
-    var record = accused(message.node(), message.incarnation());
+    var record = accusedRecord(message.node(), message.incarnation());
     if (record == null) {
       return;
     }
-    var suspicion = suspicions.of(record.name());
+    var suspicion = suspicions.get(record.name());
     if (suspicion != null) {
       if (suspicions.confirm(record.name(), suspicion, message.from(), now)) {
         broadcasts.queue(record.name(), message, null); // with the name of its accuser
@@ -277,7 +280,7 @@ final class Membership {
   }
 
   /** Whom an accusation concerns; null if it is outdated, or could not be refuted. */
-  private @Nullable MemberRecord accused(String name, int incarnation) {
+  private @Nullable MemberRecord accusedRecord(String name, int incarnation) {
     var record = table.find(name);
     if (record == null || Integer.compareUnsigned(incarnation, record.incarnation()) < 0) {
       return null;
@@ -306,7 +309,7 @@ final class Membership {
 
   /** A member is dead or, by its own word, has left. */
   void dead(Dead message, long now) {
-    var record = accused(message.node(), message.incarnation());
+    var record = accusedRecord(message.node(), message.incarnation());
     if (record == null) {
       return;
     }
@@ -336,11 +339,11 @@ final class Membership {
 
   /** Changes the record, after which the application is told. */
   private void markDeadOrLeft(MemberRecord record, Dead message, long now) {
-    boolean goodbye = message.node().equals(message.from());
+    boolean leave = message.node().equals(message.from());
     suspicions.end(record.name());
     context.output.count(Metric.MSG_DEAD, 1);
     table.setIncarnation(record, message.incarnation());
-    table.setState(record, goodbye ? NodeState.LEFT : NodeState.DEAD, now);
+    table.setState(record, leave ? NodeState.LEFT : NodeState.DEAD, now);
     notifier.left(record);
     pruning.arm(now);
   }
@@ -348,33 +351,33 @@ final class Membership {
   /** Leave flag and own goodbye in one step. Only while the node has not left. */
   void leave(@Nullable Runnable done, long now) {
     context.left = true;
-    var goodbye = deadMessage(context.localRecord);
-    broadcasts.queueLeave(context.localName, goodbye, done);
-    markDeadOrLeft(context.localRecord, goodbye, now);
+    var leave = deadMessage(context.localRecord);
+    broadcasts.queueLeave(context.localName, leave, done);
+    markDeadOrLeft(context.localRecord, leave, now);
   }
 
   /**
    * Another living node has the own name.
    *
-   * @param first whether it had the name before this one
+   * @param holderWasFirst whether it had the name before this one
    */
-  void taken(PushNodeState namesake, boolean first, long now) {
-    keptOut = true;
-    if (first) {
-      notifier.nameTaken(alive(namesake), now);
+  void onNameTaken(PushNodeState holder, boolean holderWasFirst, long now) {
+    ignoringGossip = true;
+    if (holderWasFirst) {
+      notifier.nameTaken(alive(holder), now);
     } else {
-      notifier.conflict(context.localRecord, alive(namesake), now);
+      notifier.conflict(context.localRecord, alive(holder), now);
     }
   }
 
   /** Until the next push/pull is merged, no packet makes others known. */
-  void keepOut() {
-    keptOut = true;
+  void ignoreGossip() {
+    ignoringGossip = true;
   }
 
   /** Merges the records of a push/pull. */
   void merge(RemoteState remote, long now) {
-    keptOut = false;
+    ignoringGossip = false;
     for (var node : remote.nodes()) {
       var state = PushPullChecks.state(node);
       if (state == NodeState.ALIVE) {
@@ -415,17 +418,17 @@ final class Membership {
   }
 
   /** Drops the record of a dead or left node with its rumour. */
-  Protocol.Forgotten forget(String name) {
+  Protocol.ForgetResult forget(String name) {
     var record = table.find(name);
     if (record == null) {
-      return Protocol.Forgotten.UNKNOWN;
+      return Protocol.ForgetResult.UNKNOWN;
     }
     if (context.isLocal(record) || record.isMember()) {
-      return Protocol.Forgotten.REFUSED;
+      return Protocol.ForgetResult.REFUSED;
     }
     pruning.remove(List.of(record));
     rejoin.forget(name);
-    return Protocol.Forgotten.DONE;
+    return Protocol.ForgetResult.DONE;
   }
 
   /**
@@ -447,7 +450,7 @@ final class Membership {
   /** Starts a new suspicion for each suspect whose timer was lost to an error. */
   void recoverSuspicions(long now) {
     for (var record : table.records()) {
-      if (record.state() == NodeState.SUSPECT && suspicions.of(record.name()) == null) {
+      if (record.state() == NodeState.SUSPECT && suspicions.get(record.name()) == null) {
         suspicions.start(record.name(), context.localName, now);
       }
     }
@@ -466,7 +469,7 @@ final class Membership {
         suspicions.snapshot(),
         rejoin.missing(),
         context.localName,
-        pruning.selfTooOld(),
+        pruning.localRecordExpired(),
         context.health.value(),
         context.hooks::instant);
   }

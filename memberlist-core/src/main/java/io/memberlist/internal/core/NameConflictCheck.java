@@ -26,7 +26,7 @@ final class NameConflictCheck {
   private final Membership membership;
   private final Broadcasts broadcasts;
   private final long timeoutNanos;
-  private final Map<Integer, Inquiry> open = new HashMap<>();
+  private final Map<Integer, HolderCheck> checksBySeqNo = new HashMap<>();
 
   NameConflictCheck(ProtocolContext context, Membership membership, Broadcasts broadcasts) {
     this.context = context;
@@ -38,22 +38,23 @@ final class NameConflictCheck {
   /**
    * Merges the state of a join unless the name is taken; {@code ending} gets the holder or null.
    */
-  void join(RemoteState remote, boolean own, Consumer<@Nullable NodeAddress> ending, long now) {
-    var other = context.knowsOthers() ? null : in(remote);
-    if (other == null) {
+  void join(
+      RemoteState remote, boolean initiator, Consumer<@Nullable NodeAddress> callback, long now) {
+    var holder = context.knowsOthers() ? null : findNameHolder(remote);
+    if (holder == null) {
       membership.merge(remote, now);
-      ending.accept(null);
-    } else if (isPeer(other, remote)) {
-      membership.taken(other, own, now);
-      ending.accept(other.address());
+      callback.accept(null);
+    } else if (isPeer(holder, remote)) {
+      membership.onNameTaken(holder, initiator, now);
+      callback.accept(holder.address());
     } else {
-      membership.keepOut();
-      new Inquiry(remote, other, own, ending).begin(now);
+      membership.ignoreGossip();
+      new HolderCheck(remote, holder, initiator, callback).begin(now);
     }
   }
 
   /** The record of a living node with the own name at another address; null if there is none. */
-  private @Nullable PushNodeState in(RemoteState remote) {
+  private @Nullable PushNodeState findNameHolder(RemoteState remote) {
     for (var node : remote.nodes()) {
       var state = PushPullChecks.state(node);
       if (context.isLocal(node.name()) && state != null && !state.deadOrLeft()) {
@@ -64,20 +65,20 @@ final class NameConflictCheck {
   }
 
   /** Whether nobody else is alive there: it is the peer itself, and has just answered. */
-  private static boolean isPeer(PushNodeState namesake, RemoteState remote) {
+  private static boolean isPeer(PushNodeState holder, RemoteState remote) {
     return remote.nodes().stream()
         .noneMatch(
             node ->
                 PushPullChecks.state(node) == NodeState.ALIVE
-                    && !node.name().equals(namesake.name()));
+                    && !node.name().equals(holder.name()));
   }
 
   /** A ping came in; if this node sent it, the address has led back here. */
-  void pinged(Ping ping, long now) {
-    if (!open.isEmpty()
+  void onPing(Ping ping, long now) {
+    if (!checksBySeqNo.isEmpty()
         && context.isLocal(ping.sourceNode())
         && context.localAddress.equals(ping.source())) {
-      var inquiry = open.get(ping.seqNo());
+      var inquiry = checksBySeqNo.get(ping.seqNo());
       if (inquiry != null) {
         inquiry.end(false, now);
       }
@@ -85,46 +86,46 @@ final class NameConflictCheck {
   }
 
   /** Whether the other one lives, asked with several pings. */
-  private final class Inquiry {
+  private final class HolderCheck {
     private final RemoteState remote;
-    private final PushNodeState other;
-    private final boolean own;
-    private final Consumer<@Nullable NodeAddress> ending;
+    private final PushNodeState holder;
+    private final boolean initiator;
+    private final Consumer<@Nullable NodeAddress> callback;
     private int unanswered;
     private boolean ended;
 
-    private Inquiry(
+    private HolderCheck(
         RemoteState remote,
-        PushNodeState other,
-        boolean own,
-        Consumer<@Nullable NodeAddress> ending) {
+        PushNodeState holder,
+        boolean initiator,
+        Consumer<@Nullable NodeAddress> callback) {
       this.remote = remote;
-      this.other = other;
-      this.own = own;
-      this.ending = ending;
+      this.holder = holder;
+      this.initiator = initiator;
+      this.callback = callback;
     }
 
     private void begin(long now) {
       for (int i = 0; i < PINGS; i++) {
-        int seqNo = context.acks.next();
-        open.put(seqNo, this);
-        context.acks.await(seqNo, now + timeoutNanos, waiting(seqNo));
-        broadcasts.bare(
-            other.address(), context.localName, false, context.ping(seqNo, context.localName));
+        int seqNo = context.acks.nextSeqNo();
+        checksBySeqNo.put(seqNo, this);
+        context.acks.await(seqNo, now + timeoutNanos, ackHandler(seqNo));
+        broadcasts.sendBare(
+            holder.address(), context.localName, false, context.ping(seqNo, context.localName));
       }
     }
 
-    private AckHandlers.AckHandler waiting(int seqNo) {
+    private AckHandlers.AckHandler ackHandler(int seqNo) {
       return new AckHandlers.AckHandler() {
         @Override
         public void acked(byte @Nullable [] payload, long receivedNanos, long now) {
-          open.remove(seqNo);
+          checksBySeqNo.remove(seqNo);
           end(true, now);
         }
 
         @Override
         public void expired(long now) {
-          open.remove(seqNo);
+          checksBySeqNo.remove(seqNo);
           unanswered++;
           if (unanswered == PINGS) {
             end(false, now);
@@ -139,11 +140,11 @@ final class NameConflictCheck {
       }
       ended = true;
       if (alive) {
-        membership.taken(other, own, now);
-        ending.accept(other.address());
+        membership.onNameTaken(holder, initiator, now);
+        callback.accept(holder.address());
       } else {
         membership.merge(remote, now);
-        ending.accept(null);
+        callback.accept(null);
       }
     }
   }

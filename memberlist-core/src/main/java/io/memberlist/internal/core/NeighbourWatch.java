@@ -128,7 +128,7 @@ final class NeighbourWatch {
       return;
     }
     var address = member.info().address();
-    long id = context.acks.beginStream((result, end) -> onConnectionEnded(member, result, end));
+    long id = context.acks.registerStream((result, end) -> onConnectionEnded(member, result, end));
     var ping = context.ping(Ping.KEEP_OPEN_SEQ_NO, member.name());
     long deadline = now + MAX_AGE_NANOS + SLACK_NANOS;
     var close = context.output.openStandingStream(id, address, member.name(), ping, deadline);
@@ -162,7 +162,7 @@ final class NeighbourWatch {
       unwatched.add(member, Reason.PROXIED, now);
       if (context.config.rejoin().enabled() && !context.left) {
         // The member may also have been restarted so quickly that it was never missed.
-        long streamId = context.acks.beginStream((ended, then) -> {});
+        long streamId = context.acks.registerStream((ended, then) -> {});
         context.output.startPushPull(streamId, member.info().address(), member.name());
       }
     } else if (result == CrashCheck.Result.INCONCLUSIVE && member.isMember()) {

@@ -69,7 +69,7 @@ public interface Output {
   default void ackMissed() {}
 
   /** Whether the application wants to know of every successful probe. */
-  default boolean wantsPings() {
+  default boolean hasPingDelegate() {
     return true;
   }
 
@@ -86,11 +86,11 @@ public interface Output {
   void sample(Metric metric, long value);
 
   /** Whether somebody wants to be told how probes go. */
-  default boolean observed() {
+  default boolean tracesProbes() {
     return false;
   }
 
-  /** A probe is over; only if {@link #observed()}. */
+  /** A probe is over; only if {@link #tracesProbes()}. */
   default void probed(ProbeTrace trace) {}
 
   /** A line for the log of an area. */

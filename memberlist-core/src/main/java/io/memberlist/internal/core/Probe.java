@@ -86,7 +86,7 @@ final class Probe implements AckHandlers.AckHandler {
       context.output.count(Metric.DEGRADED_PROBE, 1);
     }
     deadline = now + scaled;
-    ping = context.ping(context.acks.next(), target.name());
+    ping = context.ping(context.acks.nextSeqNo(), target.name());
   }
 
   /** Pings the member and waits for the ack. */
@@ -114,7 +114,7 @@ final class Probe implements AckHandlers.AckHandler {
     }
     var accusation = new Suspect(incarnation, target.name(), context.localName);
     boolean crc = target.readsCrc();
-    return prober.broadcasts.bare(target.address(), target.name(), crc, ping, accusation);
+    return prober.broadcasts.sendBare(target.address(), target.name(), crc, ping, accusation);
   }
 
   /**
@@ -140,7 +140,7 @@ final class Probe implements AckHandlers.AckHandler {
   }
 
   private void notifyPingComplete(MemberRecord member, long rtt, byte @Nullable [] payload) {
-    if (context.output.wantsPings()) {
+    if (context.output.hasPingDelegate()) {
       var node = member.toNode(context.hooks::instant);
       context.output.event(new MemberEvent.PingComplete(node, Duration.ofNanos(rtt), payload));
     }
@@ -193,7 +193,7 @@ final class Probe implements AckHandlers.AckHandler {
     if (context.mayPingByStream(target)) {
       long latest = Math.max(deadline - now, prober.timeoutNanos) + now;
       streamPing = StreamPing.RUNNING;
-      streamId = context.acks.beginStream(this::onStreamEnded);
+      streamId = context.acks.registerStream(this::onStreamEnded);
       context.output.startStreamPing(streamId, target.address(), target.name(), ping, latest);
     }
   }
@@ -264,7 +264,7 @@ final class Probe implements AckHandlers.AckHandler {
 
   private void record(Outcome result, long now) {
     outcome = result;
-    if (context.output.observed()) {
+    if (context.output.tracesProbes()) {
       var took = Duration.ofNanos(now - start);
       var waited = phase == Phase.DIRECT ? took : Duration.ofNanos(indirectStart - start);
       boolean stream = streamPing != StreamPing.NOT_STARTED;

@@ -27,7 +27,7 @@ final class Prober {
   private @Nullable Probe running;
   private final List<Probe> outOfTurn = new ArrayList<>();
   private boolean tickPending;
-  private boolean resting;
+  private boolean idle;
   private long nextTick;
   private TimerQueue.@Nullable Timer ticker;
 
@@ -48,7 +48,7 @@ final class Prober {
   }
 
   private void start(long offset, long now) {
-    resting = false;
+    idle = false;
     if (intervalNanos > 0) {
       nextTick = now + offset;
       ticker = task.schedule(nextTick, this::tick);
@@ -66,9 +66,9 @@ final class Prober {
 
   /** Resumes in the old rhythm once there is work again. */
   void arm(long now) {
-    if (resting && hasWork()) {
+    if (idle && hasWork()) {
       scheduleTickAfter(now);
-      resting = false;
+      idle = false;
     }
   }
 
@@ -86,7 +86,7 @@ final class Prober {
     if (!hasWork()) {
       probeNext(now); // finds nobody, but completes the round
       neighbours.update(now);
-      resting = true;
+      idle = true;
       return;
     }
     long due = nextTick;
@@ -125,7 +125,7 @@ final class Prober {
     task.onSend();
     var verdict = new Dead(incarnation, name, context.localName);
     for (var member : context.table.random(Gossip.MAX_DIRECT_NOTIFICATIONS, this::isAlivePeer)) {
-      broadcasts.bare(member.info().address(), member.name(), false, verdict);
+      broadcasts.sendBare(member.info().address(), member.name(), false, verdict);
     }
     return true;
   }

@@ -15,9 +15,9 @@ import java.util.Set;
 final class PromptRefutation {
 
   /** Limit per probe interval, so that nobody can make this node flood another one. */
-  private static final int MOST_TOLD = 1024;
+  private static final int MAX_NOTICES = 1024;
 
-  private record Told(String name, String about) {}
+  private record Notice(String name, String about) {}
 
   private static final long WITHOUT_PROBING_NANOS = 1_000_000_000;
 
@@ -28,9 +28,9 @@ final class PromptRefutation {
   private final Broadcasts broadcasts;
 
   /** Who was told of whom in this interval. */
-  private final Set<Told> told = new HashSet<>();
+  private final Set<Notice> sentNotices = new HashSet<>();
 
-  private long intervalBegan;
+  private long intervalStart;
 
   PromptRefutation(ProtocolContext context, Broadcasts broadcasts) {
     this.context = context;
@@ -42,7 +42,7 @@ final class PromptRefutation {
   }
 
   /** Tells a sender that counts as suspect or dead of the accusation, so that it refutes. */
-  void heardFrom(NodeAddress source, long now) {
+  void onPacketFrom(NodeAddress source, long now) {
     if (!enabled
         || table.count(NodeState.SUSPECT) + table.count(NodeState.DEAD) == 0
         || context.left) {
@@ -54,15 +54,15 @@ final class PromptRefutation {
       return;
     }
     var name = sender.name();
-    if (first(name, name, now)) {
+    if (mayNotify(name, name, now)) {
       // not Dead: another node may have the address by now, and would believe it
-      broadcasts.bare(
+      broadcasts.sendBare(
           source, name, false, new Suspect(sender.incarnation(), name, context.localName));
     }
   }
 
   /** Sends the refutation to an accuser whose incarnation shows that it has missed it. */
-  void accused(String name, int incarnation, NodeAddress source, long now) {
+  void onAccusation(String name, int incarnation, NodeAddress source, long now) {
     var accused = enabled && !context.left ? table.find(name) : null;
     if (accused == null
         || accused.state() != NodeState.ALIVE
@@ -73,17 +73,17 @@ final class PromptRefutation {
     if (accuser != null
         && accuser.isMember()
         && !context.isLocal(accuser)
-        && first(accuser.name(), name, now)) {
+        && mayNotify(accuser.name(), name, now)) {
       var refutation = accused.info().toAlive(accused.incarnation());
-      broadcasts.bare(source, accuser.name(), false, refutation);
+      broadcasts.sendBare(source, accuser.name(), false, refutation);
     }
   }
 
-  private boolean first(String name, String about, long now) {
-    if (told.isEmpty() || now - intervalBegan >= intervalNanos) {
-      told.clear();
-      intervalBegan = now;
+  private boolean mayNotify(String name, String about, long now) {
+    if (sentNotices.isEmpty() || now - intervalStart >= intervalNanos) {
+      sentNotices.clear();
+      intervalStart = now;
     }
-    return told.size() < MOST_TOLD && told.add(new Told(name, about));
+    return sentNotices.size() < MAX_NOTICES && sentNotices.add(new Notice(name, about));
   }
 }

@@ -49,7 +49,7 @@ public final class Protocol {
   }
 
   /** What becomes of a request to forget a node. */
-  public enum Forgotten {
+  public enum ForgetResult {
     DONE,
     UNKNOWN,
     /** The node is alive or suspect. */
@@ -145,7 +145,7 @@ public final class Protocol {
       return;
     }
     if (message instanceof Ping ping) {
-      nameConflict.pinged(ping, now);
+      nameConflict.onPing(ping, now);
       relay.answer(ping, source);
       rejoin.pingedBy(ping, now);
     } else if (message instanceof Ack ack) {
@@ -158,17 +158,17 @@ public final class Protocol {
       membership.aliveFromPacket(alive, source, now);
     } else if (message instanceof Suspect suspect) {
       membership.suspect(suspect, now);
-      refutation.accused(suspect.node(), suspect.incarnation(), source, now);
+      refutation.onAccusation(suspect.node(), suspect.incarnation(), source, now);
       rejoin.accused(suspect.node(), source);
     } else if (message instanceof Dead dead) {
       membership.dead(dead, now);
-      refutation.accused(dead.node(), dead.incarnation(), source, now);
+      refutation.onAccusation(dead.node(), dead.incarnation(), source, now);
       rejoin.accused(dead.node(), source);
     } else {
       throw new IllegalArgumentException("user messages go to the application");
     }
-    refutation.heardFrom(source, now);
-    membership.flood.heardFrom(source);
+    refutation.onPacketFrom(source, now);
+    membership.flood.onPacketFrom(source);
     armTimers(now);
   }
 
@@ -235,14 +235,14 @@ public final class Protocol {
    * cluster in which another living node has its name: it would see the others, but none of them
    * would see it, and its goodbye would be taken for that of the other one.
    *
-   * @param own whether this node asked to join, and not the other one
-   * @param ending is told where the other node with the own name is, or null once the records were
-   *     taken over; must not block
+   * @param initiator whether this node asked to join, and not the other one
+   * @param callback is told where the other node with the own name is, or null once the records
+   *     were taken over; must not block
    */
   public void join(
-      RemoteState remote, boolean own, Consumer<@Nullable NodeAddress> ending, long now) {
+      RemoteState remote, boolean initiator, Consumer<@Nullable NodeAddress> callback, long now) {
     if (!stopped) {
-      nameConflict.join(remote, own, ending, now);
+      nameConflict.join(remote, initiator, callback, now);
       armTimers(now);
     }
   }
@@ -265,9 +265,9 @@ public final class Protocol {
    */
   public void onJoined(PeerAddress peer, long now) {
     if (!stopped) {
-      pushPulls.joined(peer, now);
-      gossip.joined(peer);
-      membership.flood.heardFrom(peer.address());
+      pushPulls.onJoined(peer, now);
+      gossip.onJoined(peer);
+      membership.flood.onPacketFrom(peer.address());
     }
   }
 
@@ -293,7 +293,7 @@ public final class Protocol {
       return;
     }
     boolean alone = !context.knowsOthers();
-    gossip.leaving();
+    gossip.announceLeave();
     membership.leave(alone ? null : done, now);
     if (alone) {
       done.run();
@@ -319,8 +319,8 @@ public final class Protocol {
    * After {@link #leave}: announces the node anew with the next incarnation. False if it was
    * refused.
    */
-  public boolean announceAnew(byte @Nullable [] newMeta, long now) {
-    boolean accepted = membership.announceAnew(newMeta, now);
+  public boolean reannounce(byte @Nullable [] newMeta, long now) {
+    boolean accepted = membership.reannounce(newMeta, now);
     armTimers(now);
     return accepted;
   }
@@ -328,7 +328,7 @@ public final class Protocol {
   /**
    * The own node can be reached at another address from now on. Others take a living name at
    * another address for another node, so unless it is alone the node says goodbye first; the second
-   * half is {@link #comeBack}, once {@code done} or after a while.
+   * half is {@link #finishMove}, once {@code done} or after a while.
    *
    * @param newMeta what to announce along with it, null for none
    * @param done when the goodbye is spread, at once if nobody else is there or the node had left
@@ -348,9 +348,9 @@ public final class Protocol {
   }
 
   /** Second half of {@link #moveTo}; does nothing if the application has left or joined since. */
-  public void comeBack(byte @Nullable [] newMeta, long now) {
+  public void finishMove(byte @Nullable [] newMeta, long now) {
     if (moving && context.left) {
-      announceAnew(newMeta, now);
+      reannounce(newMeta, now);
     }
     moving = false;
   }
@@ -366,10 +366,10 @@ public final class Protocol {
   }
 
   /** Drops the record of a dead or left node, also from the lost members. */
-  public Forgotten forget(String name, long now) {
+  public ForgetResult forget(String name, long now) {
     var forgotten = membership.forget(name);
-    boolean remembered = forgotten == Forgotten.UNKNOWN && rejoin.forget(name);
-    return remembered ? Forgotten.DONE : forgotten;
+    boolean remembered = forgotten == ForgetResult.UNKNOWN && rejoin.forget(name);
+    return remembered ? ForgetResult.DONE : forgotten;
   }
 
   /** Tells the core that its hooks have a new broadcast or seed, so that resting timers resume. */
@@ -389,7 +389,7 @@ public final class Protocol {
 
   /** Number of rumours waiting. */
   public int queuedBroadcasts() {
-    return broadcasts.queued();
+    return broadcasts.numQueued();
   }
 
   /** Changes whenever {@link #view()} would. */
@@ -418,20 +418,20 @@ public final class Protocol {
       context.table.setIncarnation(record, 1);
       context.table.setState(record, NodeState.ALIVE, now);
     }
-    pushPulls.warm(now);
+    pushPulls.warmStart(now);
   }
 
   /**
-   * For simulations: send calls do not return until {@link #releaseSends}. Probing and gossip stop
+   * For simulations: send calls do not return until {@link #unblockSends}. Probing and gossip stop
    * at their next one, as the loops of a blocked process do; timers and internal work go on.
    */
-  public void holdSends() {
+  public void blockSends() {
     probing.blockSends();
     gossiping.blockSends();
   }
 
   /** For simulations: all send calls return. */
-  public void releaseSends(long now) {
+  public void unblockSends(long now) {
     if (!stopped) {
       probing.unblockSends(now);
       gossiping.unblockSends(now);

@@ -43,18 +43,18 @@ public final class ProtocolState {
    * Record at a place, 0 to {@link #size()}; places change when records are added, removed or
    * shuffled.
    */
-  public NodeInfo info(int place) {
-    return table.records().get(place).info();
+  public NodeInfo info(int index) {
+    return table.records().get(index).info();
   }
 
   /** State of the record at a place. */
-  public NodeState state(int place) {
-    return table.records().get(place).state();
+  public NodeState state(int index) {
+    return table.records().get(index).state();
   }
 
   /** Incarnation of the record at a place, u32. */
-  public int incarnation(int place) {
-    return table.records().get(place).incarnation();
+  public int incarnation(int index) {
+    return table.records().get(index).incarnation();
   }
 
   /** State of a node; null if it is unknown. */
@@ -87,7 +87,7 @@ public final class ProtocolState {
 
   /** Number of rumours waiting. */
   public int queuedBroadcasts() {
-    return broadcasts.queued();
+    return broadcasts.numQueued();
   }
 
   /** Number of suspicions under way. */
@@ -97,7 +97,7 @@ public final class ProtocolState {
 
   /** Number of confirmations of a suspicion under way; -1 if there is none. */
   public int confirmations(String name) {
-    var suspicion = membership.suspicions.of(name);
+    var suspicion = membership.suspicions.get(name);
     return suspicion == null ? -1 : suspicion.confirmations();
   }
 

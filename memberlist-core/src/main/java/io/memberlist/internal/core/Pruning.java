@@ -21,7 +21,7 @@ final class Pruning {
   private final long ageNanos;
   private final boolean probing;
   private TimerQueue.@Nullable Timer timer;
-  private boolean selfTooOld;
+  private boolean localRecordExpired;
 
   Pruning(ProtocolContext context, Broadcasts broadcasts, ChangeNotifier notifier) {
     this.context = context;
@@ -35,8 +35,8 @@ final class Pruning {
   /** Removes records older than {@code GossipToTheDeadTime} with their rumours. */
   void prune(long now) {
     boolean tooOld = expired(context.localRecord, now);
-    if (tooOld != selfTooOld) {
-      selfTooOld = tooOld;
+    if (tooOld != localRecordExpired) {
+      localRecordExpired = tooOld;
       table.markChanged();
     }
     if (table.numMembers() == table.size()) {
@@ -77,14 +77,14 @@ final class Pruning {
     }
     prune(now);
     table.records().stream()
-        .filter(record -> !record.isMember() && !(selfTooOld && context.isLocal(record)))
+        .filter(record -> !record.isMember() && !(localRecordExpired && context.isLocal(record)))
         .mapToLong(record -> record.stateChangedAt())
         .reduce((one, other) -> one - other < 0 ? one : other)
         .ifPresent(this::arm);
   }
 
   /** Whether the own record is too old to be sent: the node left long ago. */
-  boolean selfTooOld() {
-    return selfTooOld && context.left;
+  boolean localRecordExpired() {
+    return localRecordExpired && context.left;
   }
 }

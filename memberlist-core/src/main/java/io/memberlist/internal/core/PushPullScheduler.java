@@ -24,8 +24,8 @@ final class PushPullScheduler {
   private final long intervalNanos;
   private TimerQueue.@Nullable Timer timer;
   private long streamId;
-  private boolean resting;
-  private long restingSince;
+  private boolean idle;
+  private long idleSince;
 
   PushPullScheduler(ProtocolContext context) {
     this.context = context;
@@ -37,12 +37,12 @@ final class PushPullScheduler {
    * Warm start of a simulation: as if it had been going on for long among the nodes known now, so
    * that the first push/pull comes at any moment of a whole waiting time.
    */
-  void warm(long now) {
-    long waiting = Formulas.pushPullInterval(intervalNanos, table.size());
-    if (timer != null && waiting > intervalNanos) {
+  void warmStart(long now) {
+    long interval = Formulas.pushPullInterval(intervalNanos, table.size());
+    if (timer != null && interval > intervalNanos) {
       context.timers.cancel(timer);
       timer =
-          context.timers.schedule(now + Formulas.randomOffset(context.random, waiting), this::run);
+          context.timers.schedule(now + Formulas.randomOffset(context.random, interval), this::run);
     }
   }
 
@@ -57,7 +57,7 @@ final class PushPullScheduler {
   /** Starts over after an error, which may have struck before the next step was scheduled. */
   void restart(long now) {
     context.acks.abandonStream(streamId);
-    if (timer != null && !resting) {
+    if (timer != null && !idle) {
       context.timers.cancel(timer);
       schedule(now);
     }
@@ -65,15 +65,14 @@ final class PushPullScheduler {
 
   /** Resumes in the old rhythm once the node is no longer alone. */
   void arm(long now) {
-    if (resting && table.size() > 1) {
-      timer =
-          context.timers.schedule(Formulas.nextTick(restingSince, intervalNanos, now), this::run);
-      resting = false;
+    if (idle && table.size() > 1) {
+      timer = context.timers.schedule(Formulas.nextTick(idleSince, intervalNanos, now), this::run);
+      idle = false;
     }
   }
 
   /** A push/pull of a join has succeeded. */
-  void joined(PeerAddress peer, long now) {
+  void onJoined(PeerAddress peer, long now) {
     if (context.config.join().resync()) {
       long spread = Math.max(SECOND, table.size() * SPREAD_NANOS_PER_NODE);
       context.timers.schedule(
@@ -83,15 +82,15 @@ final class PushPullScheduler {
 
   /** One waiting time from now on; the next one begins when the push/pull has ended. */
   private void schedule(long now) {
-    long waiting = Formulas.pushPullInterval(intervalNanos, table.size());
-    timer = context.timers.schedule(now + waiting, this::run);
+    long interval = Formulas.pushPullInterval(intervalNanos, table.size());
+    timer = context.timers.schedule(now + interval, this::run);
   }
 
   private void run(long now) {
     var peer = randomPeer();
     if (table.size() <= 1) {
-      resting = true;
-      restingSince = now;
+      idle = true;
+      idleSince = now;
     } else if (peer == null) {
       schedule(now);
     } else {
@@ -100,8 +99,8 @@ final class PushPullScheduler {
   }
 
   /** Starts a push/pull and returns its number. */
-  long pushPull(PeerAddress peer, AckHandlers.StreamHandler ending) {
-    long id = context.acks.beginStream(ending);
+  long pushPull(PeerAddress peer, AckHandlers.StreamHandler handler) {
+    long id = context.acks.registerStream(handler);
     context.output.startPushPull(id, peer.address(), peer.name());
     return id;
   }
@@ -111,7 +110,7 @@ final class PushPullScheduler {
    * missed the few there are.
    */
   private @Nullable PeerAddress randomPeer() {
-    var chosen = table.random(1, this::wanted);
+    var chosen = table.random(1, this::isAlivePeer);
     return chosen.isEmpty() ? null : chosen.get(0).peer();
   }
 
@@ -121,13 +120,13 @@ final class PushPullScheduler {
     return peer != null
         ? peer
         : table.records().stream()
-            .filter(this::wanted)
+            .filter(this::isAlivePeer)
             .findFirst()
             .map(MemberRecord::peer)
             .orElse(null);
   }
 
-  private boolean wanted(MemberRecord member) {
+  private boolean isAlivePeer(MemberRecord member) {
     return member.state() == NodeState.ALIVE && !context.isLocal(member);
   }
 }

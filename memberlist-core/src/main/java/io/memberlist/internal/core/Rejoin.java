@@ -165,7 +165,7 @@ final class Rejoin {
         && !joiningAccuser
         && context.hooks.addressAllowed(source)) {
       joiningAccuser = true;
-      long id = context.acks.beginStream((result, end) -> joiningAccuser = false);
+      long id = context.acks.registerStream((result, end) -> joiningAccuser = false);
       context.output.startRejoin(id, source, "");
     }
   }
@@ -201,7 +201,7 @@ final class Rejoin {
       context.table.markChanged();
     }
     streamId =
-        context.acks.beginStream(
+        context.acks.registerStream(
             (result, end) ->
                 timer = context.timers.schedule(next - end > 0 ? next : end, this::round));
     var candidates = candidates();
@@ -239,9 +239,9 @@ final class Rejoin {
     var entries = candidates();
     for (int pinged = 0; pinged < MAX_PINGS_PER_SWEEP && !entries.isEmpty(); pinged++) {
       var peer = entries.remove(context.random.nextInt(entries.size())).peer;
-      int seqNo = context.acks.next();
+      int seqNo = context.acks.nextSeqNo();
       context.acks.await(seqNo, deadline, (ack, received, then) -> acked(sweep, peer, then));
-      broadcasts.bare(peer.address(), peer.name(), false, context.ping(seqNo, peer.name()));
+      broadcasts.sendBare(peer.address(), peer.name(), false, context.ping(seqNo, peer.name()));
     }
   }
 

@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 /** Answers pings, and pings on request of other members or of the application. */
 final class Relay {
 
-  private static final int MOST_SERVED = 4096;
+  private static final int MAX_INDIRECT_PINGS = 4096;
 
   private final ProtocolContext context;
   private final Broadcasts broadcasts;
   private final long timeoutNanos;
-  private int serving;
+  private int indirectPingsInFlight;
 
   Relay(ProtocolContext context, Broadcasts broadcasts) {
     this.context = context;
@@ -47,7 +47,7 @@ final class Relay {
 
   /** Pings for the application: no helpers, no stream, no verdict. */
   void ping(String name, NodeAddress to, Protocol.PingCallback callback, long now) {
-    int seqNo = context.acks.next();
+    int seqNo = context.acks.nextSeqNo();
     context.acks.await(
         seqNo,
         now + timeoutNanos,
@@ -79,18 +79,20 @@ final class Relay {
           "Ignored indirect ping from " + from + ": an address has neither 4 nor 16 bytes");
       return;
     }
-    if (serving >= MOST_SERVED) {
+    if (indirectPingsInFlight >= MAX_INDIRECT_PINGS) {
       context.output.count(Metric.PACKETS_DROPPED_BUSY, 1);
       log(
           Level.WARN,
-          "Ignored indirect ping from " + from + ": " + MOST_SERVED + " are being served");
+          "Ignored indirect ping from " + from + ": " + MAX_INDIRECT_PINGS + " are being served");
       return;
     }
-    new Service(request, requester).begin(target, now);
+    new RelayedPing(request, requester).begin(target, now);
   }
 
-  private static NodeAddress replyAddress(@Nullable NodeAddress said, NodeAddress from) {
-    return said != null && said.ip().length > 0 && said.port() > 0 ? said : from;
+  private static NodeAddress replyAddress(@Nullable NodeAddress announced, NodeAddress from) {
+    return announced != null && announced.ip().length > 0 && announced.port() > 0
+        ? announced
+        : from;
   }
 
   private void reply(NodeAddress to, String name, Message message) {
@@ -104,19 +106,19 @@ final class Relay {
   }
 
   /** One indirect ping being served. */
-  private final class Service implements AckHandlers.AckHandler {
+  private final class RelayedPing implements AckHandlers.AckHandler {
     private final IndirectPing request;
     private final NodeAddress requester;
     private TimerQueue.@Nullable Timer nack;
 
-    Service(IndirectPing request, NodeAddress requester) {
+    RelayedPing(IndirectPing request, NodeAddress requester) {
       this.request = request;
       this.requester = requester;
     }
 
     void begin(NodeAddress target, long now) {
-      serving++;
-      int seqNo = context.acks.next();
+      indirectPingsInFlight++;
+      int seqNo = context.acks.nextSeqNo();
       context.acks.await(seqNo, now + timeoutNanos, this);
       if (request.nack()) {
         nack =
@@ -127,7 +129,7 @@ final class Relay {
       var ping = context.ping(seqNo, request.node());
       var result =
           broadcasts.needsNameCheck(context.table.find(request.node()))
-              ? broadcasts.bare(target, request.node(), false, ping)
+              ? broadcasts.sendBare(target, request.node(), false, ping)
               : broadcasts.send(target, request.node(), ping);
       if (result != SendResult.SENT) {
         log(Level.ERROR, "Could not ping " + target + " for " + requester);
@@ -146,7 +148,7 @@ final class Relay {
     }
 
     private void end() {
-      serving--;
+      indirectPingsInFlight--;
       if (nack != null) {
         context.timers.cancel(nack);
       }

@@ -21,7 +21,7 @@ final class Suspicions {
 
   /** Called when a suspicion has come to its end; it is removed already. */
   @FunctionalInterface
-  interface Verdict {
+  interface TimeoutListener {
     void expired(String name, Suspicion suspicion, long now);
   }
 
@@ -30,18 +30,18 @@ final class Suspicions {
     private final List<String> accusers = new ArrayList<>(1);
     private final long minNanos;
     private final long maxNanos;
-    private int wanted;
+    private int expectedConfirmations;
     private long start;
     private TimerQueue.@Nullable Timer timer;
 
     /**
      * A suspicion that nobody has confirmed yet.
      *
-     * @param wanted confirmations for the shortest time; below 1 it applies at once
+     * @param expectedConfirmations confirmations for the shortest time; below 1 it applies at once
      */
-    Suspicion(String accuser, int wanted, long minNanos, long maxNanos, long now) {
+    Suspicion(String accuser, int expectedConfirmations, long minNanos, long maxNanos, long now) {
       accusers.add(accuser);
-      this.wanted = wanted;
+      this.expectedConfirmations = expectedConfirmations;
       this.minNanos = minNanos;
       this.maxNanos = maxNanos;
       this.start = now;
@@ -53,36 +53,37 @@ final class Suspicions {
 
     /** Whether it would end sooner if more members had confirmed it. */
     boolean unconfirmed() {
-      return confirmations() < wanted;
+      return confirmations() < expectedConfirmations;
     }
 
     /** Waits for no more confirmations than can still come. */
     void expectAtMost(int further) {
-      wanted = Math.min(wanted, confirmations() + further);
+      expectedConfirmations = Math.min(expectedConfirmations, confirmations() + further);
     }
 
     private long deadline() {
       return start
-          + Formulas.confirmedSuspicionTimeout(confirmations(), wanted, minNanos, maxNanos);
+          + Formulas.confirmedSuspicionTimeout(
+              confirmations(), expectedConfirmations, minNanos, maxNanos);
     }
   }
 
   private final ProtocolContext context;
   private final MemberTable table;
-  private final Verdict verdict;
-  private final int mult;
+  private final TimeoutListener timeoutListener;
+  private final int suspicionMult;
   private final boolean livingAccusers;
   private final Map<String, Suspicion> suspicions = new LinkedHashMap<>();
 
-  Suspicions(ProtocolContext context, Verdict verdict) {
+  Suspicions(ProtocolContext context, TimeoutListener timeoutListener) {
     this.context = context;
     this.table = context.table;
-    this.verdict = verdict;
-    mult = context.config.suspicionMult();
+    this.timeoutListener = timeoutListener;
+    suspicionMult = context.config.suspicionMult();
     livingAccusers = context.config.detection().livingAccusers();
   }
 
-  @Nullable Suspicion of(String name) {
+  @Nullable Suspicion get(String name) {
     return suspicions.get(name);
   }
 
@@ -93,11 +94,12 @@ final class Suspicions {
   /** Begins to suspect a member whose record still is Alive. */
   void start(String name, String accuser, long now) {
     int possible = (livingAccusers ? table.count(NodeState.ALIVE) : table.size()) - 2;
-    int wanted = context.options.suspicionConfirmations() ? mult - 2 : 0;
+    int expected = context.options.suspicionConfirmations() ? suspicionMult - 2 : 0;
     long min =
-        Formulas.suspicionTimeout(mult, table.size(), context.config.probeInterval().toNanos());
+        Formulas.suspicionTimeout(
+            suspicionMult, table.size(), context.config.probeInterval().toNanos());
     long max = context.config.suspicionMaxTimeoutMult() * min;
-    start(name, new Suspicion(accuser, possible < wanted ? 0 : wanted, min, max, now), now);
+    start(name, new Suspicion(accuser, possible < expected ? 0 : expected, min, max, now), now);
   }
 
   void start(String name, Suspicion suspicion, long now) {
@@ -132,7 +134,7 @@ final class Suspicions {
    * them than there are.
    */
   void expectFewerAccusers(long now) {
-    if (livingAccusers && table.count(NodeState.ALIVE) < 2 * mult) {
+    if (livingAccusers && table.count(NodeState.ALIVE) < 2 * suspicionMult) {
       changeAll(suspicion -> suspicion.expectAtMost(possibleAccusers(suspicion)), now);
     }
   }
@@ -192,7 +194,7 @@ final class Suspicions {
     var suspicion = suspicions.remove(name);
     if (suspicion != null) {
       table.markChanged();
-      verdict.expired(name, suspicion, now);
+      timeoutListener.expired(name, suspicion, now);
     }
   }
 }

@@ -240,7 +240,7 @@ final class ThreadedSession implements Session {
       } catch (TimeoutException e) {
         logs.state().log(Level.DEBUG, "Some members may not know of the address change yet");
       } finally {
-        runner.submit((back, now) -> back.comeBack(meta, now));
+        runner.submit((back, now) -> back.finishMove(meta, now));
       }
     }
   }

@@ -93,7 +93,7 @@ final class GuardedHooks implements Hooks {
   }
 
   @Override
-  public boolean asksAliveDelegate() {
+  public boolean hasAliveDelegate() {
     return alive != null;
   }
 
@@ -159,17 +159,17 @@ final class GuardedHooks implements Hooks {
   }
 
   @Override
-  public NodeInfo shared(NodeInfo announced) {
+  public NodeInfo intern(NodeInfo announced) {
     return runtime.intern(announced);
   }
 
   @Override
-  public NamedBroadcast shared(NamedBroadcast rumour) {
+  public NamedBroadcast intern(NamedBroadcast rumour) {
     return runtime.intern(rumour);
   }
 
   @Override
-  public long nanos() {
+  public long nanoTime() {
     return runtime.nanoTime();
   }
 

@@ -80,7 +80,7 @@ public final class Operations {
     }
     var meta = nodeMeta(localNode.config());
     return runner
-        .call((asked, now) -> asked.announceAnew(meta, now))
+        .call((asked, now) -> asked.reannounce(meta, now))
         .thenApply(
             announced -> {
               if (!announced) {
@@ -174,11 +174,11 @@ public final class Operations {
         .call((asked, now) -> asked.forget(name, now))
         .thenApply(
             outcome -> {
-              if (outcome == Protocol.Forgotten.REFUSED) {
+              if (outcome == Protocol.ForgetResult.REFUSED) {
                 throw new IllegalStateException(
                     "node \"" + name + "\" is alive or suspect and cannot be forgotten");
               }
-              return outcome == Protocol.Forgotten.DONE;
+              return outcome == Protocol.ForgetResult.DONE;
             });
   }
 

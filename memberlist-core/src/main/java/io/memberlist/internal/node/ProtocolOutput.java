@@ -198,7 +198,7 @@ final class ProtocolOutput implements Output {
   }
 
   @Override
-  public boolean wantsPings() {
+  public boolean hasPingDelegate() {
     return localNode.config().ping() != null;
   }
 
@@ -228,7 +228,7 @@ final class ProtocolOutput implements Output {
   }
 
   @Override
-  public boolean observed() {
+  public boolean tracesProbes() {
     return measurements.hasObserver();
   }
 

@@ -97,7 +97,8 @@ class AckHandlersTest {
 
   @Test
   void numbersCountFromOne() {
-    assertThat(List.of(handlers.next(), handlers.next(), handlers.next())).containsExactly(1, 2, 3);
+    assertThat(List.of(handlers.nextSeqNo(), handlers.nextSeqNo(), handlers.nextSeqNo()))
+        .containsExactly(1, 2, 3);
   }
 
   @Test

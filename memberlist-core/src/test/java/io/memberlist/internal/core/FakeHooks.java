@@ -34,7 +34,7 @@ final class FakeHooks implements Hooks {
   }
 
   @Override
-  public boolean asksAliveDelegate() {
+  public boolean hasAliveDelegate() {
     return aliveDelegate != null;
   }
 
@@ -76,7 +76,7 @@ final class FakeHooks implements Hooks {
   }
 
   @Override
-  public long nanos() {
+  public long nanoTime() {
     return 0;
   }
 

@@ -15,7 +15,7 @@ class HeldSendsTest {
       ProtocolFixture.probing(c -> c).knowing("m2", "m3", "m4", "m5");
 
   private String heldPing() {
-    node.protocol.holdSends();
+    node.protocol.blockSends();
     node.pass(Duration.ZERO);
     node.passMillis(2000);
     assertThat(node.output.packets).hasSize(1);
@@ -27,7 +27,7 @@ class HeldSendsTest {
   void aProbeGoesOnWhereItWasAndItsTimeIsOver() {
     var target = heldPing();
 
-    node.protocol.releaseSends(node.now);
+    node.protocol.unblockSends(node.now);
 
     assertThat(node.sent(IndirectPing.class)).hasSize(3);
     assertThat(node.output.streamPings).hasSize(1);
@@ -39,7 +39,7 @@ class HeldSendsTest {
   void theTickThatCameMeanwhileFollows() {
     heldPing();
 
-    node.protocol.releaseSends(node.now);
+    node.protocol.unblockSends(node.now);
     node.streamFails();
     node.pass(Duration.ZERO);
 
@@ -51,7 +51,7 @@ class HeldSendsTest {
     heldPing();
 
     node.protocol.stop();
-    node.protocol.releaseSends(node.now);
+    node.protocol.unblockSends(node.now);
 
     assertThat(node.output.packets).hasSize(1);
   }

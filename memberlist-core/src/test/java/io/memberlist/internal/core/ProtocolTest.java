@@ -244,7 +244,7 @@ class ProtocolTest {
     node.protocol.leave(completion("left"), node.now);
     node.output.events.clear();
 
-    assertThat(node.protocol.announceAnew(bytes("meta"), node.now)).isTrue();
+    assertThat(node.protocol.reannounce(bytes("meta"), node.now)).isTrue();
 
     assertThat(node.protocol.hasLeft()).isFalse();
     assertThat(node.output.lastChanged().incarnation()).isEqualTo(2);
@@ -272,7 +272,7 @@ class ProtocolTest {
     node.protocol.moveTo(SOMEWHERE, null, completion("goodbye"), node.now);
     node.passMillis(1000);
     assertThat(done).containsExactly("goodbye");
-    node.protocol.comeBack(null, node.now);
+    node.protocol.finishMove(null, node.now);
     node.passMillis(1000);
     node.gossip().forEach(packet -> messages(packet).forEach(peer::hears));
 
@@ -288,7 +288,7 @@ class ProtocolTest {
     node.protocol.moveTo(SOMEWHERE, null, completion("goodbye"), node.now);
 
     node.protocol.leave(completion("left"), node.now);
-    node.protocol.comeBack(null, node.now);
+    node.protocol.finishMove(null, node.now);
 
     assertThat(node.protocol.hasLeft()).isTrue();
   }
@@ -337,10 +337,10 @@ class ProtocolTest {
     var node = ProtocolFixture.quiet(c -> c).knowing("m2", "dead");
     node.hears(new Dead(1, "dead", "x"));
 
-    assertThat(node.protocol.forget("m2", node.now)).isEqualTo(Protocol.Forgotten.REFUSED);
-    assertThat(node.protocol.forget("me", node.now)).isEqualTo(Protocol.Forgotten.REFUSED);
-    assertThat(node.protocol.forget("nobody", node.now)).isEqualTo(Protocol.Forgotten.UNKNOWN);
-    assertThat(node.protocol.forget("dead", node.now)).isEqualTo(Protocol.Forgotten.DONE);
+    assertThat(node.protocol.forget("m2", node.now)).isEqualTo(Protocol.ForgetResult.REFUSED);
+    assertThat(node.protocol.forget("me", node.now)).isEqualTo(Protocol.ForgetResult.REFUSED);
+    assertThat(node.protocol.forget("nobody", node.now)).isEqualTo(Protocol.ForgetResult.UNKNOWN);
+    assertThat(node.protocol.forget("dead", node.now)).isEqualTo(Protocol.ForgetResult.DONE);
 
     assertThat(node.protocol.view().node("dead")).isEmpty();
   }

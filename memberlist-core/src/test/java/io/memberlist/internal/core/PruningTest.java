@@ -125,7 +125,7 @@ class PruningTest {
     assertThat(sent()).doesNotContain("me");
     assertThat(node.membership.view().local().state()).isEqualTo(NodeState.LEFT);
 
-    node.membership.announceAnew(null, node.now);
+    node.membership.reannounce(null, node.now);
     assertThat(sent()).contains("me");
   }
 
@@ -152,11 +152,11 @@ class PruningTest {
     node.forgetRecords();
     assertThat(node.missing()).containsExactly("test1");
 
-    assertThat(node.membership.forget("test1")).isEqualTo(Protocol.Forgotten.DONE);
-    assertThat(node.membership.forget("test2")).isEqualTo(Protocol.Forgotten.DONE);
-    assertThat(node.membership.forget("test3")).isEqualTo(Protocol.Forgotten.REFUSED);
-    assertThat(node.membership.forget("me")).isEqualTo(Protocol.Forgotten.REFUSED);
-    assertThat(node.membership.forget("nobody")).isEqualTo(Protocol.Forgotten.UNKNOWN);
+    assertThat(node.membership.forget("test1")).isEqualTo(Protocol.ForgetResult.DONE);
+    assertThat(node.membership.forget("test2")).isEqualTo(Protocol.ForgetResult.DONE);
+    assertThat(node.membership.forget("test3")).isEqualTo(Protocol.ForgetResult.REFUSED);
+    assertThat(node.membership.forget("me")).isEqualTo(Protocol.ForgetResult.REFUSED);
+    assertThat(node.membership.forget("nobody")).isEqualTo(Protocol.ForgetResult.UNKNOWN);
 
     assertThat(node.output.takeEvents()).containsExactly("REAP test1", "REAP test2");
     assertThat(node.missing()).isEmpty();

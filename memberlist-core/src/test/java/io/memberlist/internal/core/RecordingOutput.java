@@ -101,7 +101,7 @@ final class RecordingOutput implements Output {
   }
 
   @Override
-  public boolean observed() {
+  public boolean tracesProbes() {
     return observed;
   }
 

@@ -238,7 +238,7 @@ class RefuteTest {
 
     assertThat(node.state("me")).isEqualTo(NodeState.LEFT);
     assertThat(node.rumours.take()).isEmpty();
-    assertThat(node.membership.announceAnew(null, node.now)).isTrue();
+    assertThat(node.membership.reannounce(null, node.now)).isTrue();
     assertThat(node.incarnation("me")).isEqualTo(6);
   }
 
@@ -247,7 +247,7 @@ class RefuteTest {
     node.membership.leave(() -> {}, node.now);
     node.forgetRecords();
 
-    assertThat(node.membership.announceAnew(bytes("again"), node.now)).isTrue();
+    assertThat(node.membership.reannounce(bytes("again"), node.now)).isTrue();
 
     assertThat(node.context.left).isFalse();
     assertThat(node.output.takeEvents()).containsExactly("JOIN me");
@@ -260,7 +260,7 @@ class RefuteTest {
     node.membership.leave(() -> {}, node.now);
     node.hooks.allowList = allowed -> false;
 
-    assertThat(node.membership.announceAnew(null, node.now)).isFalse();
+    assertThat(node.membership.reannounce(null, node.now)).isFalse();
     assertThat(node.context.left).isTrue();
     assertThat(node.state("me")).isEqualTo(NodeState.LEFT);
   }

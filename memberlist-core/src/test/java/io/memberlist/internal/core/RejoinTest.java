@@ -217,7 +217,7 @@ class RejoinTest {
   void whoIsForgottenIsNotTriedAgain() {
     dies("b");
 
-    assertThat(node.protocol.forget("b", node.now)).isEqualTo(Protocol.Forgotten.DONE);
+    assertThat(node.protocol.forget("b", node.now)).isEqualTo(Protocol.ForgetResult.DONE);
     untilRound();
 
     assertThat(node.output.rejoins.get(0).lost()).isNull();
@@ -229,8 +229,8 @@ class RejoinTest {
     passWithRounds(Duration.ofSeconds(50));
     assertThat(node.protocol.view().node("b")).isEmpty();
 
-    assertThat(node.protocol.forget("b", node.now)).isEqualTo(Protocol.Forgotten.DONE);
-    assertThat(node.protocol.forget("b", node.now)).isEqualTo(Protocol.Forgotten.UNKNOWN);
+    assertThat(node.protocol.forget("b", node.now)).isEqualTo(Protocol.ForgetResult.DONE);
+    assertThat(node.protocol.forget("b", node.now)).isEqualTo(Protocol.ForgetResult.UNKNOWN);
   }
 
   @Test
@@ -326,7 +326,7 @@ class RejoinTest {
     passWithRounds(HOUR);
 
     assertThat(names.subList(1, 1000))
-        .allMatch(name -> node.protocol.forget(name, node.now) == Protocol.Forgotten.DONE);
+        .allMatch(name -> node.protocol.forget(name, node.now) == Protocol.ForgetResult.DONE);
   }
 
   private static List<String> names(int count) {
@@ -469,7 +469,7 @@ class RejoinTest {
     node.pass(HOUR);
     assertThat(node.output.rejoins).isEmpty();
 
-    node.protocol.announceAnew(null, node.now);
+    node.protocol.reannounce(null, node.now);
 
     assertThat(untilRound()).isLessThanOrEqualTo(Duration.ofSeconds(33));
   }

@@ -38,7 +38,7 @@ class SuspicionTest {
   }
 
   private boolean confirm(String from) {
-    return suspicions.confirm("a", suspicions.of("a"), from, now);
+    return suspicions.confirm("a", suspicions.get("a"), from, now);
   }
 
   private void at(long millis) {
@@ -111,7 +111,7 @@ class SuspicionTest {
     fire();
 
     assertThat(fired).hasSize(1);
-    assertThat(suspicions.of("a")).isNull();
+    assertThat(suspicions.get("a")).isNull();
   }
 
   @Test

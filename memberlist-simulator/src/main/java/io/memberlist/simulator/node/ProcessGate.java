@@ -82,7 +82,7 @@ final class ProcessGate {
   void block(SimRuntime current, Duration time) {
     blocked = true;
     inputs.stop();
-    current.localNode().runner().submit((protocol, now) -> protocol.holdSends());
+    current.localNode().runner().submit((protocol, now) -> protocol.blockSends());
     world.clock().after(time, () -> unblock(current));
   }
 
@@ -96,7 +96,7 @@ final class ProcessGate {
     for (var packet = heldPackets.poll(); packet != null; packet = heldPackets.poll()) {
       world.network().send(node, packet.to, packet.bytes, packet.bytes.length);
     }
-    current.localNode().runner().submit(Protocol::releaseSends);
+    current.localNode().runner().submit(Protocol::unblockSends);
     inputs.resume();
   }
 
