@@ -10,23 +10,23 @@ import org.jspecify.annotations.Nullable;
 final class AckHandlers {
 
   /**
-   * Waits for an ack; exactly one of {@link #acked} and {@link #expired} is called, unless it is
-   * cancelled.
+   * Waits for an ack. Exactly one of {@link #acked} and {@link #expired} is called, unless the wait
+   * is cancelled.
    */
   @FunctionalInterface
   interface AckHandler {
 
-    /** The ack came; nobody waits for the number any more. */
+    /** Receives the ack, after which its sequence number is no longer awaited. */
     void acked(byte @Nullable [] payload, long receivedNanos, long now);
 
-    /** A nack came; an ack may still come. */
+    /** Receives a nack. An ack may still follow. */
     default void nacked() {}
 
-    /** No ack came in time. */
+    /** Is called if no ack came in time. */
     default void expired(long now) {}
   }
 
-  /** Is told how a stream ended that the driver was asked to start. */
+  /** Receives the result of a stream that the protocol has started. */
   @FunctionalInterface
   interface StreamHandler {
     void ended(StreamResult result, long now);
@@ -44,7 +44,7 @@ final class AckHandlers {
     this.timers = timers;
   }
 
-  /** The next sequence number; u32, wraps. */
+  /** Returns the next sequence number, an unsigned 32-bit value that wraps. */
   int nextSeqNo() {
     return ++sequence;
   }
@@ -92,12 +92,12 @@ final class AckHandlers {
     }
   }
 
-  /** Number of acks waited for. */
+  /** Returns the number of acks that are awaited. */
   int size() {
     return waiting.size();
   }
 
-  /** A number for a new stream. */
+  /** Registers the handler of a new stream, and returns the stream's id. */
   long registerStream(StreamHandler handler) {
     streams.put(++lastStreamId, handler);
     return lastStreamId;

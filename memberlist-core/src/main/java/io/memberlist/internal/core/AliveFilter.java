@@ -29,12 +29,12 @@ final class AliveFilter {
     return allowed;
   }
 
-  /** Allow list for an address that is new in the table. */
+  /** Whether the allow list has the address of a new or moved node. */
   boolean addressAllowed(Alive message) {
     return hooks.addressAllowed(message.address()) || ignore(message, "not an allowed network");
   }
 
-  /** Whether its versions are possible and the alive delegate has nothing against it. */
+  /** Whether the message's protocol versions are valid and the alive delegate accepts the node. */
   boolean admitted(Alive message, long now) {
     byte[] versions = message.versions();
     if (invalidVersions(versions)) {

@@ -16,24 +16,24 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rumours waiting to be sent, the newest for each node name, and the packets that carry them: alone
- * when gossiping, beside the message itself when probing.
+ * Queues rumours, the newest for each node name, and builds the packets that carry them: on their
+ * own in gossip, and piggybacked on the messages of a probe.
  */
 class Broadcasts {
 
-  /** The application's share of a packet that rumours would fill. */
+  /** The application gets one part in this many of a packet that rumours would fill. */
   private static final int USER_SHARE = 4;
 
-  /** Most parts of a compound. */
+  /** A compound message counts its parts in one byte. */
   private static final int MAX_PARTS = 255;
 
-  /** Type byte and count of a compound. */
+  /** A compound message begins with its type and the number of its parts. */
   private static final int COMPOUND_OVERHEAD = 2;
 
-  /** Length field of a compound's part. */
+  /** Each part of a compound message has a length field. */
   private static final int PART_OVERHEAD = 2;
 
-  /** A rumour of one node. */
+  /** An encoded message about one node. {@code done} runs when it leaves the queue. */
   private record Rumour(String name, byte[] message, @Nullable Runnable done)
       implements NamedBroadcast {
     @Override
@@ -70,8 +70,8 @@ class Broadcasts {
   }
 
   /**
-   * Queues a rumour, replacing an older one of the same name; {@code done} when it was sent often
-   * enough or replaced.
+   * Queues a rumour in place of an older one about the same node. {@code done} runs when the rumour
+   * has been sent often enough or is replaced.
    */
   void queue(String name, Message message, @Nullable Runnable done) {
     finishLeave(name);
@@ -79,7 +79,7 @@ class Broadcasts {
     queue.queueBroadcast(done == null ? hooks.intern(rumour) : rumour);
   }
 
-  /** Queues the own goodbye, which goes first into every packet until it is finished. */
+  /** Queues this node's leave message, which goes first into every packet until it is finished. */
   void queueLeave(String name, Message message, @Nullable Runnable done) {
     drop(name);
     pendingLeave = new Rumour(name, writer.encode(message), done);
@@ -113,7 +113,7 @@ class Broadcasts {
     return send(to, name, messages, false, Metric.MESSAGES_SENT_PROBE);
   }
 
-  /** Sends exactly these messages. */
+  /** Sends exactly these messages, with nothing piggybacked. */
   SendResult sendBare(NodeAddress to, String name, boolean crc, Message... messages) {
     var encoded = new ArrayList<byte[]>();
     for (var message : messages) {
@@ -122,7 +122,7 @@ class Broadcasts {
     return send(to, name, encoded, crc, Metric.MESSAGES_SENT_PROBE);
   }
 
-  /** Sends a packet of rumours; false if there are none. */
+  /** Sends a packet of rumours, and returns false if there are none. */
   boolean gossip(NodeAddress to, String name, boolean crc) {
     var rumours = collect(budget(crc));
     if (rumours.isEmpty()) {
@@ -168,13 +168,14 @@ class Broadcasts {
     return member != null && member.state() != NodeState.ALIVE && context.config.rejoin().enabled();
   }
 
-  /** Bytes for the parts of a compound. */
+  /** Returns the bytes that a packet has for the parts of a compound message. */
   private int budget(boolean crc) {
     return udpBufferSize - COMPOUND_OVERHEAD - hooks.layerOverhead(crc);
   }
 
   /**
-   * Sends more parts than a compound can have as several packets; the first one's result counts.
+   * Sends the messages, in several packets if a compound cannot hold them all, and returns the
+   * result of the first.
    */
   private SendResult send(
       NodeAddress to, String name, List<byte[]> messages, boolean crc, Metric kind) {
@@ -187,9 +188,9 @@ class Broadcasts {
   }
 
   /**
-   * Messages for a packet: the own goodbye first, then rumours, then application broadcasts with
-   * their type byte. If the rumours would take more than three quarters, the application is asked
-   * first, for one quarter.
+   * Collects the messages for a packet: this node's leave message, then rumours, then the
+   * application's broadcasts. If the rumours would take more than three quarters, the application
+   * is asked first, for one quarter.
    */
   private List<byte[]> collect(int limit) {
     var messages = new ArrayList<byte[]>();
@@ -210,7 +211,7 @@ class Broadcasts {
   }
 
   /**
-   * As {@link #collect}, to piggyback on a ping or ack. A piggybacked leave does not count as
+   * Collects the messages to piggyback on a ping or ack. A piggybacked leave does not count as
    * transmitted, because acks to a single member could use up its limit.
    */
   private List<byte[]> collectPiggyback(int limit) {
@@ -272,14 +273,13 @@ class Broadcasts {
     return cost;
   }
 
-  /** How often the queued rumours have been transmitted. */
+  /** Returns how often the queued rumours have been transmitted. */
   Protocol.RumourProgress progress() {
     int limit = queue.transmitLimit();
     int sent = Math.max(queue.mostSent(), pendingLeave == null ? 0 : leaveTransmits);
     return new Protocol.RumourProgress(Math.min(sent, limit), limit);
   }
 
-  /** Number of rumours waiting. */
   int numQueued() {
     return queue.numQueued() + (pendingLeave == null ? 0 : 1);
   }

@@ -39,15 +39,15 @@ final class ChangeNotifier {
   }
 
   void left(MemberRecord record) {
-    boolean goodbye = record.state() == NodeState.LEFT;
+    boolean graceful = record.state() == NodeState.LEFT;
     log(
         context.isLocal(record)
             ? "This node has left"
-            : "Node " + record.name() + (goodbye ? " left" : " failed"),
+            : "Node " + record.name() + (graceful ? " left" : " failed"),
         record,
-        goodbye ? "left" : "dead");
+        graceful ? "left" : "dead");
     output.gauge(Metric.MEMBERS_STREAM_ONLY, table.numStreamOnly());
-    change(Kind.LEAVE, goodbye ? Metric.NODE_CHANGES_LEFT : Metric.NODE_CHANGES_FAILED, record);
+    change(Kind.LEAVE, graceful ? Metric.NODE_CHANGES_LEFT : Metric.NODE_CHANGES_FAILED, record);
   }
 
   void updated(MemberRecord record) {
@@ -62,19 +62,19 @@ final class ChangeNotifier {
     change(Kind.RECOVER, Metric.NODE_CHANGES_RECOVERED, record);
   }
 
-  /** A record was removed; {@code node} as it was. */
+  /** Reports a removed record, as it last was. */
   void reaped(Node node) {
     updateGauges();
     output.event(new MemberEvent.Change(Kind.REAP, node, List.of()));
   }
 
-  /** The own node gives its name up; nobody else has seen it. */
+  /** Reports that this node gives up a name that no peer has seen. */
   void renamed(MemberRecord record) {
     output.event(
         new MemberEvent.Change(Kind.LEAVE, record.toNode(context.hooks::instant), List.of()));
   }
 
-  /** The name of this node belongs to another one, which was there first. */
+  /** Reports that this node's name belongs to another node, which had it first. */
   void nameTaken(Alive owner, long now) {
     var text =
         "The name "
@@ -83,11 +83,11 @@ final class ChangeNotifier {
             + owner.address()
             + ", so no member accepts this node: "
             + REMEDY;
-    // whoever joins is told as well, and may say it in the application's words
+    // the caller of join gets an exception too, and may report it in its own words
     conflict(context.localRecord, owner, Level.INFO, text, now);
   }
 
-  /** Somebody claims the name of another node. */
+  /** Reports a claim to the name of a known node. */
   void conflict(MemberRecord record, Alive claim, long now) {
     NodeAddress known = record.info().address();
     var text =
@@ -131,7 +131,7 @@ final class ChangeNotifier {
     output.gauge(Metric.NODE_INSTANCES_LEFT, table.count(NodeState.LEFT));
   }
 
-  /** A line about a transition. */
+  /** Logs a change of a member's state. */
   private void log(String text, MemberRecord record, String state) {
     var address = record.info().address().toString();
     output.log(
@@ -144,7 +144,7 @@ final class ChangeNotifier {
     output.log(new LogEvent(Level.INFO, "state", text).with(Map.of("node", name, "rule", rule)));
   }
 
-  /** A line about something that a peer caused. */
+  /** Logs something that a peer caused. */
   void log(Level level, String text) {
     output.log(new LogEvent(level, "state", text));
   }

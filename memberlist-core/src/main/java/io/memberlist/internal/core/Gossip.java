@@ -13,9 +13,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gossip rounds. The timer is armed only while there is something to send and somebody to send it
- * to; it then fires at the next point of the node's fixed grid, so the wire cannot tell it from a
- * ticker.
+ * Runs the gossip rounds. The timer is set only while there is something to send and a member to
+ * send it to. It then fires on a fixed schedule, so peers cannot tell it from a timer that never
+ * stops.
  */
 final class Gossip {
 
@@ -42,15 +42,15 @@ final class Gossip {
     this.gossipToTheDeadNanos = context.config.gossipToTheDeadTime().toNanos();
   }
 
-  /** Fixes the grid, at random, so that nodes are not in step. */
+  /** Picks a random offset for the schedule, so that nodes are not in step. */
   void start(long now) {
     started = intervalNanos > 0 && fanOut > 0;
     firstTick = now + Formulas.randomOffset(context.random, intervalNanos);
   }
 
   /**
-   * Arms the timer if it is wanted; to be called whenever something may have been queued or
-   * somebody been met.
+   * Sets the timer if there is work. Call this whenever a message may have been queued or a member
+   * added.
    */
   void arm(long now) {
     if (started
@@ -82,8 +82,8 @@ final class Gossip {
   }
 
   /**
-   * With {@code join.resync}, the goodbye goes to every member directly too. A member that gossip
-   * misses would report a failure, and the node is no longer there to correct it.
+   * With {@code join.resync}, the leave message also goes to every member directly. A member that
+   * gossip misses would report a failure, and the node is no longer there to correct it.
    */
   void announceLeave() {
     if (announcesDirectly()) {

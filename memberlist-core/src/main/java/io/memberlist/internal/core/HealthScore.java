@@ -10,7 +10,7 @@ final class HealthScore {
   private int score;
   private long version;
 
-  /** {@code maxMultiplier} 1 switches it off. */
+  /** A {@code maxMultiplier} of 1 keeps the score at zero. */
   HealthScore(int maxMultiplier, Output output) {
     this.maxScore = maxMultiplier - 1;
     this.output = output;
@@ -29,12 +29,12 @@ final class HealthScore {
     return score;
   }
 
-  /** The duration times (score + 1). */
+  /** Multiplies a duration by the score plus one. */
   long scale(long nanos) {
     return nanos * (score + 1);
   }
 
-  /** Grows with every change. */
+  /** Returns a number that grows with every change of the score. */
   long version() {
     return version;
   }

@@ -8,7 +8,10 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Questions of the core that need an answer now. */
+/**
+ * The calls out of the protocol that need an immediate answer, most of them from the application's
+ * delegates.
+ */
 public interface Hooks {
 
   /** Whether the alive delegate, if there is one, admits the node. */
@@ -20,7 +23,7 @@ public interface Hooks {
   /** Whether the allow list, if there is one, has the address. */
   boolean addressAllowed(NodeAddress address);
 
-  /** Application broadcasts for a packet, without type byte; empty without a delegate. */
+  /** Returns the application's broadcasts for one packet, without their type byte. */
   List<byte[]> userBroadcasts(int overhead, int limit);
 
   /**
@@ -32,34 +35,37 @@ public interface Hooks {
   /** Whether a rejoin round may find a seed to contact. False only if that is certain. */
   boolean mayHaveSeeds();
 
-  /** Payload for acks; null without a ping delegate. */
+  /** Returns the payload for an ack, or null without a ping delegate. */
   byte @Nullable [] ackPayload();
 
   /**
-   * Bytes that the layers around messages take from a packet now: label, encryption, and, if so,
-   * checksum.
+   * Returns the bytes that label, encryption and, if {@code crc} is set, the checksum add to a
+   * packet.
    */
   int layerOverhead(boolean crc);
 
   /**
-   * Reading of the monotonic clock, to measure how long something took; decisions are made by the
-   * {@code now} of each input.
+   * Reads the monotonic clock, only to measure how long something took. Decisions use the {@code
+   * now} of each input.
    */
   long nanoTime();
 
   /**
-   * The same announcement, perhaps a copy that other tables hold, too: many nodes in one process
-   * save memory with it.
+   * Returns an equal instance that other member tables may hold too, which saves memory when many
+   * nodes share a process.
    */
   default NodeInfo intern(NodeInfo announced) {
     return announced;
   }
 
-  /** The same rumour, perhaps a copy that other queues hold, too, for the same reason. */
+  /**
+   * Returns an equal rumour that other nodes' queues may hold too, which saves memory in a
+   * simulation.
+   */
   default NamedBroadcast intern(NamedBroadcast rumour) {
     return rumour;
   }
 
-  /** The wall clock's reading at an instant of the monotonic clock. */
+  /** Converts a reading of the monotonic clock to wall-clock time. */
   Instant instant(long nanos);
 }

@@ -5,10 +5,10 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Something the application wants to know. */
+/** An event for the application's delegates. */
 public sealed interface MemberEvent {
 
-  /** What may happen to a node. */
+  /** The ways in which a node can change. */
   enum Kind {
     JOIN,
     LEAVE,
@@ -27,7 +27,7 @@ public sealed interface MemberEvent {
    */
   record Change(Kind kind, Node node, List<String> accusers) implements MemberEvent {}
 
-  /** Somebody else claimed the name of a node. */
+  /** Another node claimed the name of a known one. */
   record Conflict(Node existing, Node other) implements MemberEvent {}
 
   /** A probe was answered directly. */

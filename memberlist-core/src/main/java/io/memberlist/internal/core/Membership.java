@@ -19,10 +19,17 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The rules for alive, suspect, dead, merging and refuting, step by step. */
+/**
+ * SWIM's state machine (§9): what an alive, suspect or dead message does to the member table, how a
+ * peer's state is merged, and when this node refutes.
+ *
+ * <p>A message is news if its incarnation is higher than the record's, or equal and the state
+ * worse. Only news changes the table, and only news is gossiped on. A node never believes an
+ * accusation against itself, but answers it with a higher incarnation.
+ */
 final class Membership {
 
-  /** The highest u32. An accusation with this incarnation could never be refuted. */
+  /** An accusation with the highest unsigned incarnation could never be refuted. */
   private static final int LAST_INCARNATION = -1;
 
   private static final long WITHOUT_PROBING_NANOS = 1_000_000_000;
@@ -59,8 +66,8 @@ final class Membership {
   }
 
   /**
-   * The own node announces itself with the next incarnation; false if it was refused or has left.
-   * {@code done} belongs to the rumour.
+   * Announces this node with its next incarnation, and returns false if it was refused or has left.
+   * {@code done} runs when the rumour is finished.
    */
   boolean announce(byte @Nullable [] meta, @Nullable Runnable done, long now) {
     if (context.left || !context.hooks.addressAllowed(context.localAddress)) {
@@ -82,8 +89,8 @@ final class Membership {
   }
 
   /**
-   * The own node goes on under another name; only while nobody else knows it. False if that was
-   * refused.
+   * Gives this node another name, and returns false if that was refused. No peer may know the old
+   * name yet.
    */
   boolean rename(String name, long now) {
     var before = context.localRecord;
@@ -99,7 +106,7 @@ final class Membership {
     return announce(meta, null, now);
   }
 
-  /** As {@link #announce}, after the own node has left. */
+  /** Announces this node again after it has left. */
   boolean reannounce(byte @Nullable [] meta, long now) {
     context.left = false;
     boolean accepted = announce(meta, null, now);
@@ -108,7 +115,8 @@ final class Membership {
   }
 
   /**
-   * An announcement in a packet: checks the allow list, and adds the port that old peers leave out.
+   * Handles an alive message from a packet: checks the allow list, and adds the port that old peers
+   * leave out.
    */
   void aliveFromPacket(Alive message, NodeAddress source, long now) {
     if (ignoringGossip) {
@@ -121,7 +129,7 @@ final class Membership {
     alive(message.withAddress(context.withPort(message.address())), true, now);
   }
 
-  /** An announcement of another node. {@code packet}: it came in a packet, not in a push/pull. */
+  /** Applies an alive message. {@code fromPacket} is false for the records of a push/pull. */
   private void alive(Alive message, boolean fromPacket, long now) {
     boolean local = context.isLocal(message.node());
     if ((local && context.left) || !message.address().usable() || !filter.admitted(message, now)) {
@@ -142,7 +150,7 @@ final class Membership {
     }
     boolean newer = record.isOlderThan(message.incarnation());
     if (record.state() == NodeState.LEFT && !newer) {
-      if (fromPacket && mayRepeatDeathNotice(record, now)) { // it does not know that it has left
+      if (fromPacket && mayRepeatDeathNotice(record, now)) { // the sender has missed its own leave
         broadcasts.sendBare(message.address(), record.name(), false, deadMessage(record));
       }
       return;
@@ -174,7 +182,7 @@ final class Membership {
     return new Dead(record.incarnation(), record.name(), context.localName);
   }
 
-  /** A known name at another address: whether it may take over the record. */
+  /** Whether a known name at another address may take over the record. */
   private boolean mayMove(MemberRecord record, Alive message, long now) {
     long reclaimNanos = context.config.deadNodeReclaimTime().toNanos();
     boolean reclaimable = reclaimNanos > 0 && now - record.stateChangedAt() > reclaimNanos;
@@ -210,7 +218,7 @@ final class Membership {
     }
   }
 
-  /** Takes an announcement into the table and passes it on, if it is news. */
+  /** Stores an alive message that is news, and gossips it on. */
   private void accept(MemberRecord record, Alive message, @Nullable Runnable done, long now) {
     var before = record.state();
     var known = record.info();
@@ -230,7 +238,7 @@ final class Membership {
       rejoin.revived(record.name(), now);
       var older = table.otherMemberAt(message.address(), record.name());
       if (older != null && !context.isLocal(older)) {
-        table.probeNext(older); // it may be gone
+        table.probeNext(older); // the older holder of the address may be gone
       }
     }
   }
@@ -249,7 +257,7 @@ final class Membership {
     }
   }
 
-  /** Somebody suspects a member: starts or confirms a suspicion, or refutes it for the own node. */
+  /** Applies a suspect message: starts or confirms a suspicion, or refutes one about this node. */
   void suspect(Suspect message, long now) {
     var record = accusedRecord(message.node(), message.incarnation());
     if (record == null) {
@@ -279,7 +287,10 @@ final class Membership {
     suspicions.expectFewerAccusers(now);
   }
 
-  /** Whom an accusation concerns; null if it is outdated, or could not be refuted. */
+  /**
+   * Returns the record that an accusation concerns, or null if it is outdated or could not be
+   * refuted.
+   */
   private @Nullable MemberRecord accusedRecord(String name, int incarnation) {
     var record = table.find(name);
     if (record == null || Integer.compareUnsigned(incarnation, record.incarnation()) < 0) {
@@ -291,7 +302,7 @@ final class Membership {
     return irrefutable ? null : record;
   }
 
-  /** A suspicion came to its end. */
+  /** Declares a member dead whose suspicion has timed out. */
   private void suspicionExpired(String name, Suspicion suspicion, long now) {
     var record = table.find(name);
     if (record == null || record.state() != NodeState.SUSPECT) {
@@ -307,7 +318,7 @@ final class Membership {
     dead(deadMessage(record), now);
   }
 
-  /** A member is dead or, by its own word, has left. */
+  /** Applies a dead message. One that the member has sent itself means that it has left. */
   void dead(Dead message, long now) {
     var record = accusedRecord(message.node(), message.incarnation());
     if (record == null) {
@@ -322,7 +333,7 @@ final class Membership {
     }
     if (context.isLocal(record)) {
       refute(message.incarnation());
-      // with the own name on it, it is the goodbye of this node's life before
+      // a dead message from this node's own name is the leave of its previous session
       var level = context.isLocal(message.from()) ? Level.DEBUG : Level.WARN;
       notifier.log(level, "Refuted a dead message about this node from " + message.from());
       return;
@@ -337,7 +348,7 @@ final class Membership {
     suspicions.expectFewerAccusers(now);
   }
 
-  /** Changes the record, after which the application is told. */
+  /** Changes the record, and then notifies the application. */
   private void markDeadOrLeft(MemberRecord record, Dead message, long now) {
     boolean leave = message.node().equals(message.from());
     suspicions.end(record.name());
@@ -348,7 +359,7 @@ final class Membership {
     pruning.arm(now);
   }
 
-  /** Leave flag and own goodbye in one step. Only while the node has not left. */
+  /** Marks this node as left, and queues its leave message. It must not have left already. */
   void leave(@Nullable Runnable done, long now) {
     context.left = true;
     var leave = deadMessage(context.localRecord);
@@ -357,9 +368,9 @@ final class Membership {
   }
 
   /**
-   * Another living node has the own name.
+   * Reports that another living node has this node's name, and ignores gossip from then on.
    *
-   * @param holderWasFirst whether it had the name before this one
+   * @param holderWasFirst whether the other node had the name before this one
    */
   void onNameTaken(PushNodeState holder, boolean holderWasFirst, long now) {
     ignoringGossip = true;
@@ -370,7 +381,7 @@ final class Membership {
     }
   }
 
-  /** Until the next push/pull is merged, no packet makes others known. */
+  /** Ignores alive messages in packets until the next push/pull is merged. */
   void ignoreGossip() {
     ignoringGossip = true;
   }
@@ -395,7 +406,7 @@ final class Membership {
     return new Alive(node.incarnation(), node.name(), node.address(), node.meta(), node.versions());
   }
 
-  /** Announces the own node with an incarnation above the one that it was accused with. */
+  /** Announces this node with an incarnation above the one that it was accused with. */
   private void refute(int accused) {
     int incarnation = context.incarnationAbove(accused);
     table.setIncarnation(context.localRecord, incarnation);
@@ -457,12 +468,12 @@ final class Membership {
     suspicions.restart(now);
   }
 
-  /** Changes whenever a view would show something else. */
+  /** Returns a number that changes whenever a view would show something else. */
   long version() {
     return table.version() + context.health.version();
   }
 
-  /** The table as it is now. */
+  /** Returns an immutable view of the table. */
   MembershipView view() {
     return new MembershipView(
         table,

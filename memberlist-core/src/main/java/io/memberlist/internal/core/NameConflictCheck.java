@@ -12,10 +12,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Joins that end because another living node has the own name: this one would see the others, but
- * none of them would see it, and its goodbye would be taken for that of the other one. A record
- * alone does not prove it, since a node that comes back with a new address finds its old one. So
- * whoever is there is asked.
+ * Fails a join if another living node has this node's name. This node would see the others, but
+ * none of them would see it, and its leave would be taken for that of the other node. A record
+ * alone proves no conflict, since a node that returns at a new address finds its old record. So the
+ * recorded address is pinged first.
  */
 final class NameConflictCheck {
 
@@ -36,7 +36,8 @@ final class NameConflictCheck {
   }
 
   /**
-   * Merges the state of a join unless the name is taken; {@code ending} gets the holder or null.
+   * Merges the state of a join unless the name is taken. {@code callback} gets the address of the
+   * name's holder, or null.
    */
   void join(
       RemoteState remote, boolean initiator, Consumer<@Nullable NodeAddress> callback, long now) {
@@ -53,7 +54,7 @@ final class NameConflictCheck {
     }
   }
 
-  /** The record of a living node with the own name at another address; null if there is none. */
+  /** Returns the record of a living node with this node's name at another address, or null. */
   private @Nullable PushNodeState findNameHolder(RemoteState remote) {
     for (var node : remote.nodes()) {
       var state = PushPullChecks.state(node);
@@ -64,7 +65,10 @@ final class NameConflictCheck {
     return null;
   }
 
-  /** Whether nobody else is alive there: it is the peer itself, and has just answered. */
+  /**
+   * Whether the holder of the name is the only living node in the state, and so is the peer that
+   * has just answered.
+   */
   private static boolean isPeer(PushNodeState holder, RemoteState remote) {
     return remote.nodes().stream()
         .noneMatch(
@@ -73,7 +77,7 @@ final class NameConflictCheck {
                     && !node.name().equals(holder.name()));
   }
 
-  /** A ping came in; if this node sent it, the address has led back here. */
+  /** Ends a check whose ping has come back to this node: the other address is its own. */
   void onPing(Ping ping, long now) {
     if (!checksBySeqNo.isEmpty()
         && context.isLocal(ping.sourceNode())
@@ -85,7 +89,7 @@ final class NameConflictCheck {
     }
   }
 
-  /** Whether the other one lives, asked with several pings. */
+  /** Pings the holder of the name to find out whether it lives. */
   private final class HolderCheck {
     private final RemoteState remote;
     private final PushNodeState holder;

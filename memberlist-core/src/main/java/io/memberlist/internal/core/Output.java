@@ -8,19 +8,22 @@ import io.memberlist.metrics.Metric;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the core tells its driver to do. Called synchronously; must not call back into the core. */
+/**
+ * The actions that the protocol asks of the node around it. They are called synchronously, and must
+ * not call back into the protocol.
+ */
 public interface Output {
 
-  /** What came of sending a packet. */
+  /** The result of sending a packet. */
   enum SendResult {
     SENT,
-    /** The network refused it: as good as lost, the probe goes on. */
+    /** The network refused the packet. It counts as lost, and the probe goes on. */
     REMOTE_FAILURE,
-    /** This node could not send it: no fault of the peer. */
+    /** This node could not send the packet, which is not held against the peer. */
     LOCAL_FAILURE
   }
 
-  /** How a stream that the core asked for ended. */
+  /** The result of a stream that the protocol has started. */
   enum StreamResult {
     /** The push/pull completed, or the stream ping was answered. */
     SUCCESS,
@@ -73,7 +76,7 @@ public interface Output {
     return true;
   }
 
-  /** Something the application wants to know; delivered in this order. */
+  /** Queues an event for the application. Events are delivered in this order. */
   void event(MemberEvent event);
 
   /** Raises a counter. */
@@ -82,17 +85,17 @@ public interface Output {
   /** Sets a gauge. */
   void gauge(Metric metric, long value);
 
-  /** A duration in nanoseconds, or a sampled value. */
+  /** Records a duration in nanoseconds, or another sampled value. */
   void sample(Metric metric, long value);
 
-  /** Whether somebody wants to be told how probes go. */
+  /** Whether an observer wants the traces of probes. */
   default boolean tracesProbes() {
     return false;
   }
 
-  /** A probe is over; only if {@link #tracesProbes()}. */
+  /** Reports a finished probe. It is called only while an observer wants that. */
   default void probed(ProbeTrace trace) {}
 
-  /** A line for the log of an area. */
+  /** Writes a log line. */
   void log(LogEvent event);
 }

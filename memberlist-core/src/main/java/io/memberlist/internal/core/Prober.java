@@ -42,7 +42,7 @@ final class Prober {
     timeoutNanos = context.config.probeTimeout().toNanos();
   }
 
-  /** The first tick comes at random, so that nodes are not in step. */
+  /** Schedules the first tick at random, so that nodes are not in step. */
   void start(long now) {
     start(Formulas.randomOffset(context.random, intervalNanos), now);
   }
@@ -64,7 +64,7 @@ final class Prober {
     start(intervalNanos, now);
   }
 
-  /** Resumes in the old rhythm once there is work again. */
+  /** Resumes the old schedule once there is work again. */
   void arm(long now) {
     if (idle && hasWork()) {
       scheduleTickAfter(now);

@@ -8,13 +8,13 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Accused and accusers are told directly what they seem to have missed ({@code
- * detection.promptRefutation}), so that a false accusation ends with the first packet that gets
- * through.
+ * Tells an accused member of the accusation, and an accuser of the refutation, as soon as a packet
+ * shows that it has missed them ({@code detection.promptRefutation}). A false accusation then ends
+ * with the first packet that gets through.
  */
 final class PromptRefutation {
 
-  /** Limit per probe interval, so that nobody can make this node flood another one. */
+  /** Limits the notices per probe interval, so that nobody can make this node flood another one. */
   private static final int MAX_NOTICES = 1024;
 
   private record Notice(String name, String about) {}
@@ -27,7 +27,7 @@ final class PromptRefutation {
   private final MemberTable table;
   private final Broadcasts broadcasts;
 
-  /** Who was told of whom in this interval. */
+  /** The notices that were sent in this interval. */
   private final Set<Notice> sentNotices = new HashSet<>();
 
   private long intervalStart;

@@ -27,9 +27,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entry point of the protocol. It dispatches each input, in order, to the class that handles
- * it. Single writer: all methods but {@link #view()}'s result are for one thread. Times are
- * nanoseconds of one monotonic clock.
+ * The entry point of the protocol, which dispatches each input to the class that handles it. It is
+ * not thread-safe: one thread calls all methods, and only the result of {@link #view()} may be
+ * shared. Times are nanoseconds of one monotonic clock.
  */
 public final class Protocol {
 
@@ -44,11 +44,11 @@ public final class Protocol {
    * @param buddy a suspect is told by its next ping (Lifeguard)
    */
   public record Options(boolean awareness, boolean suspicionConfirmations, boolean buddy) {
-    /** Everything on. */
+    /** Switches all of Lifeguard on. */
     public static final Options DEFAULT = new Options(true, true, true);
   }
 
-  /** What becomes of a request to forget a node. */
+  /** The result of a request to forget a node. */
   public enum ForgetResult {
     DONE,
     UNKNOWN,
@@ -63,16 +63,19 @@ public final class Protocol {
    * @param limit how often each is sent
    */
   public record RumourProgress(int sent, int limit) {
-    /** No rumour waits. */
+    /** The progress while no rumour is queued. */
     public static final RumourProgress NONE = new RumourProgress(0, 0);
   }
 
-  /** Outcome of an application's ping; one of the two is called, on the protocol thread. */
+  /**
+   * Receives the result of an application's ping. One of the two methods is called, on the protocol
+   * thread.
+   */
   public interface PingCallback {
-    /** The ack came after that many nanoseconds, at least 1. */
+    /** Receives the round-trip time, which is at least 1 ns. */
     void answered(long rttNanos);
 
-    /** No ack in time, or the ping could not be sent. */
+    /** Is called if no ack came in time, or the ping could not be sent. */
     void failed(SendResult sent);
   }
 
@@ -94,10 +97,10 @@ public final class Protocol {
   private boolean moving;
 
   /**
-   * A core that does nothing yet.
+   * Creates a protocol that does nothing until it is started.
    *
-   * @param selfAddress what to announce as the own address
-   * @param meta own metadata, null for none
+   * @param selfAddress the address that this node announces
+   * @param meta this node's metadata, or null
    */
   public Protocol(
       Config config,
@@ -124,8 +127,8 @@ public final class Protocol {
   }
 
   /**
-   * Announces the own node and arms the periodic timers. False if the own node was refused (alive
-   * delegate, versions): the core must not be used then.
+   * Announces this node and sets the periodic timers. Returns false if the alive delegate or the
+   * versions refuse this node, and the protocol must not be used then.
    */
   public boolean start(long now) {
     if (!membership.announce(meta, null, now)) {
@@ -139,7 +142,7 @@ public final class Protocol {
     return true;
   }
 
-  /** One decoded packet message; user messages do not come here. */
+  /** Handles one message from a packet. User messages do not come here. */
   public void onMessage(Message message, NodeAddress source, long receivedNanos, long now) {
     if (stopped) {
       return;
@@ -172,7 +175,7 @@ public final class Protocol {
     armTimers(now);
   }
 
-  /** Periodic tasks rest while they have no work, and any input may bring some. */
+  /** Restarts the periodic tasks that were idle, since any input may bring them work. */
   private void armTimers(long now) {
     prober.arm(now);
     gossip.arm(now);
@@ -180,7 +183,7 @@ public final class Protocol {
     rejoin.arm(now);
   }
 
-  /** Fires everything due. */
+  /** Runs all timers that are due. */
   public void onTime(long now) {
     if (stopped) {
       return;
@@ -193,7 +196,10 @@ public final class Protocol {
     armTimers(now);
   }
 
-  /** Nobody could answer in time while the process was stopped. */
+  /**
+   * Discards the probes in flight and restarts the suspicions, since this node read no answers
+   * while it was paused.
+   */
   private void resumeAfterPause(long now) {
     var text = "This process was paused, so missed acks are not held against other members";
     context.output.log(new LogEvent(Level.WARN, "probe", text));
@@ -215,9 +221,7 @@ public final class Protocol {
     }
   }
 
-  /**
-   * When {@link #onTime} is wanted next; {@code Long.MAX_VALUE} if there is nothing to wait for.
-   */
+  /** Returns when {@link #onTime} is due next, or {@code Long.MAX_VALUE} if no timer is set. */
   public long nextDeadline() {
     return context.timers.nextDeadline();
   }
@@ -231,13 +235,12 @@ public final class Protocol {
   }
 
   /**
-   * As {@link #merge} for a join, by whichever side. A node that knows nobody else keeps out of a
-   * cluster in which another living node has its name: it would see the others, but none of them
-   * would see it, and its goodbye would be taken for that of the other one.
+   * Merges the state of a join, on either side of it. A node that knows nobody else stays out of a
+   * cluster in which another living node has its name.
    *
-   * @param initiator whether this node asked to join, and not the other one
-   * @param callback is told where the other node with the own name is, or null once the records
-   *     were taken over; must not block
+   * @param initiator whether this node asked to join
+   * @param callback gets the address of the other node with this node's name, or null once the
+   *     records are merged; it must not block
    */
   public void join(
       RemoteState remote, boolean initiator, Consumer<@Nullable NodeAddress> callback, long now) {
@@ -248,8 +251,8 @@ public final class Protocol {
   }
 
   /**
-   * The own node gives up a name, if nobody else knows it yet; false if somebody does, or the new
-   * name was refused. If it has another name already, it keeps that.
+   * Replaces this node's name, unless it has been replaced already. Returns false if a peer knows
+   * the old name, or the new one was refused.
    */
   public boolean rename(String before, String name, long now) {
     if (!context.isLocal(before)) {
@@ -260,9 +263,7 @@ public final class Protocol {
     return renamed;
   }
 
-  /**
-   * A join push/pull with another node has succeeded and was merged; not called for rejoin rounds.
-   */
+  /** Is called when the push/pull of a join has been merged, but not for rejoin rounds. */
   public void onJoined(PeerAddress peer, long now) {
     if (!stopped) {
       pushPulls.onJoined(peer, now);
@@ -271,7 +272,7 @@ public final class Protocol {
     }
   }
 
-  /** A stream that {@link Output} was told to start has ended. */
+  /** Is called when a stream that {@link Output} was asked to start has ended. */
   public void onStreamEnded(long streamId, StreamResult result, long now) {
     if (!stopped) {
       context.acks.streamEnded(streamId, result, now);
@@ -280,11 +281,11 @@ public final class Protocol {
   }
 
   /**
-   * Leaves.
+   * Leaves the cluster.
    *
-   * @param done when the goodbye is spread, at once if nobody else is there or the node had left.
-   *     Here and below it is called on the protocol thread, once, and must neither block nor call
-   *     the core
+   * @param done runs when the leave has been gossiped, or at once if this node is alone or has
+   *     left. Like every callback of this class, it runs once, on the protocol thread, and must
+   *     neither block nor call the protocol
    */
   public void leave(Runnable done, long now) {
     moving = false;
@@ -302,8 +303,8 @@ public final class Protocol {
   }
 
   /**
-   * Announces new metadata; {@code done} when that is spread, at once if nobody else is there.
-   * False if it was refused, or the node has left: {@code done} is not called then.
+   * Announces new metadata. {@code done} runs when it has been gossiped, or at once if this node is
+   * alone. Returns false, without running it, if the metadata was refused or the node has left.
    */
   public boolean updateNode(byte @Nullable [] newMeta, Runnable done, long now) {
     boolean alone = !context.knowsOthers();
@@ -316,8 +317,8 @@ public final class Protocol {
   }
 
   /**
-   * After {@link #leave}: announces the node anew with the next incarnation. False if it was
-   * refused.
+   * Announces this node again after {@link #leave}, with its next incarnation. Returns false if it
+   * was refused.
    */
   public boolean reannounce(byte @Nullable [] newMeta, long now) {
     boolean accepted = membership.reannounce(newMeta, now);
@@ -326,12 +327,12 @@ public final class Protocol {
   }
 
   /**
-   * The own node can be reached at another address from now on. Others take a living name at
-   * another address for another node, so unless it is alone the node says goodbye first; the second
-   * half is {@link #finishMove}, once {@code done} or after a while.
+   * Moves this node to another address. Peers take a living name at a new address for a conflict,
+   * so the node leaves first, unless it is alone. The caller finishes the move with {@link
+   * #finishMove}, after {@code done} or a timeout.
    *
-   * @param newMeta what to announce along with it, null for none
-   * @param done when the goodbye is spread, at once if nobody else is there or the node had left
+   * @param newMeta the metadata to announce with the address, or null
+   * @param done runs when the leave has been gossiped, or at once if this node is alone or has left
    */
   public void moveTo(NodeAddress address, byte @Nullable [] newMeta, Runnable done, long now) {
     context.localAddress = address;
@@ -347,7 +348,7 @@ public final class Protocol {
     }
   }
 
-  /** Second half of {@link #moveTo}; does nothing if the application has left or joined since. */
+  /** Finishes {@link #moveTo}, unless the application has left or joined in the meantime. */
   public void finishMove(byte @Nullable [] newMeta, long now) {
     if (moving && context.left) {
       reannounce(newMeta, now);
@@ -355,12 +356,12 @@ public final class Protocol {
     moving = false;
   }
 
-  /** An application's ping; the clock starts before the send. */
+  /** Sends a ping for the application. The round-trip time includes the send call. */
   public void ping(String name, NodeAddress to, PingCallback callback, long now) {
     relay.ping(name, to, callback, now);
   }
 
-  /** A random alive member other than the own node, for {@code sync}; null if there is none. */
+  /** Returns a random alive peer for {@code sync}, or null if there is none. */
   public @Nullable PeerAddress randomPeer() {
     return pushPulls.anyPeer();
   }
@@ -372,12 +373,12 @@ public final class Protocol {
     return remembered ? ForgetResult.DONE : forgotten;
   }
 
-  /** Tells the core that its hooks have a new broadcast or seed, so that resting timers resume. */
+  /** Restarts idle timers, after the hooks have got a new broadcast or seed. */
   public void wake(long now) {
     armTimers(now);
   }
 
-  /** Whether the own node has left and was not announced anew. */
+  /** Whether this node has left and has not announced itself again. */
   public boolean hasLeft() {
     return context.left;
   }
@@ -387,17 +388,17 @@ public final class Protocol {
     return broadcasts.progress();
   }
 
-  /** Number of rumours waiting. */
+  /** Returns the number of queued rumours. */
   public int queuedBroadcasts() {
     return broadcasts.numQueued();
   }
 
-  /** Changes whenever {@link #view()} would. */
+  /** Returns a number that changes whenever {@link #view()} would. */
   public long version() {
     return membership.version();
   }
 
-  /** The table as it is now; immutable, rebuilt only after changes. */
+  /** Returns an immutable view of the table, which is rebuilt only after a change. */
   public MembershipView view() {
     return membership.view();
   }
@@ -439,7 +440,7 @@ public final class Protocol {
     }
   }
 
-  /** For simulations: what the tables hold now, without the cost of a view. */
+  /** For simulations: returns live access to the state, without the cost of a view. */
   public ProtocolState state() {
     return new ProtocolState(context, broadcasts, membership);
   }

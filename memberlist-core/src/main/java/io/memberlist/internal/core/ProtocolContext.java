@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
 /** The state that all parts of the protocol share: this node's identity, table and timers. */
 final class ProtocolContext {
 
-  /** Lowest and highest protocol version understood. */
+  /** This node understands the protocol versions from this one to {@link #PROTOCOL_MAX}. */
   private static final byte PROTOCOL_MIN = 1;
 
   private static final byte PROTOCOL_MAX = 5;
@@ -34,20 +34,20 @@ final class ProtocolContext {
 
   String localName;
 
-  /** Where it can be reached from now on; others hear of it with the next announcement. */
+  /** This node's current address. Peers learn of a change with the next alive message. */
   NodeAddress localAddress;
 
-  /** What is announced. */
+  /** This node's own record in the table. */
   MemberRecord localRecord;
 
-  /** Whether it has said goodbye and was not announced anew. */
+  /** Whether this node has left and has not announced itself again. */
   boolean left;
 
   private final int protocolVersion;
   private final int bindPort;
   private int incarnation;
 
-  /** A node that was not announced yet. */
+  /** Creates the state of a node that has not announced itself yet. */
   ProtocolContext(
       Config config,
       Protocol.Options options,
@@ -78,7 +78,7 @@ final class ProtocolContext {
     localRecord = newRecord(0);
   }
 
-  /** Goes on under another name, with another record. */
+  /** Gives this node another name, and a new record with it. */
   void rename(String other, long now) {
     localName = other;
     localRecord = newRecord(now);
@@ -103,7 +103,10 @@ final class ProtocolContext {
     return table.numMembers() > (left ? 0 : 1);
   }
 
-  /** The next incarnation, raised above {@code accused} if need be; u32, wraps. */
+  /**
+   * Returns this node's next incarnation, which is above {@code accused}. Incarnations are unsigned
+   * and wrap.
+   */
   int incarnationAbove(int accused) {
     incarnation++;
     if (Integer.compareUnsigned(accused, incarnation) >= 0) {
@@ -117,7 +120,7 @@ final class ProtocolContext {
     return PushPullChecks.withPort(announced, protocolVersion, bindPort);
   }
 
-  /** A ping of this node. */
+  /** Creates a ping from this node. */
   Ping ping(int seqNo, String target) {
     return new Ping(seqNo, target, localAddress, localName);
   }

@@ -7,8 +7,8 @@ import io.memberlist.internal.table.NodeInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what a core holds at the moment of each call; for simulations, which look at thousands of
- * tables after every step and cannot pay for a {@link MembershipView} each.
+ * Gives a simulation live access to the protocol's state. It inspects thousands of tables after
+ * every step, and cannot afford a {@link MembershipView} of each.
  */
 public final class ProtocolState {
 
@@ -24,89 +24,89 @@ public final class ProtocolState {
     this.membership = membership;
   }
 
-  /** Number of records. */
+  /** Returns the number of records in any state. */
   public int size() {
     return table.size();
   }
 
-  /** Number of records in a state. */
+  /** Returns the number of records in a state. */
   public int count(NodeState state) {
     return table.count(state);
   }
 
-  /** Number of Alive and Suspect records. */
+  /** Returns the number of Alive and Suspect records. */
   public int members() {
     return table.numMembers();
   }
 
   /**
-   * Record at a place, 0 to {@link #size()}; places change when records are added, removed or
-   * shuffled.
+   * Returns the record at an index below {@link #size()}. Indexes change when records are added,
+   * removed or shuffled.
    */
   public NodeInfo info(int index) {
     return table.records().get(index).info();
   }
 
-  /** State of the record at a place. */
+  /** Returns the state of the record at an index. */
   public NodeState state(int index) {
     return table.records().get(index).state();
   }
 
-  /** Incarnation of the record at a place, u32. */
+  /** Returns the unsigned incarnation of the record at an index. */
   public int incarnation(int index) {
     return table.records().get(index).incarnation();
   }
 
-  /** State of a node; null if it is unknown. */
+  /** Returns the state of a node, or null if it is unknown. */
   public @Nullable NodeState state(String name) {
     var record = table.find(name);
     return record == null ? null : record.state();
   }
 
-  /** What is known of a node; null if it is unknown. */
+  /** Returns what a node has announced, or null if it is unknown. */
   public @Nullable NodeInfo info(String name) {
     var record = table.find(name);
     return record == null ? null : record.info();
   }
 
-  /** Incarnation of a node, u32; 0 if it is unknown. */
+  /** Returns the unsigned incarnation of a node, or 0 if it is unknown. */
   public int incarnation(String name) {
     var record = table.find(name);
     return record == null ? 0 : record.incarnation();
   }
 
-  /** Whether the own node has left. */
+  /** Whether this node has left. */
   public boolean hasLeft() {
     return context.left;
   }
 
-  /** Local health, 0 is healthy. */
+  /** Returns the local health score, where 0 is healthy. */
   public int healthScore() {
     return context.health.value();
   }
 
-  /** Number of rumours waiting. */
+  /** Returns the number of queued rumours. */
   public int queuedBroadcasts() {
     return broadcasts.numQueued();
   }
 
-  /** Number of suspicions under way. */
+  /** Returns the number of running suspicions. */
   public int suspicions() {
     return membership.suspicions.size();
   }
 
-  /** Number of confirmations of a suspicion under way; -1 if there is none. */
+  /** Returns the confirmations of a running suspicion, or -1 if there is none. */
   public int confirmations(String name) {
     var suspicion = membership.suspicions.get(name);
     return suspicion == null ? -1 : suspicion.confirmations();
   }
 
-  /** Number of deadlines set. */
+  /** Returns the number of timers that are set. */
   public int timers() {
     return context.timers.size();
   }
 
-  /** Number of sequence numbers that somebody waits for, each with one deadline of its own. */
+  /** Returns the number of awaited acks, each of which has a timer of its own. */
   public int awaitedAcks() {
     return context.acks.size();
   }

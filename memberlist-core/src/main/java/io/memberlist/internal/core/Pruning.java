@@ -8,9 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removal of old dead and left records. The prober asks for it at the end of each round; when
- * nothing is probed, because that is off or nobody else is left, a timer of this class does. The
- * own record stays, but is no longer sent.
+ * Removes old dead and left records. The prober calls this at the end of each round. While nothing
+ * is probed, a timer of this class does. The local record stays, but is no longer sent.
  */
 final class Pruning {
 
@@ -63,7 +62,7 @@ final class Pruning {
     }
   }
 
-  /** A record went Dead or Left. */
+  /** Sets the timer, after a record has become Dead or Left. */
   void arm(long now) {
     if (timer == null) {
       timer = context.timers.schedule(now + ageNanos + 1, this::onTime);
@@ -83,7 +82,7 @@ final class Pruning {
         .ifPresent(this::arm);
   }
 
-  /** Whether the own record is too old to be sent: the node left long ago. */
+  /** Whether this node left so long ago that its record is no longer sent. */
   boolean localRecordExpired() {
     return localRecordExpired && context.left;
   }

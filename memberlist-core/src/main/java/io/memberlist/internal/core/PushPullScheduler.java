@@ -9,8 +9,9 @@ import io.memberlist.internal.timing.TimerQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Periodic push/pulls with random members, less often in large clusters; and one more with a peer a
- * little after a join, for what the peer did not yet know when many nodes joined at once.
+ * Schedules periodic push/pulls with random members, less often in large clusters. It also repeats
+ * the push/pull of a join a little later, for what the seed did not yet know when many nodes joined
+ * at once.
  */
 final class PushPullScheduler {
 
@@ -34,8 +35,8 @@ final class PushPullScheduler {
   }
 
   /**
-   * Warm start of a simulation: as if it had been going on for long among the nodes known now, so
-   * that the first push/pull comes at any moment of a whole waiting time.
+   * Lets a simulation begin as if the cluster had run for long: the first push/pull comes at any
+   * moment of the interval for the present size.
    */
   void warmStart(long now) {
     long interval = Formulas.pushPullInterval(intervalNanos, table.size());
@@ -46,7 +47,7 @@ final class PushPullScheduler {
     }
   }
 
-  /** After a random delay the first waiting time begins, by the number of nodes known then. */
+  /** Begins the first interval after a random delay, so that nodes are not in step. */
   void start(long now) {
     if (intervalNanos > 0) {
       long offset = Formulas.randomOffset(context.random, intervalNanos);
@@ -63,7 +64,7 @@ final class PushPullScheduler {
     }
   }
 
-  /** Resumes in the old rhythm once the node is no longer alone. */
+  /** Resumes the old schedule once the node is no longer alone. */
   void arm(long now) {
     if (idle && table.size() > 1) {
       timer = context.timers.schedule(Formulas.nextTick(idleSince, intervalNanos, now), this::run);
@@ -71,7 +72,7 @@ final class PushPullScheduler {
     }
   }
 
-  /** A push/pull of a join has succeeded. */
+  /** Schedules the second push/pull after a successful join. */
   void onJoined(PeerAddress peer, long now) {
     if (context.config.join().resync()) {
       long spread = Math.max(SECOND, table.size() * SPREAD_NANOS_PER_NODE);
@@ -80,7 +81,7 @@ final class PushPullScheduler {
     }
   }
 
-  /** One waiting time from now on; the next one begins when the push/pull has ended. */
+  /** Schedules a push/pull one interval from now. The next interval begins when it has ended. */
   private void schedule(long now) {
     long interval = Formulas.pushPullInterval(intervalNanos, table.size());
     timer = context.timers.schedule(now + interval, this::run);
@@ -106,15 +107,14 @@ final class PushPullScheduler {
   }
 
   /**
-   * A random alive member other than the own node; null if there is none, or if the random choice
-   * missed the few there are.
+   * Returns a random alive peer, or null if there is none or the sampling missed the few there are.
    */
   private @Nullable PeerAddress randomPeer() {
     var chosen = table.random(1, this::isAlivePeer);
     return chosen.isEmpty() ? null : chosen.get(0).peer();
   }
 
-  /** As {@link #randomPeer}, but null only if there is none, which an application is told. */
+  /** Returns a random alive peer, and null only if there really is none. */
   @Nullable PeerAddress anyPeer() {
     var peer = randomPeer();
     return peer != null

@@ -13,7 +13,7 @@ import io.memberlist.internal.wire.Ping;
 import io.memberlist.metrics.Metric;
 import org.jspecify.annotations.Nullable;
 
-/** Answers pings, and pings on request of other members or of the application. */
+/** Answers pings, and sends pings on behalf of other members and of the application. */
 final class Relay {
 
   private static final int MAX_INDIRECT_PINGS = 4096;
@@ -45,7 +45,7 @@ final class Relay {
     reply(to, ping.sourceNode(), new Ack(ping.seqNo(), context.hooks.ackPayload()));
   }
 
-  /** Pings for the application: no helpers, no stream, no verdict. */
+  /** Sends one ping for the application, without helpers, a stream or a suspicion. */
   void ping(String name, NodeAddress to, Protocol.PingCallback callback, long now) {
     int seqNo = context.acks.nextSeqNo();
     context.acks.await(
@@ -105,7 +105,7 @@ final class Relay {
     context.output.log(new LogEvent(level, "probe", text));
   }
 
-  /** One indirect ping being served. */
+  /** An indirect ping that this node has sent for another member. */
   private final class RelayedPing implements AckHandlers.AckHandler {
     private final IndirectPing request;
     private final NodeAddress requester;

@@ -14,18 +14,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is suspected, by whom, and until when the suspect may refute. The more members confirm a
- * suspicion, the sooner it ends.
+ * Tracks who is suspected, by whom, and until when the suspect may refute. The more members confirm
+ * a suspicion, the sooner it times out (Lifeguard).
  */
 final class Suspicions {
 
-  /** Called when a suspicion has come to its end; it is removed already. */
+  /** Receives a suspicion that has timed out, after it was removed. */
   @FunctionalInterface
   interface TimeoutListener {
     void expired(String name, Suspicion suspicion, long now);
   }
 
-  /** Of one member. */
+  /** The suspicion of one member. */
   static final class Suspicion {
     private final List<String> accusers = new ArrayList<>(1);
     private final long minNanos;
@@ -35,9 +35,10 @@ final class Suspicions {
     private TimerQueue.@Nullable Timer timer;
 
     /**
-     * A suspicion that nobody has confirmed yet.
+     * Creates a suspicion that nobody has confirmed yet.
      *
-     * @param expectedConfirmations confirmations for the shortest time; below 1 it applies at once
+     * @param expectedConfirmations how many bring the timeout to its minimum; with none, the
+     *     minimum applies at once
      */
     Suspicion(String accuser, int expectedConfirmations, long minNanos, long maxNanos, long now) {
       accusers.add(accuser);
@@ -51,7 +52,7 @@ final class Suspicions {
       return accusers.size() - 1;
     }
 
-    /** Whether it would end sooner if more members had confirmed it. */
+    /** Whether further confirmations would shorten the suspicion. */
     boolean unconfirmed() {
       return confirmations() < expectedConfirmations;
     }
@@ -91,7 +92,7 @@ final class Suspicions {
     return suspicions.size();
   }
 
-  /** Begins to suspect a member whose record still is Alive. */
+  /** Starts a suspicion. The member's record must still be Alive. */
   void start(String name, String accuser, long now) {
     int possible = (livingAccusers ? table.count(NodeState.ALIVE) : table.size()) - 2;
     int expected = context.options.suspicionConfirmations() ? suspicionMult - 2 : 0;
@@ -130,8 +131,8 @@ final class Suspicions {
   }
 
   /**
-   * A member is not Alive any more. If only living accusers count, no suspicion waits for more of
-   * them than there are.
+   * Lowers the expected confirmations after a member has stopped being Alive, if only living
+   * accusers count.
    */
   void expectFewerAccusers(long now) {
     if (livingAccusers && table.count(NodeState.ALIVE) < 2 * suspicionMult) {
@@ -150,12 +151,12 @@ final class Suspicions {
     return possible;
   }
 
-  /** All begin anew, with the confirmations that they have. */
+  /** Restarts the timeouts of all suspicions, which keep their confirmations. */
   void restart(long now) {
     changeAll(suspicion -> suspicion.start = now, now);
   }
 
-  /** Changes all of them and sets their timers anew. */
+  /** Changes every suspicion, and sets its timer again. */
   void changeAll(Consumer<Suspicion> change, long now) {
     suspicions.forEach(
         (name, suspicion) -> {
@@ -164,7 +165,7 @@ final class Suspicions {
         });
   }
 
-  /** Accusers and deadlines as they are now. */
+  /** Returns the current accusers and deadlines. */
   Map<String, SuspicionView> snapshot() {
     var snapshot = new HashMap<String, SuspicionView>();
     suspicions.forEach(
