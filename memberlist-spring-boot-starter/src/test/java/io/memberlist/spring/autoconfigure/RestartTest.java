@@ -86,7 +86,7 @@ class RestartTest {
   void aNodeThatEndedByItselfStartsAnewAndJoinsAgain() {
     var peer = peers.start("peer", c -> c);
     try (var application =
-        TestApplication.start(
+        TestApplication.startLean(
             List.of(Application.class),
             "memberlist.name=own",
             "management.endpoint.health.show-components=always",
@@ -111,7 +111,7 @@ class RestartTest {
   @Test
   void withoutARestartHealthAndEndpointSayWhyItHasEnded() {
     try (var application =
-        TestApplication.start(
+        TestApplication.startLean(
             List.of(Application.class),
             "memberlist.restart=false",
             "management.endpoint.health.show-details=always")) {
@@ -136,7 +136,7 @@ class RestartTest {
   void healthExplainsWhatTheNodeFindsWrongWithItself() {
     var problem = new Problem(Problem.Code.PROTOCOL_STALLED, "stalled for 7 s", Instant.EPOCH);
     try (var application =
-        TestApplication.start(
+        TestApplication.startLean(
             List.of(Ailing.class), "management.endpoint.health.show-details=always")) {
       var health = application.get("/actuator/health/memberlist");
       assertThat(health.status()).isEqualTo(200);

@@ -168,7 +168,7 @@ public class StarterFuzzTest {
   /** Started when a request is to be sent; it ends with the process. */
   private static final class Running {
     static final TestApplication APPLICATION =
-        TestApplication.start(
+        TestApplication.startLean(
             List.of(JoinsNobody.class),
             "management.endpoint.memberlist.access=unrestricted",
             "spring.docker.compose.enabled=false",

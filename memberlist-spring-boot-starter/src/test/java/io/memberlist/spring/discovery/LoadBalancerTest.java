@@ -112,6 +112,7 @@ class LoadBalancerTest {
     await().until(() -> callers(client, 4).equals(Set.of("one", "new")));
   }
 
+  @Tag("long")
   @Test
   void afterDetectionNoCallGoesToAnInstanceThatWasKilled() {
     var victim = start("victim", "stock", joining(caller));

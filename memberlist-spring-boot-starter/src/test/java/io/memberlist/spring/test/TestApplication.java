@@ -11,9 +11,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import tools.jackson.databind.JsonNode;
@@ -25,6 +30,23 @@ public final class TestApplication implements AutoCloseable {
   static {
     Awaitility.setDefaultTimeout(Duration.ofSeconds(30)); // for a busy machine
   }
+
+  /**
+   * A property that excludes Spring Cloud, and the endpoints and meters of Boot that have nothing
+   * to do with the starter. The time of a start grows with the number of beans, and these are half.
+   */
+  public static final String UNRELATED =
+      ImportCandidates.load(AutoConfiguration.class, null).getCandidates().stream()
+          .filter(
+              Pattern.compile(
+                      "^org\\.springframework\\.(cloud\\.|boot\\..*("
+                          + "(Jvm|System|Logback|Tomcat|StartupTime|TaskExecutor|Ssl)Metrics"
+                          + "|(WebMvc|WebFlux|ScheduledTasks)Observation"
+                          + "|(DiskSpace|Ssl)HealthContributor|Mappings|HttpExchanges|Audit"
+                          + "|(Beans|Report|Environment|Loggers|Sbom|Tasks|Caches|Metrics)Endpoint"
+                          + "|Dump))")
+                  .asPredicate())
+          .collect(Collectors.joining(",", "spring.autoconfigure.exclude=", ""));
 
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
   private static final JsonMapper JSON = new JsonMapper();
@@ -78,16 +100,24 @@ public final class TestApplication implements AutoCloseable {
             .run(arguments.toArray(String[]::new)));
   }
 
-  /** Starts one without a web server, which is much cheaper, for tests that send no request. */
+  /** Starts one that leaves out {@link #UNRELATED}. */
+  public static TestApplication startLean(String... properties) {
+    return startLean(List.of(), properties);
+  }
+
+  /** Starts one that leaves out {@link #UNRELATED}, with further configuration classes. */
+  public static TestApplication startLean(List<Class<?>> configurations, String... properties) {
+    return start(configurations, prepend(UNRELATED, properties));
+  }
+
+  /** Starts a lean one without a web server, for tests that send no request. */
   public static TestApplication startWithoutWeb(
       List<Class<?>> configurations, String... properties) {
-    var all =
-        new ArrayList<>(
-            List.of(
-                "spring.main.web-application-type=none",
-                "management.endpoints.web.exposure.include="));
-    all.addAll(List.of(properties));
-    return start(configurations, all.toArray(String[]::new));
+    return startLean(configurations, prepend("spring.main.web-application-type=none", properties));
+  }
+
+  private static String[] prepend(String first, String... others) {
+    return Stream.concat(Stream.of(first), Stream.of(others)).toArray(String[]::new);
   }
 
   /** The context. */

@@ -31,7 +31,7 @@ record EndpointPathsTest(String kind) {
   @BeforeParameterizedClassInvocation
   static void start(String kind) {
     application =
-        TestApplication.start(
+        TestApplication.startLean(
             "spring.main.web-application-type=" + kind,
             "memberlist.name=a",
             "memberlist.secret-key=" + KEY,

@@ -40,7 +40,7 @@ class EndpointWriteTest {
   }
 
   private static TestApplication start() {
-    return TestApplication.start(
+    return TestApplication.startLean(
         "memberlist.name=own",
         "memberlist.tags.colour=blue",
         "memberlist.discovery.enabled=false",

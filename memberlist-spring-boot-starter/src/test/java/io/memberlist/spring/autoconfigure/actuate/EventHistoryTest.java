@@ -34,7 +34,7 @@ class EventHistoryTest {
   @Test
   void theLastEventsNewestFirst() {
     application =
-        TestApplication.start(
+        TestApplication.startLean(
             "memberlist.name=own",
             "memberlist.discovery.enabled=false",
             "memberlist.probe-interval=0"); // a late ack would add events
@@ -62,7 +62,7 @@ class EventHistoryTest {
   @Test
   void attemptsToJoinWithTheirReasons() {
     application =
-        TestApplication.start(
+        TestApplication.startLean(
             "memberlist.name=own",
             "memberlist.discovery.enabled=false",
             "memberlist.join.seeds=127.0.0.1:1",
@@ -83,7 +83,7 @@ class EventHistoryTest {
 
   @Test
   void onlyTheLastHundredAndNoMessages() {
-    application = TestApplication.start("memberlist.discovery.enabled=false");
+    application = TestApplication.startLean("memberlist.discovery.enabled=false");
     await().until(() -> types().equals("MemberlistStartedEvent NodeJoinedEvent"));
 
     for (int i = 1; i <= 150; i++) {

@@ -11,7 +11,7 @@ class InfoTest {
   @Test
   void theNodeIsInTheInfoIfThatIsWished() {
     try (var application =
-        TestApplication.start(
+        TestApplication.startLean(
             "memberlist.name=orders-1", "management.info.memberlist.enabled=true")) {
       var info = application.get("/actuator/info");
 
@@ -31,7 +31,7 @@ class InfoTest {
 
   @Test
   void itIsOffByDefault() {
-    try (var application = TestApplication.start()) {
+    try (var application = TestApplication.startLean()) {
       assertThat(application.get("/actuator/info").json().has("memberlist")).isFalse();
       assertThat(application.context().containsBean("memberlistInfoContributor")).isFalse();
     }

@@ -40,7 +40,7 @@ class KeysTest {
   private static TestApplication start(String... properties) {
     var all = Arrays.copyOf(properties, properties.length + 1);
     all[properties.length] = "management.endpoint.memberlist.access=unrestricted";
-    return TestApplication.start(all);
+    return TestApplication.startLean(all);
   }
 
   @BeforeAll

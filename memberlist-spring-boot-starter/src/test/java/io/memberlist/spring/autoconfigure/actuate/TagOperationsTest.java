@@ -38,7 +38,7 @@ class TagOperationsTest {
   @Test
   void metadataOfADelegateBeanAreNotChanged() {
     try (var application =
-        TestApplication.start(
+        TestApplication.startLean(
             List.of(OwnMetadata.class), "management.endpoint.memberlist.access=unrestricted")) {
       var set = application.post(PATH, "{\"value\":\"red\"}");
 

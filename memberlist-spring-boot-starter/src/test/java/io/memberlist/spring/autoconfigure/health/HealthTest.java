@@ -51,7 +51,7 @@ class HealthTest {
   private static TestApplication start(String... properties) {
     var all = Arrays.copyOf(properties, properties.length + 1);
     all[properties.length] = "management.endpoint.health.show-details=always";
-    return TestApplication.start(all);
+    return TestApplication.startLean(all);
   }
 
   @Test

@@ -70,7 +70,7 @@ class ObservationTest {
   void joinsLeavesAndReliableSendsAreObserved() {
     var peer = peers.start("peer", c -> c);
     try (var application =
-        TestApplication.start(
+        TestApplication.startLean(
             List.of(Recorder.class),
             "memberlist.name=own",
             "memberlist.join.fail-fast=true", // the peer is a member before the join has ended

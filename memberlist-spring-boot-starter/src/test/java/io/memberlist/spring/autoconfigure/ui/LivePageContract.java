@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.memberlist.Config;
 import io.memberlist.Memberlist;
+import io.memberlist.spring.test.TestApplication;
 import io.memberlist.spring.ui.Recorders;
 import io.memberlist.spring.ui.UiHub;
 import java.net.InetSocketAddress;
@@ -83,6 +84,7 @@ abstract class LivePageContract {
     var all =
         new ArrayList<>(
             List.of(
+                TestApplication.UNRELATED,
                 "server.port=0",
                 "server.address=127.0.0.1",
                 "memberlist.bind-addr=127.0.0.1",
@@ -237,6 +239,7 @@ abstract class LivePageContract {
     return other;
   }
 
+  @Tag("long")
   @Test
   void aPageThatComesBackGetsWhatItMissedAndNoState() throws Exception {
     run("memberlist.ui.enabled=true");
@@ -258,6 +261,7 @@ abstract class LivePageContract {
     }
   }
 
+  @Tag("long")
   @Test
   void singleMessagesAreShownToWhoAsksForThem() throws Exception {
     run("memberlist.ui.enabled=true");
