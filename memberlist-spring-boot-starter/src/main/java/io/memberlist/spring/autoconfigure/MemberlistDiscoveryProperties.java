@@ -46,7 +46,10 @@ public class MemberlistDiscoveryProperties implements CheckedProperties {
   /** Zone of this application. Default: spring.cloud.loadbalancer.zone. */
   private @Nullable String zone;
 
-  /** When discovery returns suspected members. */
+  /**
+   * When discovery returns suspected members: fallback (only if no other instance is alive),
+   * include (always) or exclude (never).
+   */
   private Suspects suspects = Suspects.FALLBACK;
 
   /** Whether load balancing prefers the instances with the shortest round-trip times. */

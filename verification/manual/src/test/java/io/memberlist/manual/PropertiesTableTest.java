@@ -60,6 +60,26 @@ class PropertiesTableTest {
     }
   }
 
+  @Test
+  void everyPropertyWithAChoiceOfValuesNamesThemAll() throws Exception {
+    var choices = new ArrayList<String>();
+    for (var metadata : properties()) {
+      var name = metadata.get("name").toString();
+      var type = metadata.get("type").toString();
+      var values =
+          type.startsWith("io.memberlist.") ? Class.forName(type).getEnumConstants() : null;
+      if (values != null) {
+        choices.add(name);
+        for (var value : values) {
+          assertThat(metadata.get("description").toString())
+              .as(name)
+              .containsPattern("(?i)\\b" + value + "\\b");
+        }
+      }
+    }
+    assertThat(choices).contains("memberlist.discovery.suspects", "memberlist.metrics.names");
+  }
+
   /** A heading for each group, so that a search and a link find it. */
   private static String table() throws IOException {
     var groups = new TreeMap<String, Map<String, Property>>();
