@@ -122,7 +122,8 @@ class ArchitectureTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("rules")
-  void theRuleBites(String name, Function<Architecture, ArchRule> rule, String foundInTheForgery) {
+  void theRuleDetectsAViolation(
+      String name, Function<Architecture, ArchRule> rule, String foundInTheForgery) {
     var result = rule.apply(new Architecture(FORGED)).evaluate(FORGERY);
 
     assertThat(result.getFailureReport().getDetails())

@@ -131,7 +131,7 @@ class ConfigTest {
   }
 
   @Test
-  void lanPreset() {
+  void lanPresetHasTheDocumentedDefaults() {
     var lan = Config.lan().build();
 
     assertThat(lan.name()).isNotEmpty();
@@ -152,7 +152,7 @@ class ConfigTest {
   }
 
   @Test
-  void wanPreset() {
+  void wanPresetHasTheDocumentedDefaults() {
     var wan = Config.wan().build();
 
     assertTimes(
@@ -168,7 +168,7 @@ class ConfigTest {
   }
 
   @Test
-  void localPreset() {
+  void localPresetHasTheDocumentedDefaults() {
     var local = Config.local().build();
 
     assertTimes(

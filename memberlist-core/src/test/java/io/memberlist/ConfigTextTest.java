@@ -50,7 +50,7 @@ class ConfigTextTest {
   }
 
   @Test
-  void listsAndLabels() {
+  void listsAndLabelsAreSplitAtSemicolons() {
     var config =
         Config.lan()
             .set("CIDRsAllowed", "10.0.0.0/8; fd00::/8")

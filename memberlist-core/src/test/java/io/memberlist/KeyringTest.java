@@ -21,13 +21,13 @@ class KeyringTest {
   private static final byte[] C = key(32, 'c');
 
   @Test
-  void ringFromNothing() {
+  void aRingWithoutKeysIsEmpty() {
     assertThat(Keyring.of(List.of(), new byte[0]).size()).isZero();
     assertThat(Keyring.empty().keys()).isEmpty();
   }
 
   @Test
-  void ringFromPrimaryOnly() {
+  void aPrimaryKeyAloneMakesARingOfOne() {
     assertThat(Keyring.of(List.of(), A).keys()).containsExactly(A);
     assertThat(Keyring.of(A).keys()).containsExactly(A);
   }
@@ -143,7 +143,7 @@ class KeyringTest {
   }
 
   @Test
-  void removingAnotherKey() {
+  void aSecondaryKeyCanBeRemoved() {
     var ring = Keyring.of(List.of(B), C);
 
     ring.remove(B);

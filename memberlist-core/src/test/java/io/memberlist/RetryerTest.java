@@ -37,7 +37,7 @@ class RetryerTest {
   }
 
   @Test
-  void firstSuccessEnds() {
+  void retryingStopsAtTheFirstSuccess() {
     var result =
         virtual(Retryer.forever(ofMillis(10)))
             .call(

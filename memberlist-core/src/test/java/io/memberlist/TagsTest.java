@@ -33,7 +33,7 @@ class TagsTest {
   }
 
   @Test
-  void vectorOfTheSpecification() {
+  void encodingMatchesTheVectorOfTheSpecification() {
     assertThat(Tags.decode(hex("ff 81 a4726f6c65 a3776562"))).containsExactly(entry("role", "web"));
     assertThat(Tags.decode(hex("ff 80"))).isEmpty();
     assertThat(Tags.isTagMap(hex("ff 80"))).isTrue();
@@ -59,7 +59,7 @@ class TagsTest {
   }
 
   @Test
-  void moreThanFifteenTagsAndLongValues() {
+  void moreThanFifteenTagsAndLongValuesSurviveARoundTrip() {
     var tags = new TreeMap<String, String>();
     for (int i = 0; i < 20; i++) {
       tags.put("tag" + i, "x".repeat(40));

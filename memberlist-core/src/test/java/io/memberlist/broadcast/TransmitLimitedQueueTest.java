@@ -195,7 +195,7 @@ class TransmitLimitedQueueTest {
   }
 
   @Test
-  void exampleOfTheSpecification() {
+  void sendOrderMatchesTheExampleOfTheSpecification() {
     var queue = queue(1, 10);
     for (var text : List.of("aa", "bbbb", "cc", "dddddd", "e")) {
       queue.queueBroadcast(new Unique(text));
@@ -268,7 +268,7 @@ class TransmitLimitedQueueTest {
   }
 
   @Test
-  void whoIsFinishedMayQueueItsSuccessorAtOnce() {
+  void aFinishedBroadcastMayQueueItsSuccessorAtOnce() {
     var queue = queue(1, 1);
     queue.queueBroadcast(
         new Named("a", "first") {

@@ -19,7 +19,7 @@ class CompoundLayerTest {
   private static final byte[] PING = new MessageWriter().encode(new Ping(100, "", null, ""));
 
   @Test
-  void threeEqualMessages() {
+  void aCompoundAddsTwoBytesAndTwoPerPart() {
     byte[] compound = encode(Collections.nCopies(3, PING));
 
     assertThat(PING).hasSize(15);
@@ -27,7 +27,7 @@ class CompoundLayerTest {
   }
 
   @Test
-  void decodingThreeParts() {
+  void decodingReturnsEveryPart() {
     byte[] compound = encode(Collections.nCopies(3, PING));
 
     var parts = CompoundLayer.decode(Buf.of(compound).skip(1));
@@ -62,7 +62,7 @@ class CompoundLayerTest {
   }
 
   @Test
-  void exampleOfTheSpecification() {
+  void encodingMatchesTheExampleOfTheSpecification() {
     byte[] ping = hex("0082a44e6f6465a162a55365714e6f01");
     byte[] suspect = hex("0383a446726f6da161ab496e6361726e6174696f6e01a44e6f6465a162");
 
@@ -71,7 +71,7 @@ class CompoundLayerTest {
   }
 
   @Test
-  void noPartsAndTrailingBytes() {
+  void noPartsAndTrailingBytesAreAccepted() {
     assertThat(CompoundLayer.decode(Buf.of(hex("00"))).parts()).isEmpty();
     assertThat(CompoundLayer.decode(Buf.of(hex("01 0001 08 ffff"))).parts())
         .singleElement()

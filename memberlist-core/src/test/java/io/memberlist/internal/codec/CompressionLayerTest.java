@@ -17,14 +17,14 @@ class CompressionLayerTest {
   private final CompressionLayer layer = new CompressionLayer();
 
   @Test
-  void compressAndDecompress() {
+  void decompressionRestoresTheMessage() {
     byte[] wrapped = encode("testing".getBytes(StandardCharsets.US_ASCII));
 
     assertThat(decode(wrapped)).asString(StandardCharsets.US_ASCII).isEqualTo("testing");
   }
 
   @Test
-  void examplesOfTheSpecification() {
+  void bytesMatchTheExamplesOfTheSpecification() {
     byte[] message = new byte[51];
     Arrays.fill(message, (byte) 'a');
     message[0] = 8;

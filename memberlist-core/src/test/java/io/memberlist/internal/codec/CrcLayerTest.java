@@ -12,7 +12,7 @@ class CrcLayerTest {
   private static final byte[] PING = hex("0082a44e6f6465a162a55365714e6f01");
 
   @Test
-  void exampleOfTheSpecification() {
+  void checksumMatchesTheExampleOfTheSpecification() {
     byte[] packet = new byte[CrcLayer.HEADER_LENGTH + PING.length];
     System.arraycopy(PING, 0, packet, CrcLayer.HEADER_LENGTH, PING.length);
 

@@ -39,7 +39,8 @@ class CryptoLayerTest {
     "1, lbl,"
         + " 01000102030405060708090a0bfdbd605371105e978a83547fb1d5df2cfbb4bd8007b5e442d55ba42a7499d745"
   })
-  void vectorsOfTheSpecification(int version, String associated, String sealed) {
+  void ciphertextMatchesTheVectorsOfTheSpecification(
+      int version, String associated, String sealed) {
     byte[] plain = hex("0082a44e6f6465a162a55365714e6f01");
 
     byte[] output = seal(Keyring.of(KEY_A), version, NONCE, plain, associated.getBytes(US_ASCII));
@@ -54,7 +55,7 @@ class CryptoLayerTest {
     "0123456789abcdef0123456789abcdef,"
         + " 01000102030405060708090a0b258dd2d0d4c307a0faaeda60afe07fa6554491"
   })
-  void longerKeys(String key, String sealed) {
+  void keysOf24And32BytesGiveTheKnownCiphertext(String key, String sealed) {
     byte[] output = seal(Keyring.of(key.getBytes(US_ASCII)), 1, NONCE, hex("086869"), NOTHING);
 
     assertThat(hex(output)).isEqualTo(sealed);
@@ -67,7 +68,7 @@ class CryptoLayerTest {
     "0, '',"
         + " 0a0000003d00000102030405060708090a0bfdbd605371105e978a83547fb1d5df2c10c747ea17a35a5b6779fae3ffbbbb7c62a5dc8b1b8309fa629e3e591c40b073"
   })
-  void streamFramesOfTheSpecification(int version, String label, String frame) {
+  void streamFramesMatchTheSpecification(int version, String label, String frame) {
     Buf plain = Buf.of(hex("0082a44e6f6465a162a55365714e6f01"));
 
     byte[] output =

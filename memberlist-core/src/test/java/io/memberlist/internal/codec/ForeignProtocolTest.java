@@ -24,7 +24,7 @@ class ForeignProtocolTest {
     "PROXY TCP4 10.0.0.1, the PROXY",
     "hello, plain text",
   })
-  void whoeverSpeaksAnotherProtocolIsRecognised(String escaped, String protocol)
+  void aNodeThatSpeaksAnotherProtocolIsRecognised(String escaped, String protocol)
       throws IOException {
     var start = escaped.translateEscapes();
     var stream = ForeignProtocol.remembering(new ByteArrayInputStream(start.getBytes(ISO_8859_1)));

@@ -25,12 +25,12 @@ class LabelLayerTest {
   }
 
   @Test
-  void header() {
+  void headerIsTypeLengthAndLabel() {
     assertThat(hex(LabelLayer.header("foo"))).isEqualTo("f403666f6f");
   }
 
   @Test
-  void longestLabel() {
+  void aLabelOf255BytesIsEncoded() {
     byte[] header = LabelLayer.header("x".repeat(255));
 
     assertThat(header).hasSize(257).startsWith(0xf4, 255, 'x');
@@ -82,7 +82,7 @@ class LabelLayerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"00", "0d", "01"})
-  void labelAndRest(String type) {
+  void aPacketIsSplitIntoLabelAndRest(String type) {
     var packet = LabelLayer.decode(Buf.of(hex("f4 03 616263" + type + BLAH)));
 
     assertThat(packet.label()).isEqualTo("abc".getBytes(US_ASCII));
@@ -124,7 +124,7 @@ class LabelLayerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"00", "0d", "01"})
-  void labelAndRestOfAStream(String type) throws IOException {
+  void aStreamIsSplitIntoLabelAndRest(String type) throws IOException {
     var decoded = LabelLayer.decode(slow("f4 03 616263" + type + BLAH));
 
     assertThat(decoded.label()).isEqualTo("abc".getBytes(US_ASCII));
@@ -141,7 +141,7 @@ class LabelLayerTest {
   }
 
   @Test
-  void overheadInTheBudget() {
+  void overheadIsTheLabelPlusTwoBytes() {
     assertThat(LabelLayer.overhead("")).isZero();
     assertThat(LabelLayer.overhead("a")).isEqualTo(3);
     assertThat(LabelLayer.overhead("abcdefg")).isEqualTo(9);
@@ -163,7 +163,7 @@ class LabelLayerTest {
   }
 
   @Test
-  void inboundLabelAlreadyRemoved() {
+  void skippingTheInboundCheckRefusesALabelHeader() {
     byte[] own = "own".getBytes(US_ASCII);
 
     LabelLayer.check(null, own, true);

@@ -80,7 +80,7 @@ class LzwTest {
     "hello hello hello, 00d19461c3e60d0881040d222c1810",
     "TOBEORNOTTOBEORTOBEORNOT, 00a93c1152e48914274fa80824687061c183090302"
   })
-  void shortVectorsOfTheSpecification(String input, String output) {
+  void shortInputsMatchTheVectorsOfTheSpecification(String input, String output) {
     assertThat(hex(encode(input.getBytes(US_ASCII)))).isEqualTo(output);
     assertThat(decode(hex(output))).isEqualTo(input.getBytes(US_ASCII));
   }
@@ -101,7 +101,7 @@ class LzwTest {
     "lcg, 100000, dd0d690d, 136869, bff31cb8, ac8841130202",
     "fox, 90000, f1652bd7, 3872, 965fdc93, ad9bbf501610"
   })
-  void longVectorsOfTheSpecification(
+  void longInputsMatchTheVectorsOfTheSpecification(
       String rule, int length, String crc, int outputLength, String outputCrc, String tail) {
     byte[] input =
         switch (rule) {

@@ -25,7 +25,7 @@ class PacketCodecTest {
   private static final CodecSettings PLAIN = settings("", null, true);
 
   @Test
-  void workedExampleOfAllLayers() {
+  void aPacketWithAllLayersMatchesTheWorkedExample() {
     var settings = settings("lbl", Keyring.of(KEY), false);
     List<byte[]> messages =
         List.of(

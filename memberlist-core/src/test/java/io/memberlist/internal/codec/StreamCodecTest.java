@@ -42,7 +42,7 @@ class StreamCodecTest {
   private final List<Long> frameSizes = new ArrayList<>();
 
   @Test
-  void workedExample() throws IOException {
+  void aStreamWithAllLayersMatchesTheWorkedExample() throws IOException {
     // §8.8; ours would not compress it (D30), so the frame is made of the bytes given there
     byte[] compressed =
         hex(
@@ -72,7 +72,7 @@ class StreamCodecTest {
   }
 
   @Test
-  void encryptedStateComesBack() throws IOException {
+  void anEncryptedPushPullSurvivesARoundTrip() throws IOException {
     byte[] state = "this is our internal state...".getBytes(US_ASCII);
     var settings = settings("", Keyring.of(KEY), false);
 
@@ -89,7 +89,8 @@ class StreamCodecTest {
 
   @ParameterizedTest
   @CsvSource({"'', false, false", "lbl, false, true", "'', true, true", "lbl, true, false"})
-  void everyMessageComesBack(String label, boolean encrypt, boolean compress) throws IOException {
+  void everyMessageSurvivesARoundTrip(String label, boolean encrypt, boolean compress)
+      throws IOException {
     var settings = settings(label, encrypt ? Keyring.of(KEY) : null, compress);
     var codec = codec(settings);
     var ping = new Ping(7, "b", new NodeAddress(hex("7f000001"), 7946), "a");
@@ -146,7 +147,7 @@ class StreamCodecTest {
     "0982a4416c676f00a3427566a200c3, true, STREAM_REFUSED",
     "0982a4416c676f00a3427566a3000302, true, STREAM_REFUSED"
   })
-  void refusedFrames(String bytes, boolean answered, Refusal refusal) {
+  void invalidFramesAreRefused(String bytes, boolean answered, Refusal refusal) {
     var codec = codec(settings("", null, false));
 
     assertRefused(() -> codec.accept(stream(hex(bytes))), answered, refusal);
@@ -166,7 +167,7 @@ class StreamCodecTest {
     "0a01400000, false, END_OF_STREAM",
     "0a0000001d0100000000000000000000000000000000000000000000000000000000, true, NO_KEY_FITS"
   })
-  void refusedFramesOfANodeWithKeys(String bytes, boolean answered, Refusal refusal) {
+  void aNodeWithKeysRefusesInvalidFrames(String bytes, boolean answered, Refusal refusal) {
     var codec = codec(settings("", Keyring.of(KEY), false));
 
     assertRefused(() -> codec.accept(stream(hex(bytes))), answered, refusal);
@@ -200,7 +201,7 @@ class StreamCodecTest {
   }
 
   @Test
-  void labelAlreadyRemoved() throws IOException {
+  void skippingTheInboundCheckRefusesALabelHeader() throws IOException {
     var settings = new CodecSettings("lbl", true, null, true, true, false, 1);
     var codec = codec(settings);
     byte[] message = codec.encodeUser(hex("01"));
@@ -226,7 +227,7 @@ class StreamCodecTest {
     "0681ac5573657253746174654c656ed201400001, USER_STATE_LENGTH_REFUSED",
     "0681ac5573657253746174654c656e05616263, PUSH_PULL_MALFORMED"
   })
-  void refusedPushPulls(String bytes, Refusal refusal) throws IOException {
+  void invalidPushPullsAreRefused(String bytes, Refusal refusal) throws IOException {
     var frame = codec(settings("", null, false)).accept(stream(hex(bytes)));
 
     assertRefused(frame::readPushPull, refusal);
@@ -249,7 +250,7 @@ class StreamCodecTest {
     "0881aa557365724d73674c656ed201c9c380, USER_MESSAGE_LENGTH_REFUSED",
     "0881aa557365724d73674c656ed34000000000000000, USER_MESSAGE_LENGTH_REFUSED"
   })
-  void refusedUserMessages(String bytes, Refusal refusal) throws IOException {
+  void invalidUserMessagesAreRefused(String bytes, Refusal refusal) throws IOException {
     var frame = codec(settings("", null, false)).accept(stream(hex(bytes)));
 
     assertRefused(frame::readUser, refusal);
@@ -284,7 +285,7 @@ class StreamCodecTest {
   }
 
   @Test
-  void whatNobodyAcceptsIsNotSent() {
+  void oversizedMessagesAreNotEncoded() {
     var codec = codec(settings("", null, false));
     var sealing = codec(settings("", Keyring.of(KEY), false));
 

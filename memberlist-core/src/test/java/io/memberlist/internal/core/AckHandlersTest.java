@@ -35,7 +35,7 @@ class AckHandlersTest {
       };
 
   @Test
-  void whoWaitsIsToldWhenItsTimeIsOver() {
+  void aHandlerIsCalledAtItsTimeout() {
     handlers.await(0, 10 * MILLI, handler);
     timers.fireDue(10 * MILLI - 1);
     assertThat(handlers.size()).isEqualTo(1);
@@ -48,7 +48,7 @@ class AckHandlersTest {
   }
 
   @Test
-  void unknownNumbersMeanNothing() {
+  void unknownSequenceNumbersAreIgnored() {
     handlers.await(1, MILLI, handler);
 
     handlers.ack(2, null, 0, 0);
@@ -84,7 +84,7 @@ class AckHandlersTest {
   }
 
   @Test
-  void whoIsCancelledHearsNothing() {
+  void aCancelledHandlerIsNeverCalled() {
     handlers.await(1, MILLI, handler);
 
     handlers.cancel(1);

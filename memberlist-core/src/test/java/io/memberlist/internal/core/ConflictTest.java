@@ -126,7 +126,7 @@ class ConflictTest {
   }
 
   @Test
-  void asLongAsTheDeadRecordExists() {
+  void aDeadNodesNameConflictsAsLongAsItsRecordExists() {
     introduce(plain);
     plain.learns(new Dead(2, "test", "x"));
     plain.forgetRecords();

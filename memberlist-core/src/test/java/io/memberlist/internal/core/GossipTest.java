@@ -56,7 +56,7 @@ class GossipTest {
   /** The first round comes one interval after the start, when the record has just that age. */
   @ParameterizedTest
   @CsvSource({"20,true", "100,true", "101,false", "200,false"})
-  void whoDiedLatelyIsTold(long ageMillis, boolean told) {
+  void aDeadNodeReceivesGossipOnlyForGossipToTheDeadTime(long ageMillis, boolean told) {
     var node =
         gossiping(
             c ->
@@ -71,7 +71,7 @@ class GossipTest {
   }
 
   @Test
-  void whoHasLeftIsToldNothingMore() {
+  void aNodeThatHasLeftReceivesNoGossip() {
     var node = gossiping(c -> c).knowing("m2", "m3");
     node.hears(new Dead(1, "m2", "m2"));
 
@@ -81,7 +81,7 @@ class GossipTest {
   }
 
   @Test
-  void suspectsAreTold() {
+  void suspectsReceiveGossip() {
     var node = gossiping(c -> c).knowing("m2");
     node.hears(new Suspect(1, "m2", "x"));
 

@@ -42,7 +42,7 @@ class LostMembersTest {
   }
 
   @Test
-  void byDefaultThereIsNone() {
+  void byDefaultRejoinSetsNoTimer() {
     var node = ProtocolFixture.quiet(c -> c).knowing("m2");
 
     assertThat(node.protocol.nextDeadline()).isEqualTo(Long.MAX_VALUE);

@@ -24,7 +24,7 @@ class MergeTest {
   }
 
   @Test
-  void tablesAreMerged() {
+  void aMergeTakesAliveRecordsAndOnlySuspectsDeadOnes() {
     node.learns(new Suspect(1, "test1", "x"));
     node.forgetRecords();
 

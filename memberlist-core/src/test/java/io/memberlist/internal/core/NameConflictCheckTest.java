@@ -55,7 +55,7 @@ class NameConflictCheckTest {
   }
 
   @Test
-  void whoAnswersBringsNoNewsOfOthersAlong() {
+  void aNodeThatAnswersBringsNoNewsOfOthersAlong() {
     joins(PEER, OTHER_ME);
     node.acks(node.sent(Ping.class).get(0));
 
@@ -104,7 +104,7 @@ class NameConflictCheckTest {
   }
 
   @Test
-  void whoHasOthersTakesInWhoeverComes() {
+  void aNodeThatHasOthersTakesInWhoeverComes() {
     node.knowing("friend");
 
     joins(PEER, OTHER_ME);
@@ -114,7 +114,7 @@ class NameConflictCheckTest {
   }
 
   @Test
-  void whoWasThereFirstSaysWhoClaimsItsName() {
+  void aNodeThatWasThereFirstSaysWhoClaimsItsName() {
     node.output.logs.clear();
 
     node.protocol.join(new RemoteState(true, List.of(OTHER_ME), null), false, at -> {}, node.now);

@@ -25,7 +25,7 @@ class ProbeObservationsTest {
   }
 
   @Test
-  void whoAnswersByStreamOnlyIsCountedUntilItsPacketsComeThrough() {
+  void aNodeThatAnswersByStreamOnlyIsCountedUntilItsPacketsComeThrough() {
     var node = node(false).knowing("b");
 
     node.nextPing();

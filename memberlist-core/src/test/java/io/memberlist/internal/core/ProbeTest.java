@@ -144,7 +144,7 @@ class ProbeTest {
   }
 
   @Test
-  void whoIsToldSoObjectsWithoutARoundOfGossip() {
+  void aSuspectPiggybacksItsRefutationOnTheNextAck() {
     var accused = ProtocolFixture.quiet(c -> c).drained();
 
     accused.hears(new Ping(1, "me", ProtocolFixture.SOMEWHERE, "m1"));
@@ -159,7 +159,7 @@ class ProbeTest {
   }
 
   @Test
-  void whoDoesNotAnswerDiesAfterTheSuspicionTime() {
+  void aNodeThatDoesNotAnswerDiesAfterTheSuspicionTime() {
     var node = ProtocolFixture.probing(c -> c.suspicionMult(5).disableTcpPings(true)).knowing("m4");
 
     node.awaitPing("m4");
@@ -198,7 +198,7 @@ class ProbeTest {
   }
 
   @Test
-  void anAnswerHeals() {
+  void anAckLowersTheHealthScore() {
     var node = ProtocolFixture.probing(c -> c).knowing("m2").degraded();
 
     node.pass(Duration.ZERO);
@@ -256,7 +256,7 @@ class ProbeTest {
   }
 
   @Test
-  void whoAnswersAStreamStaysAlive() {
+  void aNodeThatAnswersAStreamStaysAlive() {
     var node = ProtocolFixture.probing(c -> c).knowing("m2", "m3", "m4");
 
     var ping = node.awaitPing("m4");
@@ -295,7 +295,7 @@ class ProbeTest {
   }
 
   @Test
-  void withoutStreamPingsThereIsNone() {
+  void disabledTcpPingsAreNotSent() {
     var node = ProtocolFixture.probing(c -> c.disableTcpPings(true)).knowing("m2", "m3", "m4");
 
     node.awaitPing("m4");
@@ -307,7 +307,7 @@ class ProbeTest {
   }
 
   @Test
-  void whoDoesNotUnderstandStreamPingsGetsNone() {
+  void aNodeThatDoesNotUnderstandStreamPingsGetsNone() {
     var node = ProtocolFixture.probing(c -> c).knowing("m2").knowingOfVersion(2, "m4");
 
     node.awaitPing("m4");
@@ -402,7 +402,7 @@ class ProbeTest {
   }
 
   @Test
-  void whoHasTakenTheNameOverMeanwhileIsNotAccused() {
+  void aNodeThatHasTakenTheNameOverMeanwhileIsNotAccused() {
     var node = ProtocolFixture.probing(c -> c.disableTcpPings(true)).knowing("m2", "m4");
 
     node.awaitPing("m4");
@@ -414,7 +414,7 @@ class ProbeTest {
   }
 
   @Test
-  void whoHasAnnouncedItselfAnewMeanwhileIsNotAccused() {
+  void aNodeThatHasAnnouncedItselfAnewMeanwhileIsNotAccused() {
     var node = ProtocolFixture.probing(c -> c.disableTcpPings(true)).knowing("m2", "m4");
 
     node.awaitPing("m4");

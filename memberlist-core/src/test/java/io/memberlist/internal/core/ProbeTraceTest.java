@@ -28,7 +28,7 @@ class ProbeTraceTest {
   }
 
   @Test
-  void anAnsweredPing() {
+  void anAnsweredPingIsTracedWithItsRoundTrip() {
     var node = observed("m2");
     var ping = node.awaitPing("m2");
 
@@ -62,7 +62,7 @@ class ProbeTraceTest {
   }
 
   @Test
-  void anAnswerThroughOthersOrOverTheStream() {
+  void anIndirectOrTcpAnswerIsTracedAsSuch() {
     var late = observed("m2", "m4");
     var ping = late.awaitPing("m4");
     late.passMillis(100);

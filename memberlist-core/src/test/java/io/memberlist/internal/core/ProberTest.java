@@ -109,7 +109,7 @@ class ProberTest {
   }
 
   @Test
-  void whoseAddressAnotherNodeClaimsIsProbedNext() {
+  void aMemberWhoseAddressAnotherNodeClaimsIsProbedNext() {
     var node = ProtocolFixture.probing(c -> c).knowing("m2", "m3", "m4", "m5", "m6");
     probed(node, 2);
     var contested = ProtocolFixture.addressOf("m4");

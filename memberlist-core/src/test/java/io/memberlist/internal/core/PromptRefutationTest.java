@@ -102,14 +102,14 @@ class PromptRefutationTest {
   }
 
   @Test
-  void whoRefutesIsNotToldAnyMore() {
+  void aNodeThatRefutesIsNotToldAnyMore() {
     node.hears(new Suspect(1, "b", "c")).hearsFrom("b", alive("b", 2));
 
     assertThat(toldTo("b")).isEmpty();
   }
 
   @Test
-  void whoLeftOrIsAliveOrUnknownIsToldNothing() {
+  void aNodeThatLeftOrIsAliveOrUnknownIsToldNothing() {
     node.hears(new Dead(1, "b", "b")).hears(new Suspect(1, "c", "x"));
 
     node.hearsFrom("b", ANYTHING).hearsFrom("stranger", ANYTHING);
@@ -130,7 +130,7 @@ class PromptRefutationTest {
   }
 
   @Test
-  void whoAccusesOfWhatWasRefutedIsToldTheRefutation() {
+  void aNodeThatAccusesOfWhatWasRefutedIsToldTheRefutation() {
     node.hears(alive("b", 3)).hearsFrom("c", new Suspect(2, "b", "c"));
     assertThat(toldTo("c")).usingRecursiveComparison().isEqualTo(List.of(alive("b", 3)));
 
@@ -180,7 +180,7 @@ class PromptRefutationTest {
   }
 
   @Test
-  void whoHasLeftTellsNobody() {
+  void aNodeThatHasLeftTellsNobody() {
     node.hears(new Suspect(1, "b", "c"));
     node.protocol.leave(() -> {}, node.now);
     node.output.packets.clear();

@@ -41,7 +41,7 @@ class ProtocolStateTest {
   }
 
   @Test
-  void whoIsUnknownHasNoRecord() {
+  void aNodeThatIsUnknownHasNoRecord() {
     assertThat(state.info("c")).isNull();
     assertThat(state.state("c")).isNull();
     assertThat(state.incarnation("c")).isZero();

@@ -57,7 +57,7 @@ class ProtocolTest {
   }
 
   @Test
-  void whoRefusesItselfDoesNotStart() {
+  void aNodeThatRefusesItselfDoesNotStart() {
     var node = ProtocolFixture.stopped(c -> c);
     node.hooks.aliveDelegate = candidate -> false;
 
@@ -76,7 +76,7 @@ class ProtocolTest {
   }
 
   @Test
-  void whatTheApplicationHears() {
+  void eachMembershipChangeEmitsOneEvent() {
     var node = ProtocolFixture.quiet(c -> c);
     node.output.events.clear();
 
@@ -136,7 +136,7 @@ class ProtocolTest {
   }
 
   @Test
-  void whatWasToldOnceDoesNotChange() {
+  void theNodeOfAnEventIsASnapshot() {
     var node = ProtocolFixture.quiet(c -> c);
     node.hears(alive("m2", 1, addressOf("m2"), "old"));
     var told = node.output.lastChanged();
@@ -192,7 +192,7 @@ class ProtocolTest {
   }
 
   @Test
-  void aloneItIsFinishedAtOnce() {
+  void aLoneNodeLeavesAtOnce() {
     var node = gossiping();
 
     node.protocol.leave(completion("left"), node.now);
@@ -226,7 +226,7 @@ class ProtocolTest {
   }
 
   @Test
-  void whoHasLeftDoesNotObjectAnyMore() {
+  void aNodeThatHasLeftDoesNotObjectAnyMore() {
     var node = gossiping().knowing("m2");
     node.protocol.leave(completion("left"), node.now);
 
@@ -239,7 +239,7 @@ class ProtocolTest {
   }
 
   @Test
-  void whoHasLeftCanAnnounceItselfAnew() {
+  void aNodeThatHasLeftCanAnnounceItselfAnew() {
     var node = gossiping().knowing("m2");
     node.protocol.leave(completion("left"), node.now);
     node.output.events.clear();
@@ -253,7 +253,7 @@ class ProtocolTest {
   }
 
   @Test
-  void whoIsAloneAnnouncesAnotherAddressAtOnce() {
+  void aNodeThatIsAloneAnnouncesAnotherAddressAtOnce() {
     var node = gossiping();
 
     node.protocol.moveTo(SOMEWHERE, null, completion("moved"), node.now);
@@ -283,7 +283,7 @@ class ProtocolTest {
   }
 
   @Test
-  void whoLeavesWhileItsAddressChangesDoesNotComeBack() {
+  void aNodeThatLeavesWhileItsAddressChangesDoesNotComeBack() {
     var node = gossiping().knowing("m2").drained();
     node.protocol.moveTo(SOMEWHERE, null, completion("goodbye"), node.now);
 

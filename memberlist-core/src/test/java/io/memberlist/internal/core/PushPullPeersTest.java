@@ -33,7 +33,7 @@ class PushPullPeersTest {
   }
 
   @Test
-  void aloneItWaitsForSomebody() {
+  void aLoneNodeWaitsForAPeer() {
     var node = exchanging(c -> c);
     node.pass(Duration.ofSeconds(300));
     assertThat(node.output.pushPulls).isEmpty();
@@ -46,7 +46,7 @@ class PushPullPeersTest {
   }
 
   @Test
-  void withoutAnIntervalThereIsNone() {
+  void withoutAnIntervalThereIsNoPushPull() {
     var node = ProtocolFixture.quiet(c -> c).knowing("m2");
 
     assertThat(node.protocol.nextDeadline()).isEqualTo(Long.MAX_VALUE);

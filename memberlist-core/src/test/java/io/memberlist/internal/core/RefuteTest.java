@@ -217,7 +217,7 @@ class RefuteTest {
   }
 
   @Test
-  void afterwardsAliveAboutSelfIsIgnored() {
+  void afterLeavingAnAliveAboutTheLocalNodeIsIgnored() {
     node.membership.leave(() -> {}, node.now);
     node.forgetRecords();
 

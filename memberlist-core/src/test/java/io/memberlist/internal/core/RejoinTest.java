@@ -148,7 +148,7 @@ class RejoinTest {
   }
 
   @Test
-  void whoDiedIsTriedAgainAlsoWhenItsRecordIsPruned() {
+  void aNodeThatDiedIsTriedAgainAlsoWhenItsRecordIsPruned() {
     dies("b");
     passWithRounds(Duration.ofSeconds(50));
     assertThat(node.protocol.view().node("b")).isEmpty();
@@ -161,7 +161,7 @@ class RejoinTest {
   }
 
   @Test
-  void whoLeftIsNotLost() {
+  void aNodeThatLeftIsNotLost() {
     node.knowing("b").hears(new Dead(1, "b", "b"));
 
     untilRound();
@@ -170,7 +170,7 @@ class RejoinTest {
   }
 
   @Test
-  void whoCameBackIsNotLost() {
+  void aNodeThatCameBackIsNotLost() {
     dies("b");
     node.hears(MembershipFixture.alive("b", 2));
 
@@ -194,7 +194,7 @@ class RejoinTest {
   }
 
   @Test
-  void whoFailedIsMissingUntilItIsBackOrDismissedOrGivenUp() {
+  void aNodeThatFailedIsMissingUntilItIsBackOrDismissedOrGivenUp() {
     dies("b");
     dies("c");
     dies("d");
@@ -214,7 +214,7 @@ class RejoinTest {
   }
 
   @Test
-  void whoIsForgottenIsNotTriedAgain() {
+  void aNodeThatIsForgottenIsNotTriedAgain() {
     dies("b");
 
     assertThat(node.protocol.forget("b", node.now)).isEqualTo(Protocol.ForgetResult.DONE);
@@ -270,7 +270,7 @@ class RejoinTest {
   }
 
   @Test
-  void whoeverHasTheAddressOfALostMemberNowIsNotTakenForIt() {
+  void aNodeThatHasTheAddressOfALostMemberNowIsNotTakenForIt() {
     List.of("b", "c").forEach(this::dies);
     node.hears(MembershipFixture.alive("new", 1, ProtocolFixture.addressOf("c"), null));
     areBack(List.of("b"));
@@ -293,7 +293,7 @@ class RejoinTest {
 
   /** It has the accusation by gossip, and answers it. */
   @Test
-  void whoWasLostALittleWhileAgoIsNotAskedForItsAck() {
+  void aNodeThatWasLostALittleWhileAgoIsNotAskedForItsAck() {
     List.of("b", "c").forEach(this::dies);
     areBack(List.of("b"));
     untilCalled();
@@ -430,7 +430,7 @@ class RejoinTest {
   }
 
   @Test
-  void whoHasLeftAsksNobodyThatPings() {
+  void aNodeThatHasLeftAsksNobodyThatPings() {
     dies("b");
     node.protocol.leave(() -> {}, node.now);
     node.pass(SILENCE);
@@ -441,7 +441,7 @@ class RejoinTest {
   }
 
   @Test
-  void whoHasLeftDoesNotPingTheLost() {
+  void aNodeThatHasLeftDoesNotPingTheLost() {
     List.of("b", "c").forEach(this::dies);
     areBack(List.of("b"));
     node.protocol.leave(() -> {}, node.now);
@@ -452,7 +452,7 @@ class RejoinTest {
   }
 
   @Test
-  void whoIsNotLostIsNotAskedForAPing() {
+  void aNodeThatIsNotLostIsNotAskedForAPing() {
     node.knowing("b", "c").hears(new Dead(1, "c", "c"));
     node.pass(SILENCE);
 
@@ -464,7 +464,7 @@ class RejoinTest {
   }
 
   @Test
-  void whoHasLeftSearchesForNobodyUntilItJoinsAnew() {
+  void aNodeThatHasLeftSearchesForNobodyUntilItJoinsAnew() {
     node.protocol.leave(() -> {}, node.now);
     node.pass(HOUR);
     assertThat(node.output.rejoins).isEmpty();

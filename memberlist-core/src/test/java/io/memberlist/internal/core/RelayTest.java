@@ -47,7 +47,7 @@ class RelayTest {
   }
 
   @Test
-  void whoDoesNotSayIsAnsweredToWhereItCameFrom() {
+  void aNodeThatDoesNotSayIsAnsweredToWhereItCameFrom() {
     node.hears(new Ping(1, "me", null, ""));
     node.hears(new Ping(2, "me", new NodeAddress(new byte[0], 7946), ""));
     node.hears(new Ping(3, "me", REQUESTER.withPort(0), ""));
@@ -152,7 +152,7 @@ class RelayTest {
   }
 
   @Test
-  void whoWasAnsweredGetsNoNack() {
+  void aNodeThatWasAnsweredGetsNoNack() {
     node.hears(new IndirectPing(100, TARGET, "target", true, REQUESTER, "requester"));
 
     node.passMillis(50);

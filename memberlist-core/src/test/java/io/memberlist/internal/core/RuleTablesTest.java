@@ -69,7 +69,7 @@ class RuleTablesTest {
     "LEFT, 5, LEFT, 5, ''",
     "LEFT, 6, ALIVE, 6, JOIN/x"
   })
-  void aliveFromTheSameAddress(
+  void anAliveFromTheSameAddressFollowsTheTable(
       String before, int incarnation, String after, int kept, String events) {
     var node = holding(before);
 
@@ -92,7 +92,7 @@ class RuleTablesTest {
     "LEFT, 5, LEFT, 5, ''",
     "LEFT, 6, ALIVE, 6, JOIN/x"
   })
-  void aliveFromAnotherAddress(
+  void anAliveFromAnotherAddressFollowsTheTable(
       String before, int incarnation, String after, int kept, String events) {
     var node = holding(before);
 
@@ -105,7 +105,7 @@ class RuleTablesTest {
 
   @ParameterizedTest
   @CsvSource({"0", "4", "5", "6"})
-  void aliveFromAnotherAddressAfterTheReclaimTime(int incarnation) {
+  void anAliveFromAnotherAddressReclaimsTheNameAfterTheReclaimTime(int incarnation) {
     var node = holding("DEAD", Duration.ofMillis(999));
 
     node.learns(alive("x", incarnation, ELSEWHERE, null));
@@ -114,7 +114,7 @@ class RuleTablesTest {
   }
 
   @Test
-  void aliveOfAnUnknownNode() {
+  void anAliveOfAnUnknownNodeFollowsTheTable() {
     var node = holding("none");
 
     node.learns(alive("x", 0));
@@ -137,7 +137,7 @@ class RuleTablesTest {
     "LEFT, 4, LEFT, 5, '', false",
     "LEFT, 6, LEFT, 5, '', false"
   })
-  void suspect(
+  void aSuspectMessageFollowsTheTable(
       String before, int incarnation, String after, int kept, String events, boolean rumour) {
     var node = holding(before);
     var message = new Suspect(incarnation, "x", "p2");
@@ -163,7 +163,8 @@ class RuleTablesTest {
     "LEFT, 4, x, LEFT, 5, ''",
     "LEFT, 6, p1, LEFT, 6, ''"
   })
-  void dead(String before, int incarnation, String from, String after, int kept, String events) {
+  void aDeadMessageFollowsTheTable(
+      String before, int incarnation, String from, String after, int kept, String events) {
     var node = holding(before);
     var message = new Dead(incarnation, "x", from);
 
@@ -193,7 +194,7 @@ class RuleTablesTest {
     "DEAD, 4, other, old, CONFLICT/x+CONFLICT/x, DEAD, 4",
     "DEAD-reclaimable, 4, other, old, JOIN/x, ALIVE, 5"
   })
-  void restart(
+  void aRestartedNodeIsAcceptedAsTheTableSays(
       String state, int held, String where, String meta, String events, String after, int kept) {
     boolean reclaimable = state.endsWith("-reclaimable");
     var peer = holding("none", reclaimable ? Duration.ofMillis(999) : Duration.ZERO);

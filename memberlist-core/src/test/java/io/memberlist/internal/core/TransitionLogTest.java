@@ -23,7 +23,7 @@ class TransitionLogTest {
   }
 
   @Test
-  void whoComesAndGoesIsLoggedOnce() {
+  void aNodeThatComesAndGoesIsLoggedOnce() {
     node.learns(MembershipFixture.alive("b", 1, MembershipFixture.SOMEWHERE, null));
     node.learns(MembershipFixture.alive("b", 2, MembershipFixture.SOMEWHERE, "meta"));
     node.learns(new Suspect(2, "b", "c"));

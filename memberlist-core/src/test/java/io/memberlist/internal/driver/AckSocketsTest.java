@@ -154,7 +154,7 @@ class AckSocketsTest {
   }
 
   @Test
-  void whoDiedLatelyIsToldAndWhoDiedLongAgoIsNot() throws IOException {
+  void aNodeThatDiedLatelyIsToldAndWhoDiedLongAgoIsNot() throws IOException {
     try (var witness = new RawMember("witness")) {
       var patient = gossiping("patient", Duration.ofMinutes(10), witness);
       var impatient = gossiping("impatient", Duration.ofNanos(1), witness);

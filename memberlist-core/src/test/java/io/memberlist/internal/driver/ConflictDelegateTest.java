@@ -15,7 +15,7 @@ class ConflictDelegateTest {
   @RegisterExtension final Nodes nodes = new Nodes();
 
   @Test
-  void whoClaimsANameThatIsTakenIsReported() throws Exception {
+  void aNodeThatClaimsANameThatIsTakenIsReported() throws Exception {
     var told = new LinkedBlockingQueue<List<Node>>();
     ConflictDelegate delegate = (existing, other) -> told.add(List.of(existing, other));
     var first = nodes.start("same");

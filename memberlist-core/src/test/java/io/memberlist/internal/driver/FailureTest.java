@@ -62,7 +62,7 @@ class FailureTest {
   }
 
   @Test
-  void itCanBeStartedAnewByWhoIsTold() {
+  void theFailureListenerCanRestartTheNode() {
     var self = new AtomicReference<Memberlist>();
     Queue<String> seen = new ConcurrentLinkedQueue<>();
     EventDelegate events =
@@ -105,7 +105,7 @@ class FailureTest {
   }
 
   @Test
-  void whoWaitsForTheNodeIsToldAsWell() {
+  void aWaitingCallerIsToldOfTheFailure() {
     var node =
         nodes.start(
             "a",

@@ -158,7 +158,7 @@ class JoinTest {
   }
 
   @Test
-  void overIpv6() {
+  void nodesJoinOverIpv6() {
     Assumptions.assumeTrue(hasIpv6Loopback(), "no IPv6 loopback");
     var a = nodes.start("a", c -> c.bindAddr("::1"));
     var b = nodes.start("b", c -> c.bindAddr("::1"));
@@ -300,7 +300,7 @@ class JoinTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void whoAnswersSomethingElseIsNotMemberlist(boolean encrypted) throws Exception {
+  void aNodeThatAnswersSomethingElseIsNotMemberlist(boolean encrypted) throws Exception {
     try (var http = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
       var server = Nodes.inBackground(() -> answer(http, "HTTP/1.1 400 Bad Request\r\n\r\n"));
       var a = nodes.start("a", c -> encrypted ? c.secretKey(new byte[16]) : c);
@@ -312,7 +312,7 @@ class JoinTest {
   }
 
   @Test
-  void whoClosesWithoutAnswerHasAnotherLabelOrKey() throws Exception {
+  void aNodeThatClosesWithoutAnswerHasAnotherLabelOrKey() throws Exception {
     try (var closing = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
       var server = Nodes.inBackground(() -> answer(closing, ""));
       var a = nodes.start("a");
@@ -385,7 +385,7 @@ class JoinTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void whoeverDoesNotAnswerHoldsNobodyUpWhoIsIn(boolean silentFirst) throws Exception {
+  void aNodeThatDoesNotAnswerHoldsNobodyUpWhoIsIn(boolean silentFirst) throws Exception {
     var a = nodes.start("a");
     var b = nodes.start("b", c -> c.tcpTimeout(Duration.ofMinutes(2)));
     try (var silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {

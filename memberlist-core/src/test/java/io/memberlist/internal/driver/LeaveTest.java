@@ -25,7 +25,7 @@ class LeaveTest {
   @RegisterExtension final Nodes nodes = new Nodes();
 
   @Test
-  void whoLeavesIsLeftAndNotDead() {
+  void aNodeThatLeavesIsLeftAndNotDead() {
     var pair = nodes.pair(c -> c.gossipInterval(Duration.ofMillis(1)));
     Memberlist a = pair.get(0);
     Memberlist b = pair.get(1);
@@ -90,7 +90,7 @@ class LeaveTest {
   }
 
   @Test
-  void aloneItReturnsAtOnce() {
+  void aLoneNodeLeavesAtOnce() {
     var a = nodes.start("a", c -> c.gossipInterval(Duration.ZERO));
 
     a.leave(Duration.ZERO); // without a limit, and nothing will ever be sent
@@ -145,7 +145,7 @@ class LeaveTest {
   }
 
   @Test
-  void whoHasLeftCanBeForgottenWhoLivesCannot() {
+  void aNodeThatHasLeftCanBeForgottenWhoLivesCannot() {
     var pair = nodes.pair(c -> c);
     Memberlist b = pair.get(1);
     assertThatThrownBy(() -> b.forget("a")).isInstanceOf(IllegalStateException.class);

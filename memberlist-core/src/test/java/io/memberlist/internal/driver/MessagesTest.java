@@ -40,7 +40,7 @@ class MessagesTest {
   }
 
   @Test
-  void toAnAddress() {
+  void messagesSentToAnAddressArrive() {
     var first = new Recorder();
     var second = new Recorder();
     var a = nodes.start("a", c -> c.delegate(first).requireNodeNames(true));
@@ -59,7 +59,7 @@ class MessagesTest {
   }
 
   @Test
-  void allThreeWaysArrive() {
+  void addressedBestEffortAndReliableMessagesArrive() {
     var received = new Recorder();
     var a = nodes.start("a");
     var b = nodes.start("b", c -> c.delegate(received));

@@ -63,7 +63,7 @@ class ProbeSocketsTest {
   }
 
   @Test
-  void whoAnswersStaysAliveWithVersionsOrWithout() throws IOException {
+  void aNodeThatAnswersStaysAliveWithVersionsOrWithout() throws IOException {
     var m1 = prober();
     var m2 = member(m1, "m2", RawMember.NEWEST);
     var m3 = member(m1, "m3", OLD);
@@ -156,7 +156,7 @@ class ProbeSocketsTest {
   }
 
   @Test
-  void whoAnswersAStreamStaysAliveUntilThatIsClosedAsWell() throws IOException {
+  void aNodeThatAnswersAStreamStaysAliveUntilThatIsClosedAsWell() throws IOException {
     var m1 = prober();
     var m2 = member(m1, "m2", RawMember.NEWEST);
     var m4 = member(m1, "m4", RawMember.NEWEST);

@@ -81,7 +81,7 @@ class SerfTest {
   }
 
   @Test
-  void whoRestartsUnnoticedWithOtherTagsAndVersionIsUpdated() {
+  void aNodeThatRestartsUnnoticedWithOtherTagsAndVersionIsUpdated() {
     var story = new Story("b");
     var a =
         nodes.start("a", c -> c.events(story).delegateProtocolMax(5).delegateProtocolVersion(4));

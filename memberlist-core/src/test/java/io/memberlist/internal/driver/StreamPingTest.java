@@ -26,7 +26,7 @@ class StreamPingTest {
           frameSize -> {});
 
   @Test
-  void whoIsPingedByStreamAnswersOnlyForItself() throws Exception {
+  void aNodeThatIsPingedByStreamAnswersOnlyForItself() throws Exception {
     var a = nodes.start("a");
 
     var answer = Peer.request(a.localNode().address(), codec.encodePing(pingOf("a")));

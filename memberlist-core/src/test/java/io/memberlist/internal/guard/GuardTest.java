@@ -75,7 +75,7 @@ class GuardTest {
   }
 
   @Test
-  void whoWaitsForAnAnswerIsToldAsSoonAsThereIsMemoryForIt() {
+  void aWaitingCallerIsToldAsSoonAsThereIsMemoryForIt() {
     var shortage = new AtomicBoolean(true);
     var answer =
         new CompletableFuture<String>() {

@@ -19,7 +19,7 @@ class LogTextTest {
   }
 
   @Test
-  void whoTheLogSpeaksOf() {
+  void anAddressIsShownAsHostAndPortOrAsUnknown() {
     assertThat(LogText.of((InetSocketAddress) null)).isEqualTo("<unknown address>");
     assertThat(LogText.of(new InetSocketAddress("127.0.0.1", 7946))).isEqualTo("127.0.0.1:7946");
   }

@@ -32,7 +32,7 @@ class AllowListTest {
   }
 
   @Test
-  void allOfIpv4() {
+  void theWholeIpv4RangeAllowsOnlyIpv4() {
     var list = List.of("0.0.0.0/0");
 
     assertAllows(list, "127.0.0.5", "10.0.0.9", "192.168.1.7");
@@ -41,7 +41,7 @@ class AllowListTest {
   }
 
   @Test
-  void allOfIpv6() {
+  void theWholeIpv6RangeAllowsOnlyIpv6() {
     var list = List.of("::0/0");
 
     assertAllows(list, "fe80::38bc:4dff:fe62:b1ae", "::1");
@@ -50,7 +50,7 @@ class AllowListTest {
   }
 
   @Test
-  void loopbackOfBothFamilies() {
+  void loopbackNetworksAllowOnlyLoopbackAddresses() {
     var list = List.of("::1/128", "127.0.0.0/8");
 
     assertAllows(list, "127.0.0.5", "::1");

@@ -30,7 +30,7 @@ class SeedTest {
     "def_53, 10.1.2.3:32768, 10.1.2.3, 32768",
     "def_53, 10.1.2.3:65535, 10.1.2.3, 65535"
   })
-  void goodEntries(String row, String entry, String host, int port) {
+  void validEntriesAreSplitIntoHostAndPort(String row, String entry, String host, int port) {
     assertThat(Seed.parse(entry, DEFAULT_PORT))
         .as(row)
         .isEqualTo(new Seed(null, host, port, false));
@@ -47,7 +47,7 @@ class SeedTest {
         "[::1]",
         "[2001:db8:a0b:12f0::1]"
       })
-  void nodeNameInFrontOfGoodEntries(String entry) {
+  void aNodeNameMayPrecedeAnyValidEntry(String entry) {
     var bare = Seed.parse(entry, DEFAULT_PORT);
 
     assertThat(Seed.parse("foo.bar/" + entry, DEFAULT_PORT))
@@ -129,7 +129,7 @@ class SeedTest {
     "hashicorp.com, false",
     "hashicorp.com:1234, true"
   })
-  void hasPort(String address, boolean expected) {
+  void hasPortTellsAPortFromAnIpv6Colon(String address, boolean expected) {
     assertThat(Seed.hasPort(address)).isEqualTo(expected);
   }
 
@@ -145,7 +145,7 @@ class SeedTest {
     "hashicorp.com, hashicorp.com:8301",
     "hashicorp.com:1234, hashicorp.com:1234"
   })
-  void ensurePort(String address, String expected) {
+  void ensurePortAppendsTheDefaultOnlyWhereItIsMissing(String address, String expected) {
     assertThat(Seed.ensurePort(address, 8301)).isEqualTo(expected);
   }
 

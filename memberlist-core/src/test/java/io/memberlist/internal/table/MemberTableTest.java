@@ -243,7 +243,7 @@ class MemberTableTest {
   }
 
   @Test
-  void whoIsProbedSoonIsNextAndNobodyElseIsLeftOutOrProbedTwice() {
+  void probeNextSkipsAndRepeatsNoOtherMember() {
     for (int i = 0; i < 6; i++) {
       add("n" + i, NodeState.ALIVE, 0);
     }

@@ -75,7 +75,7 @@ class MessageWriterTest {
 
   @ParameterizedTest
   @MethodSource("examples")
-  void packetMessages(Message message, String bytes) {
+  void packetMessagesHaveTheKnownBytesAndReadBack(Message message, String bytes) {
     byte[] written = writer.encode(message);
 
     assertThat(hex(written)).isEqualTo(hex(hex(bytes)));
@@ -84,7 +84,7 @@ class MessageWriterTest {
   }
 
   @Test
-  void encodeAndDecode() {
+  void aPingWithoutOptionalFieldsSurvivesARoundTrip() {
     byte[] written = writer.encode(new Ping(100, "", null, ""));
 
     assertThat(new MessageReader().read(0, written, 1, written.length - 1))
@@ -92,7 +92,7 @@ class MessageWriterTest {
   }
 
   @Test
-  void errorTexts() {
+  void errorTextsUseTheShortestRawFormat() {
     assertThat(hex(writer.encodeError("boom"))).isEqualTo("0d81a54572726f72a4626f6f6d");
     assertThat(hex(writer.encodeError("x".repeat(32)))).startsWith("0d81a54572726f72da002078");
     assertThat(hex(writer.encodeError("x".repeat(65536))))
@@ -134,7 +134,7 @@ class MessageWriterTest {
   }
 
   @Test
-  void pushPullOfTheSpecification() {
+  void aPushPullMatchesTheSpecification() {
     var nodes =
         List.of(
             state("node-a", address("7f000001", 7946), null, 1, 0),
@@ -155,7 +155,7 @@ class MessageWriterTest {
   }
 
   @Test
-  void pushPullHeaderWithLargeNumbers() {
+  void aPushPullHeaderEncodesLargeNumbers() {
     var node = state("a", address("7f000001", 1), null, 1, 0);
 
     byte[] written = writer.encodePushPull(false, Collections.nCopies(128, node), new byte[40000]);

@@ -27,7 +27,7 @@ class MsgpackDialectTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"c0", "80", "90", "81a57365716e6f05", "81" + SEQ_NO + "c0"})
-  void allZero(String body) {
+  void emptyBodiesReadAsDefaults(String body) {
     assertThat(ping(body)).isEqualTo(ZERO);
   }
 
@@ -62,12 +62,12 @@ class MsgpackDialectTest {
         "81 a55365714e6f cf0000000000000005",
         "81 a55365714e6f 05 ffff"
       })
-  void seqNoIs5(String body) {
+  void equivalentEncodingsReadAsTheSamePing(String body) {
     assertThat(ping(body)).isEqualTo(new Ping(5, "", null, ""));
   }
 
   @Test
-  void arrayForm() {
+  void aBodyMayBeAnArrayInDeclarationOrder() {
     var whole = new Ping(5, "b", new NodeAddress(hex("7f000001"), 7946), "c");
 
     assertThat(ping("92 05 a162")).isEqualTo(new Ping(5, "b", null, ""));
@@ -84,7 +84,7 @@ class MsgpackDialectTest {
     "d9047f000001, 7f000001",
     "dc0002cc7f00, 7f00"
   })
-  void bytesInOtherForms(String value, String bytes) {
+  void bytesAreReadInEveryForm(String value, String bytes) {
     Ping ping = ping("81" + SOURCE_ADDR + value);
 
     assertThat(ping.source()).isEqualTo(new NodeAddress(hex(bytes), 0));
@@ -92,13 +92,13 @@ class MsgpackDialectTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"c40162", "9162", "a162", "d90162"})
-  void textInOtherForms(String value) {
+  void textIsReadInEveryForm(String value) {
     assertThat(ping("81a44e6f6465" + value).node()).isEqualTo("b");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"c0", "a0", "90", "c400", "80"})
-  void emptyTextAndBytes(String value) {
+  void emptyTextAndBytesAreRead(String value) {
     assertThat(ping("81a44e6f6465" + value)).isEqualTo(ZERO);
     assertThat(ping("81" + SOURCE_ADDR + value)).isEqualTo(ZERO);
   }
@@ -148,7 +148,7 @@ class MsgpackDialectTest {
         "c3",
         "ca00000000"
       })
-  void refused(String body) {
+  void malformedBodiesAreRefusedWithoutAStackTrace(String body) {
     assertThatThrownBy(() -> ping(body))
         .isInstanceOfSatisfying(
             MalformedMessageException.class,
@@ -180,7 +180,7 @@ class MsgpackDialectTest {
         "ddffffffff05",
         "81 db7fffffff61"
       })
-  void endOfInput(String body) throws IOException {
+  void truncatedBodiesAreReportedAsTheEndOfTheInput(String body) throws IOException {
     assertThatThrownBy(() -> ping(body))
         .isInstanceOfSatisfying(
             MalformedMessageException.class,
@@ -193,7 +193,7 @@ class MsgpackDialectTest {
   }
 
   @Test
-  void nesting() {
+  void nestingIsLimitedTo1023Levels() {
     assertThat(ping("81a3666f6f" + "91".repeat(1022) + "01")).isEqualTo(ZERO);
     assertThatThrownBy(() -> ping("81a3666f6f" + "91".repeat(1023) + "01"))
         .isInstanceOf(MalformedMessageException.class)
@@ -219,7 +219,7 @@ class MsgpackDialectTest {
     "cf8000000000000000, -9223372036854775808",
     "d34000000000000000, 4611686018427387904"
   })
-  void intFieldsWrap(String encoded, long value) {
+  void intFieldsWrapAsInGo(String encoded, long value) {
     assertThatThrownBy(() -> pushPull("81a54e6f646573" + encoded))
         .isInstanceOf(MalformedMessageException.class)
         .hasMessageContaining("node count " + value);
@@ -227,13 +227,13 @@ class MsgpackDialectTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"ca3f800000", "cb3ff0000000000000", "a101", "c3"})
-  void intFieldsOfOtherTypes(String encoded) {
+  void intFieldsOfOtherTypesAreRefused(String encoded) {
     assertThatThrownBy(() -> pushPull("81a54e6f646573" + encoded))
         .isInstanceOf(MalformedMessageException.class);
   }
 
   @Test
-  void flags() throws IOException {
+  void flagsMayBeBooleansNilZeroOrOne() throws IOException {
     assertThat(pushPull("81a44a6f696e00").join()).isFalse();
     assertThat(pushPull("81a44a6f696ec0").join()).isFalse();
     assertThat(pushPull("81a44a6f696e01").join()).isTrue();
@@ -242,7 +242,7 @@ class MsgpackDialectTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"02", "cc01", "d001", "a0", "ff"})
-  void flagsOfOtherTypes(String encoded) {
+  void flagsOfOtherTypesAreRefused(String encoded) {
     assertThatThrownBy(() -> pushPull("81a44a6f696e" + encoded))
         .isInstanceOf(MalformedMessageException.class);
   }

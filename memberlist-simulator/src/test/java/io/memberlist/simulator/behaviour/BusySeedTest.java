@@ -22,7 +22,7 @@ class BusySeedTest {
   }
 
   @Test
-  void joinsBeyondThatAreClosedWithoutAnAnswer() {
+  void joinsBeyond127AreClosedWithoutAnAnswer() {
     var cluster = slowSeed(200).started();
     var joins = new ArrayList<SimJoin>();
 
@@ -41,7 +41,7 @@ class BusySeedTest {
 
   @Tag("long")
   @Test
-  void whoseCallerTriesAgainAllGetIn() {
+  void allNodesJoinIfTheyRetry() {
     var cluster = slowSeed(200).started();
 
     cluster.nodes().stream().skip(1).forEach(node -> node.joinUntilReached(cluster.node(0)));

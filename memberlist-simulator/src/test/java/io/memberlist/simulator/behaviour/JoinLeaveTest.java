@@ -132,7 +132,7 @@ class JoinLeaveTest {
 
   /** Its only other acquaintance does not know it yet and passes nothing on. */
   @Test
-  void whoLeavesRightAfterItsJoinIsGoneAtOnceForItsSeed() {
+  void aNodeThatLeavesRightAfterItsJoinIsGoneAtOnceForItsSeed() {
     for (int seed = 1; seed <= 300; seed++) {
       var cluster = SimCluster.of(seed).nodes(4).preset(Config::local).started();
       for (int i = 1; i < 4; i++) {
@@ -168,7 +168,7 @@ class JoinLeaveTest {
   }
 
   @Test
-  void whoHasLeftMayJoinAgain() {
+  void aNodeThatHasLeftMayJoinAgain() {
     var cluster = SimCluster.of(7).nodes(3).joined();
     var node = cluster.node(2);
     var leave = node.leave();
@@ -208,7 +208,7 @@ class JoinLeaveTest {
   }
 
   @Test
-  void whoRestartsBeforeItsFailureIsNoticedHasItsNewMetadataEverywhere() {
+  void aNodeThatRestartsBeforeItsFailureIsNoticedHasItsNewMetadataEverywhere() {
     var cluster =
         SimCluster.of(2).nodes(4).config((number, c) -> c.delegate(new Role("foo"))).joined();
     var events = EventRecorder.on(cluster);

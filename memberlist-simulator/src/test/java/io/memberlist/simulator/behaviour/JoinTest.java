@@ -115,7 +115,7 @@ class JoinTest {
   }
 
   @Test
-  void whoVanishesWithoutLeavingIsFoundDead() {
+  void aNodeThatVanishesWithoutLeavingIsFoundDead() {
     var link = LinkConditions.DEFAULT.withDelay(ofNanos(10_000), ofNanos(20_000));
     var cluster =
         SimCluster.of(13)

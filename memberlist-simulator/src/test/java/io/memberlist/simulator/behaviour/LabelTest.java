@@ -52,7 +52,7 @@ class LabelTest {
   }
 
   @Test
-  void whoSkipsTheCheckTakesWhatHasNoHeaderRefusesWhatHasAndSendsIt() {
+  void aNodeThatSkipsTheCheckTakesWhatHasNoHeaderRefusesWhatHasAndSendsIt() {
     var cluster =
         SimCluster.of(21)
             .nodes(1)

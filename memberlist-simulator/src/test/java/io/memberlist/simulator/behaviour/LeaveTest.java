@@ -22,7 +22,7 @@ class LeaveTest {
   }
 
   @Test
-  void whoLeavesIsLeftAndNotDead() {
+  void aNodeThatLeavesIsLeftAndNotDead() {
     var cluster = SimCluster.of(1).nodes(2).config(c -> c.gossipInterval(ofMillis(1))).joined();
     var a = cluster.node(0);
     var b = cluster.node(1);
@@ -56,7 +56,7 @@ class LeaveTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void whoReturnsIsListedThoughItsSeedNeverKnewIt(boolean elsewhere) {
+  void aNodeThatReturnsIsListedThoughItsSeedNeverKnewIt(boolean elsewhere) {
     for (int seed = 1; seed <= 10; seed++) {
       var cluster = SimCluster.of(seed).nodes(30).joined();
       var returning = cluster.node(3);

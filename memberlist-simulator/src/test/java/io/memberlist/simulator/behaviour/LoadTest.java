@@ -51,7 +51,7 @@ class LoadTest {
   }
 
   @Test
-  void whoLingersAfterLeavingIsFailedForNobodyInSpiteOfLoss() {
+  void aNodeThatLingersAfterLeavingIsFailedForNobodyInSpiteOfLoss() {
     var cluster = SimCluster.of(9).nodes(100).network(LinkConditions.DEFAULT.withLoss(0.1)).warm();
     cluster.run(ofSeconds(5));
     var leaver = cluster.node(50);

@@ -43,7 +43,7 @@ class MessagesTest {
   }
 
   @Test
-  void allThreeWaysArrive() {
+  void addressedBestEffortAndReliableMessagesArrive() {
     var b = new Recorder();
     var cluster = pair(new Recorder(), b);
     var from = cluster.node(0);

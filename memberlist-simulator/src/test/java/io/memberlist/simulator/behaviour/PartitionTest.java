@@ -123,7 +123,7 @@ class PartitionTest {
   }
 
   @Test
-  void whoWasCutOffWithFewDoesNotMissOthersForLong() {
+  void aNodeThatWasCutOffWithFewDoesNotMissOthersForLong() {
     for (long seed : new long[] {1, 11, 16}) {
       var cluster = SimCluster.of(seed).nodes(100).improved().warm();
       cluster.run(ofSeconds(5));

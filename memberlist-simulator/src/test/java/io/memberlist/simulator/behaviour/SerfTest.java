@@ -79,7 +79,7 @@ class SerfTest {
   }
 
   @Test
-  void whoRestartsUnnoticedWithOtherTagsAndVersionIsUpdated() {
+  void aNodeThatRestartsUnnoticedWithOtherTagsAndVersionIsUpdated() {
     var tags = new Announcing();
     var cluster = cluster(3, 2);
     var events = EventRecorder.on(cluster);
@@ -164,7 +164,7 @@ class SerfTest {
   }
 
   @Test
-  void whoDoesNotReadItsEventsHoldsNobodyUp() {
+  void aNodeThatDoesNotReadItsEventsHoldsNobodyUp() {
     var unread = new LinkedBlockingQueue<MembershipChange>();
     var cluster =
         SimCluster.of(11)

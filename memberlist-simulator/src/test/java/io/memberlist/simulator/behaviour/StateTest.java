@@ -27,7 +27,7 @@ class StateTest {
   private static final byte[] VERSIONS = {1, 5, 2, 0, 0, 0};
 
   @Test
-  void whoClaimsANameThatIsTakenIsReported() {
+  void aNodeThatClaimsANameThatIsTakenIsReported() {
     var conflicts = new ArrayList<Node>();
     var cluster =
         SimCluster.of(1)

@@ -34,7 +34,7 @@ class StreamPingTest {
       new StreamCodec(() -> CodecSettings.of(cluster.node(0).config()), nonce -> {}, size -> {});
 
   @BeforeEach
-  void mongoIsKnown() {
+  void introduceThePeer() {
     byte[] versions = {1, 5, 2, 0, 0, 0};
     cluster.node(0).learn(new Alive(1, "mongo", mongo.address(), null, versions), cluster.node(0));
   }

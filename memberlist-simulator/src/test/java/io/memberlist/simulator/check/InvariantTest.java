@@ -63,7 +63,7 @@ class InvariantTest {
   }
 
   @Test
-  void anIncarnationThatFalls() {
+  void aFallingIncarnationIsDetected() {
     var before = of("a", row("b", ALIVE, 5));
 
     assertThat(step(new IncarnationNeverFalls(), before, of("a", row("b", SUSPECT, 4))))
@@ -80,7 +80,7 @@ class InvariantTest {
   }
 
   @Test
-  void aRevivalWithoutANewerIncarnation() {
+  void aRevivalWithoutANewerIncarnationIsDetected() {
     var dead = of("a", row("b", DEAD, 5));
     var left = of("a", row("b", LEFT, 5));
     var rule = new RevivalNeedsReason();
@@ -96,7 +96,7 @@ class InvariantTest {
   }
 
   @Test
-  void aLiveNodeThatMoves() {
+  void aLiveNodeThatMovesIsDetected() {
     var before = of("a", row("b", SUSPECT, 5));
 
     assertThat(step(new AddressKept(), before, of("a", row("b", 2, ALIVE, 6, ""))))
@@ -105,7 +105,7 @@ class InvariantTest {
   }
 
   @Test
-  void aNodeThatBelievesInItsOwnDeath() {
+  void aNodeThatSeesItselfAsDeadIsDetected() {
     var rule = new SelfIsAlive();
 
     assertThat(rule.check(null, of("a", row("a", SUSPECT, 1)))).contains("SUSPECT");
@@ -118,7 +118,7 @@ class InvariantTest {
   }
 
   @Test
-  void anAnnouncementThatNobodyMade() {
+  void anInventedAnnouncementIsDetected() {
     var rule = new NothingInvented();
     rule.check(null, of("b", row("b", 1, ALIVE, 1, "blue")));
 
@@ -150,7 +150,7 @@ class InvariantTest {
   }
 
   @Test
-  void eventsThatDoNotFit() {
+  void eventsOutOfOrderAreDetected() {
     var rule = new EventsTellTheTable();
 
     assertThat(rule.event("a", 1, event(Kind.JOIN, "b"))).isNull();
@@ -162,7 +162,7 @@ class InvariantTest {
   }
 
   @Test
-  void eventsThatDoNotTellTheTable() {
+  void eventsThatDisagreeWithTheTableAreDetected() {
     var rule = new EventsTellTheTable();
     rule.event("a", 1, event(Kind.JOIN, "b"));
 
@@ -173,7 +173,7 @@ class InvariantTest {
   }
 
   @Test
-  void whatGrowsWithoutReason() {
+  void leakedRecordsBroadcastsAndTimersAreDetected() {
     var rule = new Bounds();
     var self = row("a", ALIVE, 1);
 

@@ -167,7 +167,7 @@ class SimNetworkTest {
   }
 
   @Test
-  void whoDoesNotListenRefusesAndWhoIsNotThereIsSilent() {
+  void aNodeThatDoesNotListenRefusesAndWhoIsNotThereIsSilent() {
     b.reach = Reach.REFUSING;
     var refused = dial();
     b.reach = Reach.SILENT;
