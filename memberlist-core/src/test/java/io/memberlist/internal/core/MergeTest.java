@@ -34,21 +34,17 @@ class MergeTest {
         record("test3", 1, NodeState.DEAD),
         record("test4", 2, NodeState.ALIVE));
 
-    assertThat(node.state("test1")).as("merge_01").isEqualTo(NodeState.ALIVE);
+    assertThat(node.state("test1")).isEqualTo(NodeState.ALIVE);
     assertThat(node.incarnation("test1")).isEqualTo(2);
-    assertThat(node.state("test2")).as("merge_02").isEqualTo(NodeState.SUSPECT);
+    assertThat(node.state("test2")).isEqualTo(NodeState.SUSPECT);
     assertThat(node.incarnation("test2")).isEqualTo(1);
-    assertThat(node.state("test3"))
-        .as("merge_03: never dead by hearsay")
-        .isEqualTo(NodeState.SUSPECT);
-    assertThat(node.state("test4"))
-        .as("merge_05: without version vector")
-        .isEqualTo(NodeState.ALIVE);
+    assertThat(node.state("test3")).as("never dead by hearsay").isEqualTo(NodeState.SUSPECT);
+    assertThat(node.state("test4")).as("without version vector").isEqualTo(NodeState.ALIVE);
     assertThat(node.node("test4").versions()).isEqualTo(Node.Versions.NONE);
     assertThat(
             node.output.takeEvents().stream()
                 .filter(event -> !event.matches("(SUSPECT|RECOVER) .*")))
-        .as("merge_04: of the reference's events only this one")
+        .as("of the reference's events only this one")
         .containsExactly("JOIN test4");
   }
 

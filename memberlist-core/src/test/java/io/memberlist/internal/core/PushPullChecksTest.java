@@ -73,17 +73,17 @@ class PushPullChecksTest {
 
   @ParameterizedTest
   @CsvSource({
-    "ver_01, 0/0/0, 0/0/0, true",
-    "ver_02, 0/0/0, 0/1/0, true",
-    "ver_03, 0/0/0, 1/1/1, false",
-    "ver_04, 0/1/0 0/2/1, 1/3/1, false",
-    "ver_05, 0/3/2 0/2/0, 0/2/1 0/5/0, true"
+    "0/0/0, 0/0/0, true",
+    "0/0/0, 0/1/0, true",
+    "0/0/0, 1/1/1, false",
+    "0/1/0 0/2/1, 1/3/1, false",
+    "0/3/2 0/2/0, 0/2/1 0/5/0, true"
   })
-  void everybodyMustUnderstandWhatEachSpeaks(String id, String a, String b, boolean expected) {
+  void everybodyMustUnderstandWhatEachSpeaks(String a, String b, boolean expected) {
     for (boolean delegate : new boolean[] {false, true}) {
-      assertThat(compatible(vectors(a, delegate), vectors(b, delegate))).as(id).isEqualTo(expected);
+      assertThat(compatible(vectors(a, delegate), vectors(b, delegate))).isEqualTo(expected);
       assertThat(compatible(vectors(b, delegate), vectors(a, delegate)))
-          .as(id + " reversed")
+          .as("reversed")
           .isEqualTo(expected);
     }
   }

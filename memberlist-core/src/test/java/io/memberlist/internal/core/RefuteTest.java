@@ -60,7 +60,9 @@ class RefuteTest {
   void refusedAnnouncementIsReported() {
     var foreign = new MembershipFixture(Protocol.Options.DEFAULT, settings -> settings);
     foreign.hooks.allowList = allowed -> false;
-    assertThat(foreign.membership.announce(null, null, foreign.now)).as("cidr_09").isFalse();
+    assertThat(foreign.membership.announce(null, null, foreign.now))
+        .as("outside the allowed networks")
+        .isFalse();
 
     var vetoed = new MembershipFixture(Protocol.Options.DEFAULT, settings -> settings);
     vetoed.hooks.aliveDelegate = candidate -> false;

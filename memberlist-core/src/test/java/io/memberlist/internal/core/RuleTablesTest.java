@@ -118,7 +118,7 @@ class RuleTablesTest {
     var node = holding("none");
 
     node.learns(alive("x", 0));
-    assertThat(node.knows("x")).as("D24").isFalse();
+    assertThat(node.knows("x")).as("incarnation 0 leaves no record").isFalse();
 
     node.learns(alive("x", 1));
     check(node, "ALIVE", 1, "JOIN/x");

@@ -19,7 +19,7 @@ class SuspectTest {
 
   private final MembershipFixture node = MembershipFixture.node().knowing("test");
 
-  /** With the settings of SUSP-01: the own node, a phantom, and others up to {@code nodes}. */
+  /** Creates a table with the local node, a phantom, and others up to {@code nodes}. */
   private static MembershipFixture dogpile(int nodes) {
     var fixture =
         MembershipFixture.node(

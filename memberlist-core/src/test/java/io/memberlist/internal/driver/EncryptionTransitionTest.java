@@ -21,12 +21,12 @@ class EncryptionTransitionTest {
 
   @Test
   void sixRestartsWithoutLosingTheCluster() {
-    var pair = nodes.pair(c -> c); // enc_06
+    var pair = nodes.pair(c -> c);
     List<UnaryOperator<Config.Builder>> steps =
         List.of(
-            c -> c.secretKey(KEY).gossipVerifyIncoming(false).gossipVerifyOutgoing(false), // enc_07
-            c -> c.secretKey(KEY).gossipVerifyIncoming(false).gossipVerifyOutgoing(true), // enc_08
-            c -> c.secretKey(KEY).gossipVerifyIncoming(true).gossipVerifyOutgoing(true)); // enc_09
+            c -> c.secretKey(KEY).gossipVerifyIncoming(false).gossipVerifyOutgoing(false),
+            c -> c.secretKey(KEY).gossipVerifyIncoming(false).gossipVerifyOutgoing(true),
+            c -> c.secretKey(KEY).gossipVerifyIncoming(true).gossipVerifyOutgoing(true));
     Memberlist a = pair.get(0);
     Memberlist b = pair.get(1);
     for (var step : steps) {
@@ -37,7 +37,6 @@ class EncryptionTransitionTest {
     assertThat(a.ping("b", b.localNode().address())).isPositive();
   }
 
-  /** enc_10. */
   private Memberlist restarted(
       Memberlist node, Memberlist bystander, UnaryOperator<Config.Builder> settings) {
     var name = node.config().name();

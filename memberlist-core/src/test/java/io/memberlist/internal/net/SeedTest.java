@@ -14,26 +14,24 @@ class SeedTest {
 
   @ParameterizedTest
   @CsvSource({
-    "addr_01, localhost, localhost, 7946",
-    "addr_02, localhost:80, localhost, 80",
-    "addr_05, 127.0.0.1, 127.0.0.1, 7946",
-    "addr_06, 127.0.0.1:80, 127.0.0.1, 80",
-    "addr_07, [::1]:80, ::1, 80",
-    "addr_08, [::1], ::1, 7946",
-    "addr_09, [2001:db8:a0b:12f0::1], 2001:db8:a0b:12f0::1, 7946",
-    "addr_10, [2001:db8:a0b:12f0::1]:80, 2001:db8:a0b:12f0::1, 80",
-    "bare, ::1, ::1, 7946",
-    "bare, 2001:db8::1, 2001:db8::1, 7946",
-    "brackets, [10.1.2.3], 10.1.2.3, 7946",
-    "zeros, 10.1.2.3:080, 10.1.2.3, 80",
-    "zero, 10.1.2.3:0, 10.1.2.3, 0",
-    "def_53, 10.1.2.3:32768, 10.1.2.3, 32768",
-    "def_53, 10.1.2.3:65535, 10.1.2.3, 65535"
+    "localhost, localhost, 7946",
+    "localhost:80, localhost, 80",
+    "127.0.0.1, 127.0.0.1, 7946",
+    "127.0.0.1:80, 127.0.0.1, 80",
+    "[::1]:80, ::1, 80",
+    "[::1], ::1, 7946",
+    "[2001:db8:a0b:12f0::1], 2001:db8:a0b:12f0::1, 7946",
+    "[2001:db8:a0b:12f0::1]:80, 2001:db8:a0b:12f0::1, 80",
+    "::1, ::1, 7946",
+    "2001:db8::1, 2001:db8::1, 7946",
+    "[10.1.2.3], 10.1.2.3, 7946",
+    "10.1.2.3:080, 10.1.2.3, 80",
+    "10.1.2.3:0, 10.1.2.3, 0",
+    "10.1.2.3:32768, 10.1.2.3, 32768",
+    "10.1.2.3:65535, 10.1.2.3, 65535"
   })
-  void validEntriesAreSplitIntoHostAndPort(String row, String entry, String host, int port) {
-    assertThat(Seed.parse(entry, DEFAULT_PORT))
-        .as(row)
-        .isEqualTo(new Seed(null, host, port, false));
+  void validEntriesAreSplitIntoHostAndPort(String entry, String host, int port) {
+    assertThat(Seed.parse(entry, DEFAULT_PORT)).isEqualTo(new Seed(null, host, port, false));
   }
 
   @ParameterizedTest

@@ -16,8 +16,8 @@ import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
 /**
- * L-40: what it costs a packet that somebody could watch. Packets are encoded and handed to a place
- * that drops them; {@code docs/figures.md} has the command and the figures.
+ * Measures what a traffic observer adds to the cost of a packet. Packets are encoded and handed to
+ * a place that drops them; {@code docs/figures.md} has the command and the figures.
  */
 class ObserverBenchmark {
 

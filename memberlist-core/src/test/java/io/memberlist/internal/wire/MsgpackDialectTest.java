@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What must be accepted and refused (§6.2), by the tables of appendix A.3. */
+/** What must be accepted and refused (§6.2). */
 class MsgpackDialectTest {
 
   private static final String SEQ_NO = "a55365714e6f";

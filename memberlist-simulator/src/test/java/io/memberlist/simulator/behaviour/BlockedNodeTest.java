@@ -30,6 +30,8 @@ class BlockedNodeTest {
 
   private static final Protocol.Options UNAWARE = new Protocol.Options(false, true, false);
 
+  private static final String PAUSE_WARNING = "This process was paused";
+
   private static SimCluster calm(long seed) {
     return calm(seed, FIXED_SUSPICION);
   }
@@ -110,12 +112,12 @@ class BlockedNodeTest {
     for (int seed = 1; seed <= 10; seed++) {
       var cluster = calm(seed, UNAWARE);
       var blocked = cluster.node(0);
-      var said = new ArrayList<String>();
+      var logged = new ArrayList<String>();
       cluster.observe(
           new NodeObserver() {
             @Override
             public void log(long now, SimNode node, LogEvent line) {
-              said.add(line.text());
+              logged.add(line.text());
             }
           });
 
@@ -124,8 +126,12 @@ class BlockedNodeTest {
         cluster.run(ofSeconds(8).plusMillis(1));
       }
 
-      assertThat(said).as("it accuses").anyMatch(line -> line.startsWith("Suspecting "));
-      assertThat(said).as("and pardons nobody").noneMatch(line -> line.contains("was stopped"));
+      assertThat(logged).as("it accuses").anyMatch(line -> line.startsWith("Suspecting "));
+      assertThat(logged).as("and pardons nobody").noneMatch(line -> line.contains(PAUSE_WARNING));
+
+      blocked.pause(ofSeconds(8));
+      cluster.run(ofSeconds(9));
+      assertThat(logged).as("unlike after a pause").anyMatch(line -> line.contains(PAUSE_WARNING));
     }
   }
 

@@ -15,7 +15,6 @@ import io.memberlist.broadcast.UniqueBroadcast;
 import io.memberlist.internal.core.MemberEvent.Kind;
 import io.memberlist.internal.wire.Alive;
 import io.memberlist.simulator.EventRecorder;
-import io.memberlist.simulator.Figures;
 import io.memberlist.simulator.SimCluster;
 import io.memberlist.simulator.network.LinkConditions;
 import io.memberlist.simulator.node.Behaviour;
@@ -44,10 +43,6 @@ class LoadTest {
         cluster.nodes().stream().filter(node -> node.sees(leaver) == NodeState.LEFT).count();
     assertThat(left).isGreaterThanOrEqualTo(990);
     assertThat(cluster.nodes()).noneMatch(node -> node.sees(leaver) == NodeState.DEAD);
-    Figures.report(
-        "DEF-08",
-        "leave at n = 1000",
-        Figures.seconds(took) + "; " + left + " of 1000 record Left, 0 Dead");
   }
 
   @Test
@@ -60,9 +55,12 @@ class LoadTest {
 
     cluster.run(ofSeconds(1));
     leaver.kill();
-    cluster.run(ofSeconds(40));
 
-    assertThat(cluster.running()).noneMatch(node -> node.sees(leaver) == NodeState.DEAD);
+    // A dead record is pruned after 30 s, so a single look at the end could miss it.
+    for (int second = 0; second < 40; second++) {
+      cluster.run(ofSeconds(1));
+      assertThat(cluster.running()).noneMatch(node -> node.sees(leaver) == NodeState.DEAD);
+    }
   }
 
   /** Counts messages. */
@@ -101,8 +99,6 @@ class LoadTest {
     assertThat(events.of(Kind.LEAVE)).isEmpty();
     int handled = delegates.stream().mapToInt(each -> each.messages).sum();
     assertThat(handled).isGreaterThan(2500);
-    Figures.report(
-        "DEF-16", "suspicions in 10 min", "0, while " + handled + " messages took 1 s each");
   }
 
   /** Broadcasts of an application, and when each was sent often enough. */
@@ -170,14 +166,6 @@ class LoadTest {
     assertThat(delegate.latencies).hasSize(60);
     // 12 transmissions, three of them every 200 ms
     assertThat(delegate.latencies).allMatch(nanos -> nanos <= ofSeconds(2).toNanos());
-    var sorted = delegate.latencies.stream().sorted().map(Duration::ofNanos).toList();
-    Figures.report(
-        "DEF-17",
-        "12 transmissions at n = 500",
-        "median "
-            + Figures.seconds(sorted.get(30))
-            + ", at most "
-            + Figures.seconds(sorted.get(59)));
   }
 
   /** An application that passes cluster messages on. */
@@ -239,9 +227,6 @@ class LoadTest {
 
     delegates.remove(7);
     assertThat(delegates).allMatch(each -> each.receivedAt > start);
-    long last = delegates.stream().mapToLong(each -> each.receivedAt).max().orElseThrow();
-    Figures.report(
-        "DEF-18", "99 of 99 at 20 % loss", Figures.seconds(Duration.ofNanos(last - start)));
   }
 
   @Tag("long")
@@ -279,7 +264,6 @@ class LoadTest {
 
       assertThat(cluster.nodes()).allMatch(each -> each.state().healthScore() == 0);
     }
-    Figures.report("DEF-38", "health points of 10 failed probes", "0");
   }
 
   @Test
@@ -303,6 +287,5 @@ class LoadTest {
     assertThat(join.result().reached()).isEqualTo(1);
     assertThat(join.result().failures()).hasSize(32);
     assertThat(cluster.node(33).state().members()).isEqualTo(2);
-    Figures.report("DEF-67", "32 silent seeds and a good one", Figures.seconds(took));
   }
 }

@@ -11,7 +11,6 @@ import io.memberlist.internal.core.MemberEvent.Kind;
 import io.memberlist.internal.wire.Alive;
 import io.memberlist.internal.wire.Dead;
 import io.memberlist.simulator.EventRecorder;
-import io.memberlist.simulator.Figures;
 import io.memberlist.simulator.SimCluster;
 import io.memberlist.simulator.node.SimNode;
 import java.time.Duration;
@@ -45,19 +44,13 @@ class PartitionTest {
 
   @Test
   void twoHalvesFindEachOtherAgain() {
-    var slowest = Duration.ZERO;
     for (int seed = 1; seed <= 10; seed++) {
       var cluster = rejoining(seed);
       cluster.network().partition(List.of(0, 1), List.of(2, 3, 4));
 
       var took = healed(cluster, ofMinutes(5));
       assertThat(took).isLessThan(REJOINED);
-      slowest = took.compareTo(slowest) > 0 ? took : slowest;
     }
-    Figures.report(
-        "DEF-01",
-        "cut 2-3 for 5 min healed",
-        "at most " + Figures.seconds(slowest) + " (10 seeds)");
   }
 
   @Test
@@ -76,24 +69,17 @@ class PartitionTest {
 
   @Test
   void aSingleIsolatedNodeFindsTheOthersAgain() {
-    var slowest = Duration.ZERO;
     for (int seed = 1; seed <= 10; seed++) {
       var cluster = rejoining(seed);
       cluster.network().isolate(seed % 5);
 
       var took = healed(cluster, ofMinutes(5));
       assertThat(took).isLessThan(REJOINED);
-      slowest = took.compareTo(slowest) > 0 ? took : slowest;
     }
-    Figures.report(
-        "DEF-01",
-        "cut 1-4 for 5 min healed",
-        "at most " + Figures.seconds(slowest) + " (10 seeds)");
   }
 
   @Test
   void fiveIsolatedNodesFindEachOtherAgain() {
-    var slowest = Duration.ZERO;
     for (int seed = 1; seed <= 10; seed++) {
       var cluster = rejoining(seed);
       for (int i = 0; i < 5; i++) {
@@ -102,12 +88,7 @@ class PartitionTest {
 
       var took = healed(cluster, ofMinutes(5));
       assertThat(took).isLessThan(REJOINED);
-      slowest = took.compareTo(slowest) > 0 ? took : slowest;
     }
-    Figures.report(
-        "DEF-01",
-        "cut 1-1-1-1-1 for 5 min healed",
-        "at most " + Figures.seconds(slowest) + " (10 seeds)");
   }
 
   @Tag("long")
@@ -119,7 +100,6 @@ class PartitionTest {
     var took = healed(cluster, ofHours(24));
 
     assertThat(took).isLessThan(REJOINED);
-    Figures.report("DEF-01", "cut 2-3 for 24 h healed", Figures.seconds(took));
   }
 
   @Test
@@ -151,7 +131,6 @@ class PartitionTest {
 
   @Test
   void aClusterRestartedAtOnceIsCompleteWithoutStateExchanges() {
-    var slowest = Duration.ZERO;
     for (int seed = 1; seed <= 3; seed++) {
       var cluster =
           SimCluster.of(seed).nodes(30).config(c -> c.pushPullInterval(Duration.ZERO)).joined();
@@ -163,10 +142,8 @@ class PartitionTest {
 
       cluster.run(ofSeconds(5)); // by then all have restarted
 
-      var took = ofSeconds(5).plus(cluster.awaitConverged(ofSeconds(55)));
-      slowest = took.compareTo(slowest) > 0 ? took : slowest;
+      cluster.awaitConverged(ofSeconds(55));
     }
-    Figures.report("DEF-02", "30 of 30", "at most " + Figures.seconds(slowest) + " (3 seeds)");
   }
 
   /** Old accusations with high incarnations, which circulate while the accused are restarted. */
@@ -219,7 +196,6 @@ class PartitionTest {
       assertThat(seen == null || seen.deadOrLeft()).describedAs("%s", node).isTrue();
     }
     assertThat(reappearances(events, gone)).isEmpty();
-    Figures.report("DEF-03", "reappearances at n = 500", "0");
   }
 
   private static List<EventRecorder.Seen> reappearances(EventRecorder events, SimNode gone) {
@@ -253,7 +229,6 @@ class PartitionTest {
     cluster.awaitConverged(ofSeconds(61));
     var took = Duration.ofNanos(cluster.clock().now() - died);
     assertThat(took).isGreaterThan(ofSeconds(10));
-    Figures.report("DEF-10", "at its new address for everybody", Figures.seconds(took));
   }
 
   @Test
@@ -279,7 +254,6 @@ class PartitionTest {
 
     assertThat(events.of(Kind.JOIN)).isEmpty();
     assertThat(cluster.node(0).sees(gone)).isEqualTo(NodeState.DEAD);
-    Figures.report("DEF-27", "resurrections by " + last + " stale alives", "0");
   }
 
   private static int gone(SimCluster cluster, SimNode node) {
@@ -306,12 +280,8 @@ class PartitionTest {
     }
     cluster.network().heal();
 
-    var took = cluster.awaitConverged(ofSeconds(60));
+    cluster.awaitConverged(ofSeconds(60));
     assertThat(cluster.node(0).state().info(victim.name()).address()).isEqualTo(victim.address());
-    Figures.report(
-        "DEF-28",
-        "names taken after a forged leave",
-        "0; the owner is back after " + Figures.seconds(took));
   }
 
   @Test

@@ -178,6 +178,7 @@ class SerfTest {
 
     assertThat(cluster.running()).allMatch(node -> node.state().members() == 19);
     assertThat(events.of(Kind.SUSPECT))
+        .isNotEmpty()
         .allMatch(seen -> seen.subject().equals(cluster.node(19).name()));
     assertThat(unread).hasSize(20 + 1);
     assertThat(unread)

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.memberlist.NodeState;
 import io.memberlist.internal.codec.CodecSettings;
 import io.memberlist.internal.codec.StreamCodec;
+import io.memberlist.internal.core.MemberEvent.Kind;
 import io.memberlist.internal.wire.Ack;
 import io.memberlist.internal.wire.Alive;
 import io.memberlist.internal.wire.Ping;
@@ -65,7 +66,7 @@ class StreamPingTest {
     assertThat(asked).hasSizeGreaterThan(5).allMatch(ping -> ping.node().equals("mongo"));
     assertThat(asked).allMatch(ping -> ping.sourceNode().equals(cluster.node(0).name()));
     assertThat(state()).isEqualTo(NodeState.ALIVE);
-    assertThat(events.about(cluster.node(0))).isEmpty();
+    assertThat(events.of(Kind.SUSPECT)).isEmpty();
   }
 
   @Test

@@ -124,7 +124,9 @@ class SimNetworkTest {
     b.packets.clear();
     network.conditions(LinkConditions.DEFAULT.withCorruption(1));
     sendMany(1_000);
-    assertThat(b.packets).noneMatch(packet -> Arrays.equals(packet, new byte[] {7, 7, 7, 7}));
+    assertThat(b.packets)
+        .hasSize(1_000)
+        .noneMatch(packet -> Arrays.equals(packet, new byte[] {7, 7, 7, 7}));
   }
 
   @Test
