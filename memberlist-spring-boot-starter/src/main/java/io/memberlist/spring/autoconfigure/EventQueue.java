@@ -31,7 +31,11 @@ public final class EventQueue {
   /** How long a change waits for room. Bounded, because a listener may be waiting for the node. */
   private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
-  /** Creates an event from its origin. Must not throw. */
+  /**
+   * Creates an event from its origin. Must not throw.
+   *
+   * @hidden
+   */
   @FunctionalInterface
   public interface EventFactory extends Function<EventOrigin, MemberlistEvent> {}
 

@@ -12,7 +12,11 @@ import java.util.concurrent.atomic.AtomicLongArray;
 @Internal
 public final class ClusterEventCounts {
 
-  /** The outcome of a cluster event. */
+  /**
+   * The outcome of a cluster event.
+   *
+   * @hidden
+   */
   public enum Outcome {
     /** Published here. */
     PUBLISHED,

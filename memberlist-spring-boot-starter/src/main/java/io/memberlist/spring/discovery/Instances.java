@@ -21,7 +21,11 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class Instances {
 
-  /** When suspected members count as instances. */
+  /**
+   * When suspected members count as instances.
+   *
+   * @hidden
+   */
   public enum Suspects {
     /** Only if no other instance is alive. */
     FALLBACK,

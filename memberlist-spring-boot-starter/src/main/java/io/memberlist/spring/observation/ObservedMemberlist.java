@@ -38,6 +38,7 @@ public final class ObservedMemberlist implements Memberlist {
    * @param join the convention for join attempts
    * @param leave the convention for leaves
    * @param send the convention for reliable sends
+   * @hidden
    */
   public record Conventions(
       JoinObservation.@Nullable Convention join,

@@ -41,6 +41,7 @@ public final class ViewRecorder implements EventDelegate, ConflictDelegate {
    * @param node the member after the change
    * @param kind the kind of the timeline entry
    * @param nanos the {@link System#nanoTime()} of the change
+   * @hidden
    */
   public record Change(Node node, String kind, long nanos) {}
 
