@@ -1,7 +1,7 @@
 package io.memberlist.internal.driver;
 
-import io.memberlist.internal.node.NodeRuntime.ProtocolTask;
-import io.memberlist.internal.node.NodeRuntime.TaskPriority;
+import io.memberlist.internal.node.ProtocolTask;
+import io.memberlist.internal.node.TaskPriority;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

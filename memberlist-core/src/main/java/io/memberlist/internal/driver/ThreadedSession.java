@@ -231,10 +231,10 @@ final class ThreadedSession implements Session {
       var address = new NodeAddress(to.ip(), to.port());
       var meta = Operations.nodeMeta(localNode.config());
       var runner = localNode.runner();
-      CompletableFuture<Boolean> goodbye =
+      CompletableFuture<Void> goodbye =
           runner.startCommand(
               (moved, done, now) ->
-                  moved.moveTo(address, meta, () -> runner.completeAfterPublish(done, true), now));
+                  moved.moveTo(address, meta, () -> runner.completeAfterPublish(done), now));
       try {
         Futures.await(goodbye, GOODBYE.toNanos(), "a change of the address");
       } catch (TimeoutException e) {

@@ -1,6 +1,6 @@
 package io.memberlist.internal.driver;
 
-import io.memberlist.internal.node.NodeRuntime.IncomingStream;
+import io.memberlist.internal.node.IncomingStream;
 import io.memberlist.transport.StreamConnection;
 import java.io.IOException;
 import java.io.InputStream;

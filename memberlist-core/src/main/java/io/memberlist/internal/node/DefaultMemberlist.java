@@ -182,7 +182,7 @@ public final class DefaultMemberlist implements Memberlist {
 
   private static void finish(
       LocalNode localNode,
-      CompletableFuture<Boolean> done,
+      CompletableFuture<Void> done,
       Duration timeout,
       String operation,
       String reached) {

@@ -7,8 +7,6 @@ import io.memberlist.internal.codec.CodecSettings;
 import io.memberlist.internal.codec.StreamCodec;
 import io.memberlist.internal.core.Protocol;
 import io.memberlist.internal.log.LogEvent.Level;
-import io.memberlist.internal.node.NodeRuntime.IncomingStream;
-import io.memberlist.internal.node.NodeRuntime.TaskPriority;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.metrics.Metric;
 import io.memberlist.transport.Address;
@@ -114,7 +112,7 @@ public final class LocalNode {
   }
 
   /** Announces the own node; ends when the application was told of that. */
-  public CompletableFuture<Boolean> start() {
+  public CompletableFuture<Void> start() {
     return runner
         .call(Protocol::start)
         .thenCompose(
@@ -125,11 +123,7 @@ public final class LocalNode {
               }
               return callbacks.delivered();
             })
-        .thenApply(
-            told -> {
-              hooks.onBroadcastQueued(this::wake);
-              return true;
-            });
+        .thenRun(() -> hooks.onBroadcastQueued(this::wake));
   }
 
   /**
@@ -162,7 +156,7 @@ public final class LocalNode {
   }
 
   /** A peer has opened a stream, which is to be closed when the future ends. */
-  public CompletableFuture<?> serve(IncomingStream stream) {
+  public CompletableFuture<Void> serve(IncomingStream stream) {
     return server.serve(stream);
   }
 

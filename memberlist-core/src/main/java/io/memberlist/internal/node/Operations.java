@@ -65,7 +65,7 @@ public final class Operations {
         limit,
         () ->
             entries.isEmpty()
-                ? CompletableFuture.completedFuture(true)
+                ? CompletableFuture.completedFuture(null)
                 : hasLeft("join").thenCompose(this::announceAnewIfLeft));
   }
 
@@ -74,31 +74,30 @@ public final class Operations {
     return runtime.resumeOnWorker(runner.call((asked, now) -> asked.hasLeft()), operation);
   }
 
-  private CompletableFuture<Boolean> announceAnewIfLeft(boolean left) {
+  private CompletableFuture<Void> announceAnewIfLeft(boolean left) {
     if (!left) {
-      return CompletableFuture.completedFuture(true);
+      return CompletableFuture.completedFuture(null);
     }
     var meta = nodeMeta(localNode.config());
     return runner
         .call((asked, now) -> asked.reannounce(meta, now))
-        .thenApply(
+        .thenAccept(
             announced -> {
               if (!announced) {
                 throw new VetoException(
                     "the alive delegate refused this node, so it could not be announced again");
               }
-              return true;
             });
   }
 
   /** Says goodbye; ends when that is spread. */
-  public CompletableFuture<Boolean> leave() {
+  public CompletableFuture<Void> leave() {
     return runner.startCommand(
-        (leaving, done, now) -> leaving.leave(() -> runner.completeAfterPublish(done, true), now));
+        (leaving, done, now) -> leaving.leave(() -> runner.completeAfterPublish(done), now));
   }
 
   /** Announces the delegate's metadata; ends when they are spread. */
-  public CompletableFuture<Boolean> updateNode() {
+  public CompletableFuture<Void> updateNode() {
     return hasLeft("updateNode")
         .thenCompose(
             left -> {
@@ -113,8 +112,8 @@ public final class Operations {
   }
 
   private void updateNode(
-      Protocol updated, byte @Nullable [] meta, CompletableFuture<Boolean> done, long now) {
-    if (!updated.updateNode(meta, () -> runner.completeAfterPublish(done, true), now)) {
+      Protocol updated, byte @Nullable [] meta, CompletableFuture<Void> done, long now) {
+    if (!updated.updateNode(meta, () -> runner.completeAfterPublish(done), now)) {
       throw new VetoException("the alive delegate refused the new metadata");
     }
   }
@@ -149,7 +148,7 @@ public final class Operations {
   }
 
   /** Holds a push/pull with a random member. */
-  public CompletableFuture<Boolean> sync() {
+  public CompletableFuture<Void> sync() {
     return runtime
         .resumeOnWorker(
             runner.call((asked, now) -> Optional.ofNullable(asked.randomPeer())), "sync")
@@ -163,7 +162,7 @@ public final class Operations {
   }
 
   /** Holds a push/pull with a peer. */
-  public CompletableFuture<Boolean> sync(PeerAddress peer) {
+  public CompletableFuture<Void> sync(PeerAddress peer) {
     var to = Addresses.target(peer.address(), peer.name());
     return stream(to, "sync", () -> localNode.client.pushPull(to));
   }
@@ -225,7 +224,7 @@ public final class Operations {
   }
 
   /** Sends a message over a stream; ends when it was handed over. */
-  public CompletableFuture<Boolean> sendReliable(PeerAddress to, byte[] message) {
+  public CompletableFuture<Void> sendReliable(PeerAddress to, byte[] message) {
     var address = Addresses.target(to.address(), to.name());
     sender.requireName(address);
     var copy = message.clone();
@@ -236,8 +235,8 @@ public final class Operations {
    * Streams have their own threads, if there are any, so that an interrupt of the caller cannot
    * close a socket half-way.
    */
-  private CompletableFuture<Boolean> stream(
-      Address to, String operation, Callable<CompletableFuture<Boolean>> steps) {
+  private CompletableFuture<Void> stream(
+      Address to, String operation, Callable<CompletableFuture<Void>> steps) {
     try {
       return Async.mapFailure(
           Async.runOnWorker(runtime, steps),

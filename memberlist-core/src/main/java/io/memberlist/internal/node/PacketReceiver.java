@@ -7,7 +7,6 @@ import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.log.LogText;
 import io.memberlist.internal.log.Logs;
 import io.memberlist.internal.net.IpAddress;
-import io.memberlist.internal.node.NodeRuntime.TaskPriority;
 import io.memberlist.internal.wire.Alive;
 import io.memberlist.internal.wire.Dead;
 import io.memberlist.internal.wire.MalformedMessageException;
@@ -134,7 +133,7 @@ final class PacketReceiver {
     }
 
     private void submit(Message message, TaskPriority priority, int size, String type) {
-      NodeRuntime.ProtocolTask task =
+      ProtocolTask task =
           (protocol, now) -> protocol.onMessage(message, source, receivedNanos, now);
       if (!runtime.submit(task, priority, MESSAGE_OVERHEAD_BYTES + size)) {
         measurements.count(Metric.PACKETS_DROPPED_QUEUE_FULL);

@@ -11,8 +11,6 @@ import io.memberlist.internal.log.LogEvent;
 import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.log.LogText;
 import io.memberlist.internal.log.Logs;
-import io.memberlist.internal.node.NodeRuntime.PacketTooLargeException;
-import io.memberlist.internal.node.NodeRuntime.ProtocolTask;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.internal.wire.Ping;
 import io.memberlist.metrics.Metric;

@@ -3,8 +3,6 @@ package io.memberlist.internal.node;
 import io.memberlist.internal.core.Protocol;
 import io.memberlist.internal.core.Protocol.RumourProgress;
 import io.memberlist.internal.guard.Guard;
-import io.memberlist.internal.node.NodeRuntime.ProtocolTask;
-import io.memberlist.internal.node.NodeRuntime.TaskPriority;
 import io.memberlist.internal.table.MembershipView;
 import io.memberlist.metrics.Metric;
 import java.util.ArrayList;
@@ -100,6 +98,15 @@ public final class ProtocolRunner {
     return startCommand((asked, done, now) -> completeAfterPublish(done, call.apply(asked, now)));
   }
 
+  /** Runs a task on the protocol thread. The future completes once its effect is published. */
+  CompletableFuture<Void> run(ProtocolTask task) {
+    return startCommand(
+        (protocol, done, now) -> {
+          task.run(protocol, now);
+          completeAfterPublish(done);
+        });
+  }
+
   /** Tells the core something, if the node still runs. Waits for room. */
   public void submit(ProtocolTask task) {
     runtime.submit(task, TaskPriority.BLOCKING, 0);
@@ -135,6 +142,11 @@ public final class ProtocolRunner {
   /** Where the core runs: finishes a command once the view is published. */
   public <T> void completeAfterPublish(CompletableFuture<T> done, T answer) {
     afterPublish((asked, now) -> done.complete(answer));
+  }
+
+  /** Completes a command without a result once the current task's effect is published. */
+  public void completeAfterPublish(CompletableFuture<Void> done) {
+    afterPublish((protocol, now) -> done.complete(null));
   }
 
   /** Where the core runs: something that has to wait until its turn is over. */

@@ -3,7 +3,6 @@ package io.memberlist.internal.node;
 import io.memberlist.Delegate;
 import io.memberlist.MergeDelegate;
 import io.memberlist.NameTakenException;
-import io.memberlist.internal.core.Protocol;
 import io.memberlist.internal.guard.Guard;
 import io.memberlist.internal.net.IpAddress;
 import io.memberlist.internal.table.PushPullChecks;
@@ -15,7 +14,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Both halves of a push/pull: what is sent of the own state, and what is made of a peer's. */
+/**
+ * The part of a push/pull that is the same on both sides of the stream: encoding the local state,
+ * and merging the peer's.
+ *
+ * <p>A merge has three steps. The worker checks the protocol versions and, in a join, consults the
+ * {@link MergeDelegate}. The protocol thread merges the records. The worker then passes the peer's
+ * user state to the {@link Delegate}, so that slow delegates never delay the protocol.
+ */
 final class PushPull {
 
   private static final String MERGING = "merging a peer's state";
@@ -34,7 +40,7 @@ final class PushPull {
     mergeDelegate = localNode.config().merge();
   }
 
-  /** The own state as it goes on the wire. */
+  /** Encodes the member table and the delegate's user state as a push/pull message. */
   byte[] encodeLocal(boolean join) {
     var records = runner.view().records();
     byte[] userState = delegate == null ? null : delegate.localState(join);
@@ -46,58 +52,68 @@ final class PushPull {
     return bytes;
   }
 
-  /**
-   * Takes over what a peer sent that asked for the push/pull, or was asked for a regular one; ends
-   * when the published view has it.
-   */
-  CompletableFuture<Boolean> merge(RemoteState received, boolean join) {
+  /** Merges the peer's state in a periodic push/pull, whichever side started it. */
+  CompletableFuture<Void> merge(RemoteState received) {
     return Async.call(
         () -> {
-          var remote = accepted(received, join);
-          return join
-              ? join(remote, false)
-                  .thenApply(namesake -> namesake.isPresent() || takeUserState(remote, true))
-              : runtime
-                  .resumeOnWorker(
-                      runner.call((protocol, now) -> merged(protocol, remote, now)), MERGING)
-                  .thenApply(done -> takeUserState(remote, false));
+          var remote = validate(received, false);
+          var merged = runner.run((protocol, now) -> protocol.merge(remote, now));
+          return runtime
+              .resumeOnWorker(merged, MERGING)
+              .thenRun(() -> mergeUserState(remote, false));
         });
   }
 
-  private static boolean merged(Protocol protocol, RemoteState remote, long now) {
-    protocol.merge(remote, now);
-    return true;
-  }
-
-  /** As {@link #merge}, for the answer to a join of this node; fails if its name is taken. */
-  CompletableFuture<StateComparison> join(RemoteState received) {
+  /** Merges the state of a peer that joins this node, unless it holds this node's name. */
+  CompletableFuture<Void> mergeJoinRequest(RemoteState received) {
     return Async.call(
         () -> {
-          var remote = accepted(received, true);
-          var view = runner.view();
-          return join(remote, true)
-              .thenApply(
-                  namesake -> {
-                    if (namesake.isPresent()) {
-                      throw nameTaken(view.local().name(), namesake.get());
+          var remote = validate(received, true);
+          return mergeUnlessNameTaken(remote, false)
+              .thenAccept(
+                  nameHolder -> {
+                    if (nameHolder.isEmpty()) {
+                      mergeUserState(remote, true);
                     }
-                    takeUserState(remote, true);
-                    return PushPullChecks.compare(view, remote);
                   });
         });
   }
 
-  /** Who else has the own name, if anybody. */
-  private CompletableFuture<Optional<NodeAddress>> join(RemoteState remote, boolean own) {
-    CompletableFuture<Optional<NodeAddress>> decided =
+  /** Merges the state of a peer that this node joins, and fails if this node's name is taken. */
+  CompletableFuture<StateComparison> mergeJoinResponse(RemoteState received) {
+    return Async.call(
+        () -> {
+          var remote = validate(received, true);
+          var before = runner.view();
+          return mergeUnlessNameTaken(remote, true)
+              .thenApply(
+                  nameHolder -> {
+                    if (nameHolder.isPresent()) {
+                      throw nameTaken(before.local().name(), nameHolder.get());
+                    }
+                    mergeUserState(remote, true);
+                    return PushPullChecks.compare(before, remote);
+                  });
+        });
+  }
+
+  /**
+   * Merges the records of a join on the protocol thread.
+   *
+   * @param initiator whether this node started the join
+   * @return the address of another node that has this node's name, in which case nothing was merged
+   */
+  private CompletableFuture<Optional<NodeAddress>> mergeUnlessNameTaken(
+      RemoteState remote, boolean initiator) {
+    CompletableFuture<Optional<NodeAddress>> nameHolder =
         runner.startCommand(
             (protocol, done, now) ->
                 protocol.join(
                     remote,
-                    own,
-                    taken -> runner.completeAfterPublish(done, Optional.ofNullable(taken)),
+                    initiator,
+                    holder -> runner.completeAfterPublish(done, Optional.ofNullable(holder)),
                     now));
-    return runtime.resumeOnWorker(decided, MERGING);
+    return runtime.resumeOnWorker(nameHolder, MERGING);
   }
 
   private static StreamFailedException nameTaken(String name, NodeAddress holder) {
@@ -106,8 +122,10 @@ final class PushPull {
         "the name " + name + " is taken by " + holder, new NameTakenException(name, address), true);
   }
 
-  /** What a peer sent, if its versions fit and the merge delegate does not object. */
-  private RemoteState accepted(RemoteState received, boolean join) {
+  /**
+   * Returns the sanitized state, or throws if its versions or the merge delegate forbid a merge.
+   */
+  private RemoteState validate(RemoteState received, boolean join) {
     var remote = PushPullChecks.sanitize(received, localNode.config());
     var mismatch = PushPullChecks.verifyVersions(runner.view(), remote);
     if (mismatch != null) {
@@ -126,12 +144,11 @@ final class PushPull {
     return remote;
   }
 
-  private boolean takeUserState(RemoteState remote, boolean join) {
+  private void mergeUserState(RemoteState remote, boolean join) {
     var userState = remote.userState();
     if (userState != null && userState.length > 0 && delegate != null) {
       delegate.mergeRemoteState(userState, join);
       Guard.restoreInterrupt(false);
     }
-    return true;
   }
 }

@@ -4,7 +4,6 @@ import io.memberlist.TrafficObserver.Kind;
 import io.memberlist.internal.codec.InboundFrame;
 import io.memberlist.internal.codec.StreamCodec;
 import io.memberlist.internal.core.Output.StreamResult;
-import io.memberlist.internal.node.NodeRuntime.StreamExchange;
 import io.memberlist.internal.table.PushPullChecks.StateComparison;
 import io.memberlist.internal.wire.Ack;
 import io.memberlist.internal.wire.MessageType;
@@ -40,13 +39,13 @@ final class StreamClient {
   }
 
   /** A regular push/pull with a peer. */
-  CompletableFuture<Boolean> pushPull(Address to) {
-    return pushPull(to, false, remote -> pushPull.merge(remote, false));
+  CompletableFuture<Void> pushPull(Address to) {
+    return pushPull(to, false, pushPull::merge);
   }
 
   /** Asks a peer to be taken into its cluster. */
   CompletableFuture<StateComparison> join(Address to) {
-    return pushPull(to, true, pushPull::join);
+    return pushPull(to, true, pushPull::mergeJoinResponse);
   }
 
   private <T> CompletableFuture<T> pushPull(
@@ -83,9 +82,9 @@ final class StreamClient {
   }
 
   /** A user message; ends when it was handed to the operating system. */
-  CompletableFuture<Boolean> sendUserMessage(Address to, byte[] payload) {
+  CompletableFuture<Void> sendUserMessage(Address to, byte[] payload) {
     var bytes = codec.encodeUser(payload);
-    return new Request<Boolean>(to, Kind.APPLICATION, Metric.MESSAGES_SENT_APPLICATION) {
+    return new Request<Void>(to, Kind.APPLICATION, Metric.MESSAGES_SENT_APPLICATION) {
       @Override
       byte[] message() {
         return bytes;
@@ -97,8 +96,8 @@ final class StreamClient {
       }
 
       @Override
-      public Boolean readResponse(InputStream in) {
-        return true;
+      public Void readResponse(InputStream in) {
+        return null;
       }
     }.hold(runtime.nanoTime() + timeout.toNanos());
   }
@@ -108,12 +107,12 @@ final class StreamClient {
    *
    * @param deadline of the whole conversation
    */
-  CompletableFuture<Boolean> ping(Address to, Ping ping, long deadline) {
-    return new PingRequest<Boolean>(to, ping, deadline) {
+  CompletableFuture<Void> ping(Address to, Ping ping, long deadline) {
+    return new PingRequest<Void>(to, ping, deadline) {
       @Override
-      public Boolean readResponse(InputStream in) throws IOException {
+      public Void readResponse(InputStream in) throws IOException {
         readAck(in);
-        return true;
+        return null;
       }
     }.hold(deadline);
   }

@@ -8,7 +8,6 @@ import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.log.LogText;
 import io.memberlist.internal.log.Logs;
 import io.memberlist.internal.log.RateLimitedLog;
-import io.memberlist.internal.node.NodeRuntime.IncomingStream;
 import io.memberlist.internal.wire.Ack;
 import io.memberlist.internal.wire.MalformedMessageException;
 import io.memberlist.internal.wire.MalformedMessageException.Reason;
@@ -30,7 +29,7 @@ final class StreamServer {
   /** Push/pulls served at a time; more are closed without an answer. */
   private static final int PUSH_PULLS = 127;
 
-  private static final CompletableFuture<Boolean> ENDED = CompletableFuture.completedFuture(true);
+  private static final CompletableFuture<Void> ENDED = CompletableFuture.completedFuture(null);
 
   private final LocalNode localNode;
   private final NodeRuntime runtime;
@@ -50,7 +49,7 @@ final class StreamServer {
   }
 
   /** Serves a stream; whoever has accepted it closes it at the end, which is never a failure. */
-  CompletableFuture<?> serve(IncomingStream stream) {
+  CompletableFuture<Void> serve(IncomingStream stream) {
     InputStream input;
     InboundFrame frame;
     try {
@@ -69,7 +68,7 @@ final class StreamServer {
         .exceptionally(
             e -> {
               failed(stream, Async.unwrap(e));
-              return true;
+              return null;
             });
   }
 
@@ -147,7 +146,7 @@ final class StreamServer {
     }
   }
 
-  private CompletableFuture<Boolean> answer(
+  private CompletableFuture<Void> answer(
       IncomingStream stream, InputStream input, InboundFrame frame) throws IOException {
     switch (frame.type()) {
       case MessageType.PUSH_PULL -> {
@@ -166,8 +165,8 @@ final class StreamServer {
     return ENDED;
   }
 
-  private CompletableFuture<Boolean> pushPullUnlessBusy(IncomingStream stream, InboundFrame frame) {
-    CompletableFuture<Boolean> end = ENDED;
+  private CompletableFuture<Void> pushPullUnlessBusy(IncomingStream stream, InboundFrame frame) {
+    CompletableFuture<Void> end = ENDED;
     if (pushPulls.incrementAndGet() > PUSH_PULLS) {
       measurements.count(Metric.STREAMS_REFUSED_BUSY);
       var before = "Too many push/pulls at once, refused the one from ";
@@ -179,7 +178,7 @@ final class StreamServer {
   }
 
   /** The answer is composed before the request is merged, so that neither echoes the other. */
-  private CompletableFuture<Boolean> pushPull(IncomingStream stream, InboundFrame frame)
+  private CompletableFuture<Void> pushPull(IncomingStream stream, InboundFrame frame)
       throws IOException {
     var remote = frame.readPushPull();
     observe(Kind.EXCHANGE, null, stream, frame);
@@ -187,10 +186,9 @@ final class StreamServer {
     stream.setDeadline(runtime.nanoTime() + timeout.toNanos());
     measurements.count(Metric.MESSAGES_SENT_EXCHANGE);
     var sent = send(stream, localNode.pushPull.encodeLocal(remote.join()));
-    return localNode
-        .pushPull
-        .merge(remote, remote.join())
-        .thenCombine(sent, (merged, nothing) -> merged);
+    var pushPull = localNode.pushPull;
+    var merged = remote.join() ? pushPull.mergeJoinRequest(remote) : pushPull.merge(remote);
+    return CompletableFuture.allOf(merged, sent);
   }
 
   /** An empty message is not delivered. */

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.memberlist.internal.core.Protocol;
-import io.memberlist.internal.node.NodeRuntime.ProtocolTask;
-import io.memberlist.internal.node.NodeRuntime.TaskPriority;
+import io.memberlist.internal.node.ProtocolTask;
+import io.memberlist.internal.node.TaskPriority;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.memberlist.simulator.node;
 
 import io.memberlist.internal.net.IpAddress;
-import io.memberlist.internal.node.NodeRuntime.IncomingStream;
+import io.memberlist.internal.node.IncomingStream;
 import io.memberlist.simulator.network.SimStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

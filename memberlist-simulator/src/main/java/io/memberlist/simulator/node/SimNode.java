@@ -12,8 +12,8 @@ import io.memberlist.internal.net.IpAddress;
 import io.memberlist.internal.node.Addresses;
 import io.memberlist.internal.node.DefaultMemberlist;
 import io.memberlist.internal.node.Measurements;
-import io.memberlist.internal.node.NodeRuntime.ProtocolTask;
 import io.memberlist.internal.node.Operations;
+import io.memberlist.internal.node.ProtocolTask;
 import io.memberlist.internal.table.MembershipView;
 import io.memberlist.internal.table.NodeInfo;
 import io.memberlist.internal.table.PeerAddress;
@@ -178,7 +178,7 @@ public final class SimNode implements NetworkEndpoint {
   }
 
   /** Starts the process. The future completes once the application has seen the node's own join. */
-  CompletableFuture<Boolean> startRuntime(SimRuntime runtime) {
+  CompletableFuture<Void> startRuntime(SimRuntime runtime) {
     world.action(this, "start");
     reach = Reach.LISTENING;
     lives++;

@@ -14,11 +14,11 @@ import io.memberlist.internal.node.DeliveryQueue;
 import io.memberlist.internal.node.LocalNode;
 import io.memberlist.internal.node.Measurements;
 import io.memberlist.internal.node.NodeRuntime;
-import io.memberlist.internal.node.NodeRuntime.PacketTooLargeException;
-import io.memberlist.internal.node.NodeRuntime.ProtocolTask;
-import io.memberlist.internal.node.NodeRuntime.StreamExchange;
-import io.memberlist.internal.node.NodeRuntime.TaskPriority;
 import io.memberlist.internal.node.Operations;
+import io.memberlist.internal.node.PacketTooLargeException;
+import io.memberlist.internal.node.ProtocolTask;
+import io.memberlist.internal.node.StreamExchange;
+import io.memberlist.internal.node.TaskPriority;
 import io.memberlist.internal.table.NodeInfo;
 import io.memberlist.internal.wire.MessageReader;
 import io.memberlist.internal.wire.NodeAddress;
@@ -113,7 +113,7 @@ final class SimRuntime implements NodeRuntime {
   }
 
   /** The process begins; fails if the own node was refused. */
-  CompletableFuture<Boolean> start() {
+  CompletableFuture<Void> start() {
     running = true;
     return localNode.start();
   }
@@ -235,7 +235,7 @@ final class SimRuntime implements NodeRuntime {
 
   @Override
   public Future<?> scheduleAt(long nanos, Runnable action) {
-    var token = new CompletableFuture<Boolean>();
+    var token = new CompletableFuture<Void>();
     Runnable unlessCancelled =
         () -> {
           if (!token.isCancelled()) {

@@ -1,6 +1,6 @@
 package io.memberlist.simulator.node;
 
-import io.memberlist.internal.node.NodeRuntime.StreamExchange;
+import io.memberlist.internal.node.StreamExchange;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.simulator.network.SimStream;
 import io.memberlist.simulator.network.StreamCaller;
