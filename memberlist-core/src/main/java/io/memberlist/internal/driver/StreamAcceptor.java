@@ -14,14 +14,14 @@ final class StreamAcceptor implements StreamListener {
 
   private final LocalNode localNode;
   private final ThreadedRuntime runtime;
-  private final int limit;
+  private final int maxStreams;
   private final StandingStreams standing;
-  private final AtomicInteger accepted = new AtomicInteger();
+  private final AtomicInteger activeStreams = new AtomicInteger();
 
   StreamAcceptor(LocalNode localNode, ThreadedRuntime runtime) {
     this.localNode = localNode;
     this.runtime = runtime;
-    this.limit = localNode.config().limits().streams();
+    this.maxStreams = localNode.config().limits().streams();
     this.standing = new StandingStreams(runtime.deadlines, StandingStreams.MAX_AGE);
   }
 
@@ -29,8 +29,8 @@ final class StreamAcceptor implements StreamListener {
   public void onStream(StreamConnection connection) {
     localNode.measurements().count(Metric.TCP_ACCEPT);
     long deadline = runtime.nanoTime() + localNode.config().tcpTimeout().toNanos();
-    if (accepted.incrementAndGet() > limit) {
-      reject(connection, "more than " + limit + " streams at once");
+    if (activeStreams.incrementAndGet() > maxStreams) {
+      reject(connection, "more than " + maxStreams + " streams at once");
       return;
     }
     try {
@@ -40,8 +40,8 @@ final class StreamAcceptor implements StreamListener {
     }
   }
 
-  private void reject(StreamConnection connection, String why) {
-    accepted.decrementAndGet();
+  private void reject(StreamConnection connection, String reason) {
+    activeStreams.decrementAndGet();
     if (!runtime.isClosed()) {
       localNode.measurements().count(Metric.STREAMS_REFUSED_BUSY);
       var from = connection.remoteAddress();
@@ -49,9 +49,9 @@ final class StreamAcceptor implements StreamListener {
           .logs()
           .transport()
           .logWithKey(
-              LogText.host(from) + why,
+              LogText.host(from) + reason,
               Level.ERROR,
-              "Closed stream from " + LogText.of(from) + ": " + why);
+              "Closed stream from " + LogText.of(from) + ": " + reason);
     }
     runtime.timed(connection).close();
   }
@@ -78,7 +78,7 @@ final class StreamAcceptor implements StreamListener {
       } else {
         stream.close();
       }
-      accepted.decrementAndGet();
+      activeStreams.decrementAndGet();
     }
   }
 }

@@ -39,18 +39,18 @@ import org.jspecify.annotations.Nullable;
 final class ThreadedRuntime implements NodeRuntime {
 
   /** Streams that the node opens at a time. */
-  private static final int OUTBOUND = 64;
+  private static final int MAX_OUTBOUND_STREAMS = 64;
 
-  private static final long QUEUE_BYTES = 64L * 1024 * 1024;
+  private static final long INBOX_BYTES = 64L * 1024 * 1024;
 
   /** UDP ends at 65,507 bytes, but systems may refuse less: macOS does from here on. */
-  private static final int SENT_EVERYWHERE = 9216;
+  private static final int PORTABLE_PACKET_BYTES = 9216;
 
   private final long anchorNanos = System.nanoTime();
   private final Instant anchor = Instant.now();
   private final Logs logs = new Logs(System::nanoTime);
   private final Transport transport;
-  private final Resolver names;
+  private final Resolver resolver;
   private final int seedPort;
   final AnnouncedAddress announced;
   final Inbox inbox;
@@ -59,36 +59,36 @@ final class ThreadedRuntime implements NodeRuntime {
   final StreamThreads streams;
   final Housekeeping housekeeping;
   private final AnnouncedAddress.Cluster cluster;
-  private final Semaphore outbound = new Semaphore(OUTBOUND);
+  private final Semaphore outboundPermits = new Semaphore(MAX_OUTBOUND_STREAMS);
   private @Nullable Future<?> addressCheck;
 
   /**
    * No thread runs yet.
    *
    * @param seedPort as configured, before the transport chose one
-   * @param check of the node itself; returns whether it has to be repeated
+   * @param selfCheck of the node itself; returns whether it has to be repeated
    */
   ThreadedRuntime(
       Config config,
       int seedPort,
       Transport transport,
       AnnouncedAddress.Cluster cluster,
-      BooleanSupplier check) {
+      BooleanSupplier selfCheck) {
     this.cluster = cluster;
     this.transport = transport;
     this.seedPort = seedPort;
-    names = new SystemResolver(config.dnsConfigPath());
+    resolver = new SystemResolver(config.dnsConfigPath());
     var guess = AnnouncedAddress.guess(config, MachineAddress::all);
-    var first = FirstAddress.choose(config, transport);
+    var initial = FirstAddress.choose(config, transport);
     var machine = new AnnouncedAddress.Machine();
-    announced = new AnnouncedAddress(config, first, guess, machine, cluster, logs);
-    inbox = new Inbox(config.handoffQueueDepth(), QUEUE_BYTES);
+    announced = new AnnouncedAddress(config, initial, guess, machine, cluster, logs);
+    inbox = new Inbox(config.handoffQueueDepth(), INBOX_BYTES);
     loop = new ProtocolLoop(inbox, logs.state());
     deadlines = new Deadlines(config.name());
     streams = new StreamThreads(config.name(), config.streamThreads());
     housekeeping =
         new Housekeeping(
-            (delay, action) -> deadlines.scheduleAt(nanoTime() + delay.toNanos(), action), check);
+            (delay, action) -> deadlines.scheduleAt(nanoTime() + delay.toNanos(), action), selfCheck);
   }
 
   @Override
@@ -125,8 +125,8 @@ final class ThreadedRuntime implements NodeRuntime {
   }
 
   @Override
-  public void onProtocolError(Throwable why) {
-    loop.failed(why);
+  public void onProtocolError(Throwable error) {
+    loop.failed(error);
   }
 
   @Override
@@ -140,20 +140,20 @@ final class ThreadedRuntime implements NodeRuntime {
   }
 
   @Override
-  public <T> CompletableFuture<T> resumeOnWorker(CompletableFuture<T> answer, String what) {
+  public <T> CompletableFuture<T> resumeOnWorker(CompletableFuture<T> future, String operation) {
     try {
-      return CompletableFuture.completedFuture(Futures.await(answer, what));
+      return CompletableFuture.completedFuture(Futures.await(future, operation));
     } catch (Throwable e) {
       return CompletableFuture.failedFuture(e);
     }
   }
 
   @Override
-  public <T> T await(CompletableFuture<T> end, long limitNanos, String what)
+  public <T> T await(CompletableFuture<T> future, long timeoutNanos, String operation)
       throws TimeoutException {
-    return limitNanos == Long.MAX_VALUE
-        ? Futures.await(end, what)
-        : Futures.await(end, limitNanos, what);
+    return timeoutNanos == Long.MAX_VALUE
+        ? Futures.await(future, operation)
+        : Futures.await(future, timeoutNanos, operation);
   }
 
   /** The lane has a thread that waits for it, but the application may not return. */
@@ -174,22 +174,22 @@ final class ThreadedRuntime implements NodeRuntime {
     } catch (NoRouteToHostException e) {
       throw e;
     } catch (IOException e) {
-      throw length > SENT_EVERYWHERE ? new PacketTooLargeException(length, e) : e;
+      throw length > PORTABLE_PACKET_BYTES ? new PacketTooLargeException(length, e) : e;
     }
   }
 
   @Override
   public <T> CompletableFuture<T> dial(Address to, long deadline, StreamExchange<T> exchange) {
     try {
-      return CompletableFuture.completedFuture(converse(to, deadline, exchange));
+      return CompletableFuture.completedFuture(runExchange(to, deadline, exchange));
     } catch (Throwable e) {
       return CompletableFuture.failedFuture(e);
     }
   }
 
-  private <T> T converse(Address to, long deadline, StreamExchange<T> exchange) throws IOException {
+  private <T> T runExchange(Address to, long deadline, StreamExchange<T> exchange) throws IOException {
     try {
-      if (!outbound.tryAcquire(deadline - nanoTime(), TimeUnit.NANOSECONDS)) {
+      if (!outboundPermits.tryAcquire(deadline - nanoTime(), TimeUnit.NANOSECONDS)) {
         throw new SocketTimeoutException("too many outgoing streams are open");
       }
     } catch (InterruptedException e) {
@@ -197,15 +197,15 @@ final class ThreadedRuntime implements NodeRuntime {
       throw new SocketTimeoutException("the node is shut down");
     }
     try {
-      var left = Duration.ofNanos(deadline - nanoTime());
-      if (left.isNegative() || left.isZero()) {
+      var remaining = Duration.ofNanos(deadline - nanoTime());
+      if (remaining.isNegative() || remaining.isZero()) {
         throw new SocketTimeoutException("no time is left to connect");
       }
-      try (var stream = timed(transport.dial(to, left))) {
-        return converse(stream, exchange);
+      try (var stream = timed(transport.dial(to, remaining))) {
+        return runExchange(stream, exchange);
       }
     } finally {
-      outbound.release();
+      outboundPermits.release();
     }
   }
 
@@ -213,7 +213,7 @@ final class ThreadedRuntime implements NodeRuntime {
     return new TimedStream(connection, deadlines);
   }
 
-  private static <T> T converse(TimedStream stream, StreamExchange<T> exchange) throws IOException {
+  private static <T> T runExchange(TimedStream stream, StreamExchange<T> exchange) throws IOException {
     try {
       exchange.onConnected(stream::close);
       var request = exchange.request();
@@ -225,9 +225,9 @@ final class ThreadedRuntime implements NodeRuntime {
       if (!stream.isTimeout(e)) {
         throw e;
       }
-      var late = new SocketTimeoutException(e.getMessage());
-      late.initCause(e);
-      throw late;
+      var timeout = new SocketTimeoutException(e.getMessage());
+      timeout.initCause(e);
+      throw timeout;
     }
   }
 
@@ -300,7 +300,7 @@ final class ThreadedRuntime implements NodeRuntime {
 
   @Override
   public Resolver resolver() {
-    return names;
+    return resolver;
   }
 
   @Override

@@ -35,24 +35,24 @@ import org.jspecify.annotations.Nullable;
 /** One life of a node on threads and a transport. Nothing of it outlives {@link #shutdown()}. */
 final class ThreadedSession implements Session {
 
-  private static final Duration GOODBYE = Duration.ofSeconds(5);
-  private static final Duration STREAMS_END = Duration.ofSeconds(1);
-  private static final Duration CORE_END = Duration.ofSeconds(1);
-  private static final Duration LANES_END = Duration.ofSeconds(3);
+  private static final Duration ADDRESS_CHANGE_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration STREAMS_STOP_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration PROTOCOL_STOP_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration DELIVERY_STOP_TIMEOUT = Duration.ofSeconds(3);
 
   private final Transport transport;
   private final ThreadedRuntime runtime;
   private final Logs logs;
   private final LocalNode localNode;
-  private final Thread coreThread;
+  private final Thread protocolThread;
   private final Thread callbackThread;
   private final @Nullable Thread messageThread;
-  private final Watchdog watch;
+  private final Watchdog watchdog;
   private final BiConsumer<Session, Throwable> onFailure;
   private final AtomicReference<@Nullable Failure> failure = new AtomicReference<>();
 
   /** Fails as soon as the node is to end, so that its start waits for nobody any more. */
-  private final CompletableFuture<Object> ending = new CompletableFuture<>();
+  private final CompletableFuture<Object> startAborted = new CompletableFuture<>();
 
   private volatile boolean closing;
 
@@ -89,13 +89,13 @@ final class ThreadedSession implements Session {
     this.transport = transport;
     this.onFailure = onFailure;
     runtime =
-        new ThreadedRuntime(config, configuredPort, transport, new Surroundings(), this::keepHouse);
+        new ThreadedRuntime(config, configuredPort, transport, new ClusterAdapter(), this::selfCheck);
     logs = runtime.logs();
     localNode = new LocalNode(runtime, config, meta, measurements);
-    coreThread = vital("core", () -> runtime.loop.run(localNode.runner()));
-    callbackThread = vital("callbacks", localNode.callbacks());
+    protocolThread = essentialThread("core", () -> runtime.loop.run(localNode.runner()));
+    callbackThread = essentialThread("callbacks", localNode.callbacks());
     var messages = localNode.messages();
-    watch =
+    watchdog =
         new Watchdog(
             runtime.loop.activity(),
             runtime.inbox::fill,
@@ -103,10 +103,10 @@ final class ThreadedSession implements Session {
             messages,
             transport::droppedPackets,
             runtime);
-    messageThread = messages == null ? null : vital("messages", messages);
+    messageThread = messages == null ? null : essentialThread("messages", messages);
   }
 
-  private Thread vital(String role, Runnable body) {
+  private Thread essentialThread(String role, Runnable body) {
     return Guard.newDaemonThread(
         localNode.config().name(), role, () -> Guard.runEssential(body, () -> closing, this::fail));
   }
@@ -115,18 +115,18 @@ final class ThreadedSession implements Session {
    * The node cannot go on. From now on it says so, and nobody waits for it any more; a separate
    * thread shuts it down, so that the application may start it anew.
    */
-  private void fail(Throwable why) {
-    if (closing || !failure.compareAndSet(null, new Failure(why, Instant.now()))) {
+  private void fail(Throwable cause) {
+    if (closing || !failure.compareAndSet(null, new Failure(cause, Instant.now()))) {
       return;
     }
     closing = true;
-    Guard.fail(ending, new IllegalStateException("the node stopped unexpectedly", why));
+    Guard.fail(startAborted, new IllegalStateException("the node stopped unexpectedly", cause));
     var name = localNode.config().name();
     var text = "Node " + name + " stopped unexpectedly and is no longer a member";
-    Guard.run(() -> logs.state().log(Level.ERROR, text, why), e -> {});
+    Guard.run(() -> logs.state().log(Level.ERROR, text, cause), e -> {});
     Guard.repeat(
         () -> {
-          Guard.newDaemonThread(name, "end", () -> onFailure.accept(this, why)).start();
+          Guard.newDaemonThread(name, "end", () -> onFailure.accept(this, cause)).start();
           return false;
         },
         e -> {}); // there may be no thread for a while
@@ -144,7 +144,7 @@ final class ThreadedSession implements Session {
 
   @Override
   public List<Problem> problems() {
-    return watch.problems(runtime.nanoTime());
+    return watchdog.problems(runtime.nanoTime());
   }
 
   @Override
@@ -162,14 +162,14 @@ final class ThreadedSession implements Session {
     try {
       runtime.scheduleSelfCheck();
       localNode.warmUp();
-      coreThread.start();
+      protocolThread.start();
       callbackThread.start();
       if (messageThread != null) {
         messageThread.start();
       }
       var started = localNode.start();
-      Futures.await(CompletableFuture.anyOf(started, ending), "start");
-      transport.start(packets(), new StreamAcceptor(localNode, runtime));
+      Futures.await(CompletableFuture.anyOf(started, startAborted), "start");
+      transport.start(packetListener(), new StreamAcceptor(localNode, runtime));
       FirstAddress.log(localNode.config(), runtime.advertisedAddress(), logs);
     } catch (RuntimeException | Error e) {
       shutdown();
@@ -178,40 +178,40 @@ final class ThreadedSession implements Session {
   }
 
   /** Returns whether something is unsettled, and has to be checked again. */
-  private boolean keepHouse() {
+  private boolean selfCheck() {
     logs.members().flush();
-    watch.lookAtSocket();
-    watch.tick();
+    watchdog.lookAtSocket();
+    watchdog.tick();
     runtime.scheduleAddressCheck();
-    return !watch.allIdle() || runtime.announced.needsPolling();
+    return !watchdog.allIdle() || runtime.announced.needsPolling();
   }
 
   @Override
-  public void abortStart(RuntimeException why) {
-    Guard.fail(ending, why);
+  public void abortStart(RuntimeException cause) {
+    Guard.fail(startAborted, cause);
   }
 
-  private PacketListener packets() {
+  private PacketListener packetListener() {
     return new PacketListener() {
       @Override
       public void onPacket(
           byte[] buffer, int offset, int length, InetSocketAddress from, long receivedNanos) {
         runtime.housekeeping.packetArrived(receivedNanos);
-        if (watch.coreStalled(receivedNanos)) {
+        if (watchdog.coreStalled(receivedNanos)) {
           runtime.housekeeping.checkNow();
         }
         localNode.receive(buffer, offset, length, Addresses.of(from), receivedNanos);
       }
 
       @Override
-      public void onFailure(Throwable why) {
-        fail(why);
+      public void onFailure(Throwable cause) {
+        fail(cause);
       }
     };
   }
 
   /** Lets the address check see the members, and announce a new address. */
-  private final class Surroundings implements AnnouncedAddress.Cluster {
+  private final class ClusterAdapter implements AnnouncedAddress.Cluster {
     @Override
     public boolean alone() {
       return localNode.runner().view().othersAlive() == 0;
@@ -231,16 +231,16 @@ final class ThreadedSession implements Session {
       var address = new NodeAddress(to.ip(), to.port());
       var meta = Operations.nodeMeta(localNode.config());
       var runner = localNode.runner();
-      CompletableFuture<Void> goodbye =
+      CompletableFuture<Void> leftOldAddress =
           runner.startCommand(
-              (moved, done, now) ->
-                  moved.moveTo(address, meta, () -> runner.completeAfterPublish(done), now));
+              (protocol, done, now) ->
+                  protocol.moveTo(address, meta, () -> runner.completeAfterPublish(done), now));
       try {
-        Futures.await(goodbye, GOODBYE.toNanos(), "a change of the address");
+        Futures.await(leftOldAddress, ADDRESS_CHANGE_TIMEOUT.toNanos(), "a change of the address");
       } catch (TimeoutException e) {
         logs.state().log(Level.DEBUG, "Some members may not know of the address change yet");
       } finally {
-        runner.submit((back, now) -> back.finishMove(meta, now));
+        runner.submit((protocol, now) -> protocol.finishMove(meta, now));
       }
     }
   }
@@ -248,7 +248,7 @@ final class ThreadedSession implements Session {
   @Override
   public boolean ownsCurrentThread() {
     var current = Thread.currentThread();
-    return current == coreThread
+    return current == protocolThread
         || current == callbackThread
         || current == messageThread
         || runtime.streams.isCurrentThread();
@@ -266,14 +266,14 @@ final class ThreadedSession implements Session {
     } catch (Throwable e) {
       logs.transport().log(Level.ERROR, "The transport did not shut down: " + e);
     }
-    runtime.streams.close(STREAMS_END);
-    end(coreThread, CORE_END, () -> {});
+    runtime.streams.close(STREAMS_STOP_TIMEOUT);
+    stopThread(protocolThread, PROTOCOL_STOP_TIMEOUT, () -> {});
     localNode.callbacks().close();
     var messages = localNode.messages();
     if (messages != null) {
       messages.close();
     }
-    endLanes(messages);
+    stopDeliveryThreads(messages);
     runtime.deadlines.close();
     localNode.measurements().clearGauges();
     logs.members().flush();
@@ -283,12 +283,12 @@ final class ThreadedSession implements Session {
             Level.INFO, "Node " + name + " stopped", Map.of("node", name, "state", "stopped"));
   }
 
-  private void endLanes(@Nullable DeliveryQueue messages) {
-    long end = runtime.nanoTime() + LANES_END.toNanos();
-    end(callbackThread, LANES_END, localNode.callbacks()::discard);
+  private void stopDeliveryThreads(@Nullable DeliveryQueue messages) {
+    long deadline = runtime.nanoTime() + DELIVERY_STOP_TIMEOUT.toNanos();
+    stopThread(callbackThread, DELIVERY_STOP_TIMEOUT, localNode.callbacks()::discard);
     if (messages != null && messageThread != null) {
-      var left = Duration.ofNanos(Math.max(1_000_000, end - runtime.nanoTime()));
-      end(messageThread, left, messages::discard);
+      var remaining = Duration.ofNanos(Math.max(1_000_000, deadline - runtime.nanoTime()));
+      stopThread(messageThread, remaining, messages::discard);
     }
   }
 
@@ -297,8 +297,8 @@ final class ThreadedSession implements Session {
    *
    * @param discard takes away first what it would turn to after the interrupt
    */
-  private static void end(Thread thread, Duration limit, Runnable discard) {
-    if (thread != Thread.currentThread() && !Guard.joinUninterruptibly(thread, limit)) {
+  private static void stopThread(Thread thread, Duration timeout, Runnable discard) {
+    if (thread != Thread.currentThread() && !Guard.joinUninterruptibly(thread, timeout)) {
       discard.run();
       thread.interrupt();
     }

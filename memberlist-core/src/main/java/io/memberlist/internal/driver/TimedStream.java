@@ -56,19 +56,19 @@ final class TimedStream implements IncomingStream, AutoCloseable {
   }
 
   void write(byte[] bytes) throws IOException {
-    var watch = deadlines.scheduleAt(deadline, this::close);
+    var closeTimer = deadlines.scheduleAt(deadline, this::close);
     try {
       var output = connection.output();
       output.write(bytes);
       output.flush();
     } finally {
-      cancel(watch);
+      cancel(closeTimer);
     }
   }
 
-  private static void cancel(@Nullable Future<?> watch) {
-    if (watch != null) {
-      watch.cancel(false);
+  private static void cancel(@Nullable Future<?> closeTimer) {
+    if (closeTimer != null) {
+      closeTimer.cancel(false);
     }
   }
 
@@ -86,13 +86,13 @@ final class TimedStream implements IncomingStream, AutoCloseable {
   public void discardInput() {
     try {
       var input = connection.input();
-      var waste = new byte[8192];
-      for (int left = 1 << 20; left > 0 && input.available() > 0; ) {
-        int count = input.read(waste, 0, Math.min(waste.length, input.available()));
+      var buffer = new byte[8192];
+      for (int remaining = 1 << 20; remaining > 0 && input.available() > 0; ) {
+        int count = input.read(buffer, 0, Math.min(buffer.length, input.available()));
         if (count <= 0) {
           return;
         }
-        left -= count;
+        remaining -= count;
       }
     } catch (IOException e) {
       // the peer is gone, which is what we want in the end

@@ -44,13 +44,13 @@ public final class DefaultMemberlist implements Memberlist {
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.state");
 
   private static final Duration NO_DEADLINE = Duration.ofDays(365);
-  private static final Duration NO_LIMIT = Duration.ofSeconds(60);
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
 
   private final NodeLifecycle lifecycle;
 
   /** A node that is not started. */
-  public DefaultMemberlist(Config config, Session.Factory source) {
-    lifecycle = new NodeLifecycle(config, source);
+  public DefaultMemberlist(Config config, Session.Factory sessionFactory) {
+    lifecycle = new NodeLifecycle(config, sessionFactory);
   }
 
   @Override
@@ -88,7 +88,7 @@ public final class DefaultMemberlist implements Memberlist {
   }
 
   /** For what can be read until the last callback was delivered. */
-  private LocalNode existing() {
+  private LocalNode nodeForReading() {
     var session = lifecycle.present();
     if (session == null) {
       throw lifecycle.notRunning();
@@ -97,7 +97,7 @@ public final class DefaultMemberlist implements Memberlist {
   }
 
   /** For what waits for the protocol. */
-  private LocalNode waitingFor(String operation) {
+  private LocalNode nodeForBlockingCall(String operation) {
     var localNode = lifecycle.running().localNode();
     if (localNode.runtime.inProtocolThread()) {
       throw new IllegalStateException(
@@ -108,9 +108,9 @@ public final class DefaultMemberlist implements Memberlist {
     return localNode;
   }
 
-  private static <T> T await(LocalNode localNode, CompletableFuture<T> end, String operation) {
+  private static <T> T await(LocalNode localNode, CompletableFuture<T> future, String operation) {
     try {
-      return localNode.runtime.await(end, Long.MAX_VALUE, operation);
+      return localNode.runtime.await(future, Long.MAX_VALUE, operation);
     } catch (TimeoutException e) {
       throw new IllegalStateException(e); // there is no limit
     }
@@ -123,7 +123,7 @@ public final class DefaultMemberlist implements Memberlist {
 
   @Override
   public JoinResult join(Collection<String> seeds, Duration deadline) {
-    var localNode = waitingFor("join");
+    var localNode = nodeForBlockingCall("join");
     if (deadline.isNegative() || deadline.isZero()) {
       throw new IllegalArgumentException(
           "the deadline of a join must be longer than 0, not " + deadline);
@@ -151,9 +151,9 @@ public final class DefaultMemberlist implements Memberlist {
 
   @Override
   public void leave(Duration timeout) {
-    var localNode = waitingFor("leave");
+    var localNode = nodeForBlockingCall("leave");
     requireNotNegative(timeout, "leave");
-    finish(
+    awaitGossip(
         localNode,
         localNode.operations().leave(),
         timeout,
@@ -163,9 +163,9 @@ public final class DefaultMemberlist implements Memberlist {
 
   @Override
   public void updateNode(Duration timeout) {
-    var localNode = waitingFor("updateNode");
+    var localNode = nodeForBlockingCall("updateNode");
     requireNotNegative(timeout, "updateNode");
-    finish(
+    awaitGossip(
         localNode,
         localNode.operations().updateNode(),
         timeout,
@@ -180,17 +180,17 @@ public final class DefaultMemberlist implements Memberlist {
     }
   }
 
-  private static void finish(
+  private static void awaitGossip(
       LocalNode localNode,
       CompletableFuture<Void> done,
       Duration timeout,
       String operation,
-      String reached) {
-    var limit = timeout.isZero() ? NO_LIMIT : timeout;
+      String timeoutMessage) {
+    var limit = timeout.isZero() ? DEFAULT_TIMEOUT : timeout;
     try {
       localNode.runtime.await(done, Async.saturatedNanos(limit), operation);
     } catch (TimeoutException e) {
-      throw new OperationTimeoutException(reached + LogText.of(limit));
+      throw new OperationTimeoutException(timeoutMessage + LogText.of(limit));
     } finally {
       done.cancel(false);
     }
@@ -198,19 +198,19 @@ public final class DefaultMemberlist implements Memberlist {
 
   @Override
   public Duration ping(String nodeName, InetSocketAddress address) {
-    var localNode = waitingFor("ping");
+    var localNode = nodeForBlockingCall("ping");
     return await(localNode, localNode.operations().ping(nodeName, address), "ping");
   }
 
   @Override
   public void sync() {
-    var localNode = waitingFor("sync");
+    var localNode = nodeForBlockingCall("sync");
     await(localNode, localNode.operations().sync(), "sync");
   }
 
   @Override
   public boolean forget(String name) {
-    var localNode = waitingFor("forget");
+    var localNode = nodeForBlockingCall("forget");
     return await(localNode, localNode.operations().forget(name), "forget");
   }
 
@@ -275,12 +275,12 @@ public final class DefaultMemberlist implements Memberlist {
 
   @Override
   public Node localNode() {
-    return existing().runner().view().local();
+    return nodeForReading().runner().view().local();
   }
 
   @Override
   public AdvertisedAddress advertisedAddress() {
-    return existing().runtime.advertisedAddress();
+    return nodeForReading().runtime.advertisedAddress();
   }
 
   @Override
@@ -304,8 +304,8 @@ public final class DefaultMemberlist implements Memberlist {
   }
 
   @Override
-  public void observe(@Nullable TrafficObserver wanted) {
-    lifecycle.measurements().observe(wanted);
+  public void observe(@Nullable TrafficObserver observer) {
+    lifecycle.measurements().observe(observer);
   }
 
   @Override

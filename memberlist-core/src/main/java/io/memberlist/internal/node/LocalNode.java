@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LocalNode {
 
-  private static final long QUEUE_BYTES = 64L * 1024 * 1024;
+  private static final long MESSAGE_QUEUE_BYTES = 64L * 1024 * 1024;
 
   final NodeRuntime runtime;
   final Measurements measurements;
@@ -40,7 +40,7 @@ public final class LocalNode {
   private final StreamServer server;
   private final GuardedHooks hooks;
   private final Operations operations;
-  private final AtomicBoolean waking = new AtomicBoolean();
+  private final AtomicBoolean wakeQueued = new AtomicBoolean();
   private volatile Config config;
   private volatile CodecSettings settings;
 
@@ -62,8 +62,8 @@ public final class LocalNode {
         delegate == null
             ? null
             : new MessageQueue(
-                runtime, delegate, config.handoffQueueDepth(), QUEUE_BYTES, measurements);
-    codec = new StreamCodec(this::settings, runtime.nonces(), this::frameAnnounced);
+                runtime, delegate, config.handoffQueueDepth(), MESSAGE_QUEUE_BYTES, measurements);
+    codec = new StreamCodec(this::settings, runtime.nonces(), this::onFrameSize);
     pushPull = new PushPull(this);
     client = new StreamClient(this);
     server = new StreamServer(this);
@@ -88,7 +88,7 @@ public final class LocalNode {
   }
 
   /** Before an encrypted frame is read. */
-  private void frameAnnounced(long size) {
+  private void onFrameSize(long size) {
     measurements.sample(Metric.SIZE_REMOTE, size);
     if (size > StreamCodec.LARGE_FRAME) {
       var text =
@@ -132,10 +132,10 @@ public final class LocalNode {
    * one of its hooks needs.
    */
   void wake() {
-    if (!runtime.inProtocolThread() && waking.compareAndSet(false, true)) {
+    if (!runtime.inProtocolThread() && wakeQueued.compareAndSet(false, true)) {
       runtime.submit(
           (protocol, now) -> {
-            waking.set(false);
+            wakeQueued.set(false);
             protocol.wake(now);
           },
           TaskPriority.UNBOUNDED,

@@ -66,21 +66,21 @@ public final class Operations {
         () ->
             entries.isEmpty()
                 ? CompletableFuture.completedFuture(null)
-                : hasLeft("join").thenCompose(this::announceAnewIfLeft));
+                : hasLeft("join").thenCompose(this::reannounceIfLeft));
   }
 
   /** Asks the core, since a leave may be on its way to it. */
-  private CompletableFuture<Boolean> hasLeft(String operation) {
-    return runtime.resumeOnWorker(runner.call((asked, now) -> asked.hasLeft()), operation);
+  private CompletableFuture<Boolean> hasLeft(String operationName) {
+    return runtime.resumeOnWorker(runner.call((protocol, now) -> protocol.hasLeft()), operationName);
   }
 
-  private CompletableFuture<Void> announceAnewIfLeft(boolean left) {
+  private CompletableFuture<Void> reannounceIfLeft(boolean left) {
     if (!left) {
       return CompletableFuture.completedFuture(null);
     }
     var meta = nodeMeta(localNode.config());
     return runner
-        .call((asked, now) -> asked.reannounce(meta, now))
+        .call((protocol, now) -> protocol.reannounce(meta, now))
         .thenAccept(
             announced -> {
               if (!announced) {
@@ -93,7 +93,7 @@ public final class Operations {
   /** Says goodbye; ends when that is spread. */
   public CompletableFuture<Void> leave() {
     return runner.startCommand(
-        (leaving, done, now) -> leaving.leave(() -> runner.completeAfterPublish(done), now));
+        (protocol, done, now) -> protocol.leave(() -> runner.completeAfterPublish(done), now));
   }
 
   /** Announces the delegate's metadata; ends when they are spread. */
@@ -107,25 +107,25 @@ public final class Operations {
               }
               var meta = nodeMeta(localNode.config());
               return runner.startCommand(
-                  (updated, done, now) -> updateNode(updated, meta, done, now));
+                  (protocol, done, now) -> updateNode(protocol, meta, done, now));
             });
   }
 
   private void updateNode(
-      Protocol updated, byte @Nullable [] meta, CompletableFuture<Void> done, long now) {
-    if (!updated.updateNode(meta, () -> runner.completeAfterPublish(done), now)) {
+      Protocol protocol, byte @Nullable [] meta, CompletableFuture<Void> done, long now) {
+    if (!protocol.updateNode(meta, () -> runner.completeAfterPublish(done), now)) {
       throw new VetoException("the alive delegate refused the new metadata");
     }
   }
 
   /** Measures the time to another node. */
   public CompletableFuture<Duration> ping(String nodeName, InetSocketAddress address) {
-    var to = new Address(resolved(address), nodeName.isEmpty() ? null : nodeName);
+    var to = new Address(resolve(address), nodeName.isEmpty() ? null : nodeName);
     sender.requireName(to);
     NodeAddress target = Addresses.of(to.socketAddress());
     return runner.startCommand(
-        (asked, done, now) ->
-            asked.ping(
+        (protocol, done, now) ->
+            protocol.ping(
                 nodeName,
                 target,
                 new PingCallback() {
@@ -136,12 +136,12 @@ public final class Operations {
 
                   @Override
                   public void failed(SendResult sent) {
-                    var why =
+                    var failure =
                         sent == SendResult.SENT
                             ? new NoPingResponseException(
                                 nodeName, localNode.config().probeTimeout())
                             : new TransportException("could not send a ping to " + to, to, null);
-                    runner.afterPublish((protocol, at) -> done.completeExceptionally(why));
+                    runner.afterPublish((protocol, at) -> done.completeExceptionally(failure));
                   }
                 },
                 now));
@@ -151,7 +151,7 @@ public final class Operations {
   public CompletableFuture<Void> sync() {
     return runtime
         .resumeOnWorker(
-            runner.call((asked, now) -> Optional.ofNullable(asked.randomPeer())), "sync")
+            runner.call((protocol, now) -> Optional.ofNullable(protocol.randomPeer())), "sync")
         .thenCompose(
             peer ->
                 sync(
@@ -164,13 +164,13 @@ public final class Operations {
   /** Holds a push/pull with a peer. */
   public CompletableFuture<Void> sync(PeerAddress peer) {
     var to = Addresses.target(peer.address(), peer.name());
-    return stream(to, "sync", () -> localNode.client.pushPull(to));
+    return runStream(to, "sync", () -> localNode.client.pushPull(to));
   }
 
   /** Drops the record of a dead or left node; false if there is none. */
   public CompletableFuture<Boolean> forget(String name) {
     return runner
-        .call((asked, now) -> asked.forget(name, now))
+        .call((protocol, now) -> protocol.forget(name, now))
         .thenApply(
             outcome -> {
               if (outcome == Protocol.ForgetResult.REFUSED) {
@@ -188,7 +188,7 @@ public final class Operations {
 
   /** Sends a message as one packet to whoever is there. */
   public void sendToAddress(Address to, byte[] message) {
-    var address = new Address(resolved(to.socketAddress()), to.nodeName());
+    var address = new Address(resolve(to.socketAddress()), to.nodeName());
     send(address, message, understandsCrc(address));
   }
 
@@ -211,7 +211,7 @@ public final class Operations {
   }
 
   /** Resolves a host name that the application passed in. */
-  private static InetSocketAddress resolved(InetSocketAddress address) {
+  private static InetSocketAddress resolve(InetSocketAddress address) {
     if (!address.isUnresolved()) {
       return address;
     }
@@ -228,23 +228,23 @@ public final class Operations {
     var address = Addresses.target(to.address(), to.name());
     sender.requireName(address);
     var copy = message.clone();
-    return stream(address, "sendReliable", () -> localNode.client.sendUserMessage(address, copy));
+    return runStream(address, "sendReliable", () -> localNode.client.sendUserMessage(address, copy));
   }
 
   /**
    * Streams have their own threads, if there are any, so that an interrupt of the caller cannot
    * close a socket half-way.
    */
-  private CompletableFuture<Void> stream(
-      Address to, String operation, Callable<CompletableFuture<Void>> steps) {
+  private CompletableFuture<Void> runStream(
+      Address to, String operationName, Callable<CompletableFuture<Void>> operation) {
     try {
       return Async.mapFailure(
-          Async.runOnWorker(runtime, steps),
+          Async.runOnWorker(runtime, operation),
           e -> e instanceof StreamFailedException failure ? failure.typed() : e);
     } catch (RejectedExecutionException e) {
       throw runtime.isClosed()
           ? new IllegalStateException("the node was shut down", e)
-          : new TransportException(operation + " to " + to + " failed: " + LogText.of(e), to, e);
+          : new TransportException(operationName + " to " + to + " failed: " + LogText.of(e), to, e);
     }
   }
 }

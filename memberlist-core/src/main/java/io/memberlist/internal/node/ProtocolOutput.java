@@ -49,12 +49,12 @@ final class ProtocolOutput implements Output {
       localNode.sender.send(to, toName, messages, crc, kind);
       return SendResult.SENT;
     } catch (Throwable e) {
-      boolean network = e instanceof IOException;
-      if (!network || !runtime.isClosed()) {
-        var why = network ? LogText.of(e) : e.toString();
-        logs.transport().log(Level.ERROR, "Could not send a packet to " + to + ": " + why);
+      boolean ioError = e instanceof IOException;
+      if (!ioError || !runtime.isClosed()) {
+        var reason = ioError ? LogText.of(e) : e.toString();
+        logs.transport().log(Level.ERROR, "Could not send a packet to " + to + ": " + reason);
       }
-      return network && !(e instanceof PacketTooLargeException)
+      return ioError && !(e instanceof PacketTooLargeException)
           ? SendResult.REMOTE_FAILURE
           : SendResult.LOCAL_FAILURE;
     }
@@ -67,7 +67,7 @@ final class ProtocolOutput implements Output {
         streamId,
         () -> {
           localNode.sender.requireName(to);
-          return succeeding(localNode.client.pushPull(to));
+          return asSuccess(localNode.client.pushPull(to));
         },
         e -> {
           if (!runtime.isClosed()) { // otherwise this node has ended it itself
@@ -80,7 +80,7 @@ final class ProtocolOutput implements Output {
   @Override
   public void startRejoin(long streamId, @Nullable NodeAddress lost, String lostName) {
     var address = lost == null ? null : Addresses.target(lost, lostName);
-    start(streamId, () -> succeeding(localNode.rejoiner.rejoin(address)), e -> {});
+    start(streamId, () -> asSuccess(localNode.rejoiner.rejoin(address)), e -> {});
   }
 
   @Override
@@ -91,7 +91,7 @@ final class ProtocolOutput implements Output {
         streamId,
         () -> {
           localNode.sender.requireName(to);
-          return succeeding(localNode.client.ping(to, ping, deadline));
+          return asSuccess(localNode.client.ping(to, ping, deadline));
         },
         e -> { // that nobody listens is no error; a wrong answer is
           var level = e.connected() ? Level.ERROR : Level.DEBUG;
@@ -109,25 +109,25 @@ final class ProtocolOutput implements Output {
         streamId,
         () -> {
           localNode.sender.requireName(to);
-          return localNode.client.standing(to, ping, deadline, stop);
+          return localNode.client.openStandingStream(to, ping, deadline, stop);
         },
         e -> logs.probe().log(Level.DEBUG, "Standing stream to " + to + " ended: " + e.reason()));
     return () -> stop.complete(null);
   }
 
-  private static CompletableFuture<StreamResult> succeeding(CompletableFuture<?> stream) {
+  private static CompletableFuture<StreamResult> asSuccess(CompletableFuture<?> stream) {
     return stream.thenApply(done -> StreamResult.SUCCESS);
   }
 
   private void start(
       long streamId,
-      Callable<CompletableFuture<StreamResult>> steps,
-      Consumer<StreamFailedException> failed) {
-    var running = new Running(streamId, steps, failed);
+      Callable<CompletableFuture<StreamResult>> operation,
+      Consumer<StreamFailedException> onFailure) {
+    var task = new StreamTask(streamId, operation, onFailure);
     try {
-      runtime.execute(running);
+      runtime.execute(task);
     } catch (RejectedExecutionException | OutOfMemoryError e) {
-      runner.afterPublish(running); // not from within the core's own call
+      runner.afterPublish(task); // not from within the core's own call
     }
   }
 
@@ -135,45 +135,45 @@ final class ProtocolOutput implements Output {
    * A stream that the core has started. It doubles as the input that reports its end, so that this
    * needs no allocation when memory is short.
    */
-  private final class Running implements Runnable, ProtocolTask {
+  private final class StreamTask implements Runnable, ProtocolTask {
     private final long id;
-    private final Callable<CompletableFuture<StreamResult>> steps;
-    private final Consumer<StreamFailedException> failed;
+    private final Callable<CompletableFuture<StreamResult>> operation;
+    private final Consumer<StreamFailedException> onFailure;
     private volatile StreamResult result = StreamResult.FAILURE;
 
-    private Running(
+    private StreamTask(
         long id,
-        Callable<CompletableFuture<StreamResult>> steps,
-        Consumer<StreamFailedException> failed) {
+        Callable<CompletableFuture<StreamResult>> operation,
+        Consumer<StreamFailedException> onFailure) {
       this.id = id;
-      this.steps = steps;
-      this.failed = failed;
+      this.operation = operation;
+      this.onFailure = onFailure;
     }
 
     @Override
     public void run() {
       try {
-        Async.call(steps).whenComplete(this::ended);
+        Async.call(operation).whenComplete(this::complete);
       } catch (Throwable e) {
-        ended(StreamResult.FAILURE, e);
+        complete(StreamResult.FAILURE, e);
       }
     }
 
-    private void ended(StreamResult outcome, @Nullable Throwable e) {
-      Guard.run(() -> result = e == null ? outcome : resultOf(e), ProtocolOutput.this::unexpected);
-      Guard.repeat(this::report, ProtocolOutput.this::unexpected);
+    private void complete(StreamResult outcome, @Nullable Throwable e) {
+      Guard.run(() -> result = e == null ? outcome : resultOf(e), ProtocolOutput.this::logUnexpected);
+      Guard.repeat(this::reportEnd, ProtocolOutput.this::logUnexpected);
     }
 
     private StreamResult resultOf(Throwable e) {
       if (Async.unwrap(e) instanceof StreamFailedException failure) {
-        failed.accept(failure);
+        onFailure.accept(failure);
         return failure.result();
       }
-      unexpected(Async.unwrap(e));
+      logUnexpected(Async.unwrap(e));
       return StreamResult.FAILURE;
     }
 
-    private boolean report() {
+    private boolean reportEnd() {
       runner.submit(this);
       return false;
     }
@@ -184,7 +184,7 @@ final class ProtocolOutput implements Output {
     }
   }
 
-  private void unexpected(Throwable e) {
+  private void logUnexpected(Throwable e) {
     if (!runtime.isClosed()) {
       logs.pushPull().log(Level.ERROR, "Push/pull failed: " + e);
     }

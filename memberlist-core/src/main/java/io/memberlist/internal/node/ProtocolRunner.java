@@ -35,12 +35,12 @@ public final class ProtocolRunner {
 
   private final NodeRuntime runtime;
   private final Measurements measurements;
-  private final boolean published;
+  private final boolean multiThreaded;
   private final Set<CompletableFuture<?>> pending = ConcurrentHashMap.newKeySet();
   private @Nullable Protocol protocol;
   private List<ProtocolTask> afterPublish = new ArrayList<>();
-  private List<ProtocolTask> running = new ArrayList<>();
-  private boolean waiting;
+  private List<ProtocolTask> spare = new ArrayList<>();
+  private boolean hasActions;
   private long version = -1;
   private volatile MembershipView view = MembershipView.empty();
   private volatile boolean hasLeft;
@@ -50,11 +50,11 @@ public final class ProtocolRunner {
   ProtocolRunner(NodeRuntime runtime, Measurements measurements) {
     this.runtime = runtime;
     this.measurements = measurements;
-    this.published = runtime.isMultiThreaded();
+    this.multiThreaded = runtime.isMultiThreaded();
   }
 
-  void setProtocol(Protocol made) {
-    protocol = made;
+  void setProtocol(Protocol protocol) {
+    this.protocol = protocol;
   }
 
   /** Only for the core's own thread, or for a single-threaded simulation. */
@@ -64,13 +64,13 @@ public final class ProtocolRunner {
 
   /** The table as of the last turn. */
   public MembershipView view() {
-    if (!published) {
-      look();
+    if (!multiThreaded) {
+      refreshView();
     }
     return view;
   }
 
-  private void look() {
+  private void refreshView() {
     var current = protocol();
     if (current.version() != version) {
       version = current.version();
@@ -80,22 +80,22 @@ public final class ProtocolRunner {
 
   /** Whether the own node has left. */
   public boolean hasLeft() {
-    return published ? hasLeft : protocol().hasLeft();
+    return multiThreaded ? hasLeft : protocol().hasLeft();
   }
 
   /** Number of rumours waiting. */
   public int queuedBroadcasts() {
-    return published ? queuedBroadcasts : protocol().queuedBroadcasts();
+    return multiThreaded ? queuedBroadcasts : protocol().queuedBroadcasts();
   }
 
   /** How often the queued rumours have been transmitted. */
   public RumourProgress rumourProgress() {
-    return published ? rumourProgress : protocol().rumourProgress();
+    return multiThreaded ? rumourProgress : protocol().rumourProgress();
   }
 
   /** Asks the core; the answer comes after the view that belongs to it. */
   public <T> CompletableFuture<T> call(Call<T> call) {
-    return startCommand((asked, done, now) -> completeAfterPublish(done, call.apply(asked, now)));
+    return startCommand((target, done, now) -> completeAfterPublish(done, call.apply(target, now)));
   }
 
   /** Runs a task on the protocol thread. The future completes once its effect is published. */
@@ -119,13 +119,13 @@ public final class ProtocolRunner {
   public <T> CompletableFuture<T> startCommand(Command<T> command) {
     var done = new CompletableFuture<T>();
     pending.add(done);
-    done.whenComplete((answer, failure) -> pending.remove(done));
+    done.whenComplete((result, failure) -> pending.remove(done));
     submit(
         new ProtocolTask() {
           @Override
-          public void run(Protocol commanded, long now) {
+          public void run(Protocol target, long now) {
             try {
-              command.start(commanded, done, now);
+              command.start(target, done, now);
             } catch (Throwable e) {
               Guard.fail(done, e);
             }
@@ -140,8 +140,8 @@ public final class ProtocolRunner {
   }
 
   /** Where the core runs: finishes a command once the view is published. */
-  public <T> void completeAfterPublish(CompletableFuture<T> done, T answer) {
-    afterPublish((asked, now) -> done.complete(answer));
+  public <T> void completeAfterPublish(CompletableFuture<T> done, T result) {
+    afterPublish((target, now) -> done.complete(result));
   }
 
   /** Completes a command without a result once the current task's effect is published. */
@@ -151,7 +151,7 @@ public final class ProtocolRunner {
 
   /** Where the core runs: something that has to wait until its turn is over. */
   void afterPublish(ProtocolTask action) {
-    waiting = true;
+    hasActions = true;
     afterPublish.add(action);
   }
 
@@ -170,23 +170,23 @@ public final class ProtocolRunner {
 
   /** Ends a turn of the core: others may see what has changed, and are told of it. */
   public void publish() {
-    if (!published && !waiting) {
+    if (!multiThreaded && !hasActions) {
       return; // as after most inputs of a simulation
     }
-    waiting = false;
+    hasActions = false;
     do {
-      if (published) {
-        look();
+      if (multiThreaded) {
+        refreshView();
         hasLeft = protocol().hasLeft();
         int queued = protocol().queuedBroadcasts();
         rumourProgress = queued == 0 ? RumourProgress.NONE : protocol().rumourProgress();
         queuedBroadcasts = queued;
         measurements.gauge(Metric.QUEUE_BROADCASTS, queued);
       }
-      running.clear();
+      spare.clear();
       var actions = afterPublish;
-      afterPublish = running;
-      running = actions;
+      afterPublish = spare;
+      spare = actions;
       for (int i = 0; i < actions.size(); i++) { // without memory there is no iterator either
         runTask(actions.get(i));
       }
@@ -201,9 +201,9 @@ public final class ProtocolRunner {
   }
 
   /** Fails all commands that have not completed. */
-  public void failPending(RuntimeException why) {
+  public void failPending(RuntimeException cause) {
     for (var done : pending) {
-      done.completeExceptionally(why);
+      done.completeExceptionally(cause);
     }
   }
 }

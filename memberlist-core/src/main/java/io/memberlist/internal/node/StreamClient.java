@@ -49,9 +49,9 @@ final class StreamClient {
   }
 
   private <T> CompletableFuture<T> pushPull(
-      Address to, boolean join, Function<RemoteState, CompletableFuture<T>> merging) {
+      Address to, boolean join, Function<RemoteState, CompletableFuture<T>> merge) {
     long start = runtime.nanoTime();
-    var asking =
+    var request =
         new Request<RemoteState>(to, Kind.EXCHANGE, Metric.MESSAGES_SENT_EXCHANGE) {
           @Override
           byte[] message() {
@@ -69,7 +69,7 @@ final class StreamClient {
         Async.call(
                 () -> {
                   runtime.prepareToAdvertise(to, false);
-                  return asking.hold(start + timeout.toNanos()).thenCompose(merging);
+                  return request.send(start + timeout.toNanos()).thenCompose(merge);
                 })
             .whenComplete(
                 (result, failure) ->
@@ -99,7 +99,7 @@ final class StreamClient {
       public Void readResponse(InputStream in) {
         return null;
       }
-    }.hold(runtime.nanoTime() + timeout.toNanos());
+    }.send(runtime.nanoTime() + timeout.toNanos());
   }
 
   /**
@@ -114,7 +114,7 @@ final class StreamClient {
         readAck(in);
         return null;
       }
-    }.hold(deadline);
+    }.send(deadline);
   }
 
   /**
@@ -123,7 +123,7 @@ final class StreamClient {
    * @param deadline when this node closes the stream
    * @param stop closes it earlier when it completes
    */
-  CompletableFuture<StreamResult> standing(
+  CompletableFuture<StreamResult> openStandingStream(
       Address to, Ping ping, long deadline, CompletableFuture<?> stop) {
     return new PingRequest<StreamResult>(to, ping, deadline) {
       @Override
@@ -139,7 +139,7 @@ final class StreamClient {
           case PROMISED -> in.read() < 0 ? StreamResult.CLOSED : StreamResult.FAILURE;
         };
       }
-    }.hold(runtime.nanoTime() + timeout.toNanos());
+    }.send(runtime.nanoTime() + timeout.toNanos());
   }
 
   private abstract class PingRequest<T> extends Request<T> {
@@ -167,12 +167,12 @@ final class StreamClient {
     final Ack readAck(InputStream in) throws IOException {
       var ack = read(in, MessageType.ACK).readAck();
       if (ack.seqNo() != ping.seqNo()) {
-        var what =
+        var mismatch =
             "sequence number "
                 + Integer.toUnsignedString(ack.seqNo())
                 + " instead of "
                 + Integer.toUnsignedString(ping.seqNo());
-        throw StreamFailedException.notMemberlist(target, what, null);
+        throw StreamFailedException.notMemberlist(target, mismatch, null);
       }
       return ack;
     }
@@ -182,13 +182,13 @@ final class StreamClient {
   private abstract class Request<T> implements StreamExchange<T> {
     private final Address to;
     private final Kind kind;
-    private final Metric counted;
+    private final Metric counter;
     private boolean connected;
 
-    private Request(Address to, Kind kind, Metric counted) {
+    private Request(Address to, Kind kind, Metric counter) {
       this.to = to;
       this.kind = kind;
-      this.counted = counted;
+      this.counter = counter;
     }
 
     abstract byte[] message();
@@ -197,7 +197,7 @@ final class StreamClient {
     public final byte[] request() {
       connected = true;
       var message = message();
-      measurements.count(counted);
+      measurements.count(counter);
       measurements.count(Metric.TCP_SENT, message.length);
       measurements.sent(kind, to, message.length);
       var label = codec.labelHeader();
@@ -218,18 +218,18 @@ final class StreamClient {
 
     /** Reads the answer, and throws if it is an error or has the wrong type. */
     final InboundFrame read(InputStream in, int type) throws IOException {
-      var answer = codec.readAnswer(in);
-      if (answer.type() == MessageType.ERROR) {
-        throw StreamFailedException.refused(answer.readError());
+      var response = codec.readAnswer(in);
+      if (response.type() == MessageType.ERROR) {
+        throw StreamFailedException.refused(response.readError());
       }
-      if (answer.type() != type) {
+      if (response.type() != type) {
         throw StreamFailedException.notMemberlist(
-            to, "unexpected message type " + answer.type(), null);
+            to, "unexpected message type " + response.type(), null);
       }
-      return answer;
+      return response;
     }
 
-    final CompletableFuture<T> hold(long dialDeadline) {
+    final CompletableFuture<T> send(long dialDeadline) {
       return Async.mapFailure(
           runtime.dial(to, dialDeadline, this),
           e -> StreamFailedException.of(to, e, connected, timeout));

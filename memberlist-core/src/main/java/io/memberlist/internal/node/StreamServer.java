@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
 final class StreamServer {
 
   /** Push/pulls served at a time; more are closed without an answer. */
-  private static final int PUSH_PULLS = 127;
+  private static final int MAX_PUSH_PULLS = 127;
 
-  private static final CompletableFuture<Void> ENDED = CompletableFuture.completedFuture(null);
+  private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
   private final LocalNode localNode;
   private final NodeRuntime runtime;
@@ -37,7 +37,7 @@ final class StreamServer {
   private final StreamCodec codec;
   private final Measurements measurements;
   private final Logs logs;
-  private final AtomicInteger pushPulls = new AtomicInteger();
+  private final AtomicInteger activePushPulls = new AtomicInteger();
 
   StreamServer(LocalNode localNode) {
     this.localNode = localNode;
@@ -57,52 +57,52 @@ final class StreamServer {
       try {
         frame = codec.accept(input);
       } catch (MalformedMessageException e) {
-        refuse(stream, input, e);
-        return ENDED;
+        rejectRequest(stream, input, e);
+        return DONE;
       }
     } catch (IOException e) {
-      failed(stream, e);
-      return ENDED;
+      logFailure(stream, e);
+      return DONE;
     }
-    return Async.call(() -> answer(stream, input, frame))
+    return Async.call(() -> dispatch(stream, input, frame))
         .exceptionally(
             e -> {
-              failed(stream, Async.unwrap(e));
+              logFailure(stream, Async.unwrap(e));
               return null;
             });
   }
 
   /** Lines that differ only in the port of the peer count as the same. */
   private static void log(
-      RateLimitedLog log, Level level, String before, IncomingStream peer, String after) {
+      RateLimitedLog log, Level level, String prefix, IncomingStream peer, String suffix) {
     var address = peer.remoteAddress();
     log.logWithKey(
-        LogText.host(address) + before + after, level, before + LogText.of(address) + after);
+        LogText.host(address) + prefix + suffix, level, prefix + LogText.of(address) + suffix);
   }
 
   /** The request cannot be read; a peer that may understand it is told so. */
-  private void refuse(IncomingStream stream, InputStream input, MalformedMessageException e) {
+  private void rejectRequest(IncomingStream stream, InputStream input, MalformedMessageException e) {
     if (e.refusal() == Refusal.END_OF_STREAM) {
       return;
     }
-    if (isForeign(stream, input)) {
+    if (logIfForeign(stream, input)) {
       measurements.count(metric(e.reason()));
       return;
     }
-    refused(stream, e);
+    logRejection(stream, e);
     if (StreamCodec.isAnswered(e) && stream.remainingNanos() > 0) {
       try {
         send(stream, codec.encodeError(String.valueOf(e.getMessage())));
         stream.discardInput();
-      } catch (IOException again) {
-        var what = " what was wrong: " + LogText.of(again);
-        log(logs.transport(), Level.ERROR, "Could not tell ", stream, what);
+      } catch (IOException writeFailure) {
+        var detail = " what was wrong: " + LogText.of(writeFailure);
+        log(logs.transport(), Level.ERROR, "Could not tell ", stream, detail);
       }
     }
   }
 
   /** Whether the peer speaks another protocol; then the log tells so, once a minute for each. */
-  private boolean isForeign(IncomingStream stream, InputStream input) {
+  private boolean logIfForeign(IncomingStream stream, InputStream input) {
     var protocol = ForeignProtocol.of(input);
     if (protocol != null) {
       logs.foreignTraffic(LogText.host(stream.remoteAddress()), "stream", protocol);
@@ -110,7 +110,7 @@ final class StreamServer {
     return protocol != null;
   }
 
-  private void refused(IncomingStream stream, MalformedMessageException e) {
+  private void logRejection(IncomingStream stream, MalformedMessageException e) {
     measurements.count(metric(e.reason()));
     var security = e.reason() == Reason.LABEL || e.reason() == Reason.DECRYPT;
     var log = security ? logs.security() : logs.transport();
@@ -128,53 +128,53 @@ final class StreamServer {
   }
 
   /** Logs and counts a failure that cannot be reported to the peer. */
-  private void failed(IncomingStream stream, Throwable e) {
+  private void logFailure(IncomingStream stream, Throwable e) {
     if (runtime.isClosed()) {
       return;
     }
     if (e instanceof MalformedMessageException malformed) {
-      refused(stream, malformed);
+      logRejection(stream, malformed);
     } else if (e instanceof IOException io && stream.isTimeout(io)) {
       measurements.count(Metric.STREAMS_REFUSED_TIMEOUT);
-      var after = " timed out after " + LogText.of(timeout);
-      log(logs.transport(), Level.ERROR, "Stream from ", stream, after);
+      var suffix = " timed out after " + LogText.of(timeout);
+      log(logs.transport(), Level.ERROR, "Stream from ", stream, suffix);
     } else if (e instanceof IOException) {
       log(logs.transport(), Level.ERROR, "Stream from ", stream, " failed: " + LogText.of(e));
     } else {
-      var why = e instanceof StreamFailedException f ? f.typed().getMessage() : e.toString();
-      log(logs.pushPull(), Level.ERROR, "Push/pull with ", stream, " failed: " + why);
+      var reason = e instanceof StreamFailedException f ? f.typed().getMessage() : e.toString();
+      log(logs.pushPull(), Level.ERROR, "Push/pull with ", stream, " failed: " + reason);
     }
   }
 
-  private CompletableFuture<Void> answer(
+  private CompletableFuture<Void> dispatch(
       IncomingStream stream, InputStream input, InboundFrame frame) throws IOException {
     switch (frame.type()) {
       case MessageType.PUSH_PULL -> {
         return pushPullUnlessBusy(stream, frame);
       }
-      case MessageType.USER -> user(stream, frame);
+      case MessageType.USER -> receiveUserMessage(stream, frame);
       case MessageType.PING -> ping(stream, frame);
       default -> {
         measurements.count(Metric.STREAMS_REFUSED_UNSUPPORTED);
-        if (!isForeign(stream, input)) {
+        if (!logIfForeign(stream, input)) {
           var type = ": message type " + frame.type();
           log(logs.transport(), Level.ERROR, "Refused stream from ", stream, type);
         }
       }
     }
-    return ENDED;
+    return DONE;
   }
 
   private CompletableFuture<Void> pushPullUnlessBusy(IncomingStream stream, InboundFrame frame) {
-    CompletableFuture<Void> end = ENDED;
-    if (pushPulls.incrementAndGet() > PUSH_PULLS) {
+    CompletableFuture<Void> served = DONE;
+    if (activePushPulls.incrementAndGet() > MAX_PUSH_PULLS) {
       measurements.count(Metric.STREAMS_REFUSED_BUSY);
-      var before = "Too many push/pulls at once, refused the one from ";
-      log(logs.pushPull(), Level.ERROR, before, stream, "");
+      var prefix = "Too many push/pulls at once, refused the one from ";
+      log(logs.pushPull(), Level.ERROR, prefix, stream, "");
     } else {
-      end = Async.call(() -> pushPull(stream, frame));
+      served = Async.call(() -> pushPull(stream, frame));
     }
-    return end.whenComplete((done, e) -> pushPulls.decrementAndGet());
+    return served.whenComplete((done, e) -> activePushPulls.decrementAndGet());
   }
 
   /** The answer is composed before the request is merged, so that neither echoes the other. */
@@ -192,7 +192,7 @@ final class StreamServer {
   }
 
   /** An empty message is not delivered. */
-  private void user(IncomingStream stream, InboundFrame frame) throws IOException {
+  private void receiveUserMessage(IncomingStream stream, InboundFrame frame) throws IOException {
     var payload = frame.readUser();
     observe(Kind.APPLICATION, null, stream, frame);
     var messages = localNode.messages;
@@ -202,8 +202,8 @@ final class StreamServer {
     try {
       if (!messages.offer(payload, stream.remainingNanos())) {
         measurements.count(Metric.STREAMS_REFUSED_BUSY);
-        var before = "Queue of user messages full, dropped one from ";
-        log(logs.transport(), Level.WARN, before, stream, "");
+        var prefix = "Queue of user messages full, dropped one from ";
+        log(logs.transport(), Level.WARN, prefix, stream, "");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -220,8 +220,8 @@ final class StreamServer {
       var ack = standing ? KeepOpenReply.ack(stream.keepOpen()) : new Ack(ping.seqNo(), null);
       send(stream, codec.encodeAck(ack));
     } else {
-      var after = " is for another node: " + ping.node();
-      log(logs.transport(), Level.WARN, "Stream ping from ", stream, after);
+      var suffix = " is for another node: " + ping.node();
+      log(logs.transport(), Level.WARN, "Stream ping from ", stream, suffix);
     }
   }
 
