@@ -9,7 +9,7 @@ import io.memberlist.transport.StreamListener;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Gives each stream that a peer opens a thread of its own, as long as there are not too many. */
+/** Serves each incoming stream on a worker, and closes those beyond the configured limit. */
 final class StreamAcceptor implements StreamListener {
 
   private final LocalNode localNode;

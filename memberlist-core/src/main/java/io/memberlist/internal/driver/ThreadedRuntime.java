@@ -35,15 +35,21 @@ import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Threads and a transport for a member. Each stream, outgoing or not, has a thread that waits. */
+/**
+ * The {@link NodeRuntime} of production, built on threads and a {@link Transport}. Every stream has
+ * a worker that blocks on it, so the futures that this class returns are already complete.
+ */
 final class ThreadedRuntime implements NodeRuntime {
 
-  /** Streams that the node opens at a time. */
+  /** The maximum of concurrent outgoing streams. Further ones wait for a permit. */
   private static final int MAX_OUTBOUND_STREAMS = 64;
 
   private static final long INBOX_BYTES = 64L * 1024 * 1024;
 
-  /** UDP ends at 65,507 bytes, but systems may refuse less: macOS does from here on. */
+  /**
+   * Every system sends packets of this size. UDP allows 65,507 bytes, but macOS refuses larger
+   * ones.
+   */
   private static final int PORTABLE_PACKET_BYTES = 9216;
 
   private final long anchorNanos = System.nanoTime();
@@ -63,10 +69,10 @@ final class ThreadedRuntime implements NodeRuntime {
   private @Nullable Future<?> addressCheck;
 
   /**
-   * No thread runs yet.
+   * Creates the runtime without starting a thread.
    *
-   * @param seedPort as configured, before the transport chose one
-   * @param selfCheck of the node itself; returns whether it has to be repeated
+   * @param seedPort the configured port, from before the transport chose one
+   * @param selfCheck checks the node's health, and returns whether it has to be repeated
    */
   ThreadedRuntime(
       Config config,
@@ -88,7 +94,8 @@ final class ThreadedRuntime implements NodeRuntime {
     streams = new StreamThreads(config.name(), config.streamThreads());
     housekeeping =
         new Housekeeping(
-            (delay, action) -> deadlines.scheduleAt(nanoTime() + delay.toNanos(), action), selfCheck);
+            (delay, action) -> deadlines.scheduleAt(nanoTime() + delay.toNanos(), action),
+            selfCheck);
   }
 
   @Override
@@ -104,7 +111,7 @@ final class ThreadedRuntime implements NodeRuntime {
   @Override
   public boolean submit(ProtocolTask task, TaskPriority priority, int bytes) {
     if (cluster.alone()) {
-      scheduleSelfCheck(); // no packet will come to show that this input has stalled the core
+      scheduleSelfCheck(); // no packet will arrive to reveal that this task has stalled the thread
     }
     return inbox.enter(task, priority, bytes);
   }
@@ -156,7 +163,9 @@ final class ThreadedRuntime implements NodeRuntime {
         : Futures.await(future, timeoutNanos, operation);
   }
 
-  /** The lane has a thread that waits for it, but the application may not return. */
+  /**
+   * The queue's own thread makes the call. This only checks later that the application returned.
+   */
   @Override
   public void onDeliveryQueued(DeliveryQueue queue) {
     scheduleSelfCheck();
@@ -187,7 +196,8 @@ final class ThreadedRuntime implements NodeRuntime {
     }
   }
 
-  private <T> T runExchange(Address to, long deadline, StreamExchange<T> exchange) throws IOException {
+  private <T> T runExchange(Address to, long deadline, StreamExchange<T> exchange)
+      throws IOException {
     try {
       if (!outboundPermits.tryAcquire(deadline - nanoTime(), TimeUnit.NANOSECONDS)) {
         throw new SocketTimeoutException("too many outgoing streams are open");
@@ -213,7 +223,8 @@ final class ThreadedRuntime implements NodeRuntime {
     return new TimedStream(connection, deadlines);
   }
 
-  private static <T> T runExchange(TimedStream stream, StreamExchange<T> exchange) throws IOException {
+  private static <T> T runExchange(TimedStream stream, StreamExchange<T> exchange)
+      throws IOException {
     try {
       exchange.onConnected(stream::close);
       var request = exchange.request();
@@ -237,7 +248,7 @@ final class ThreadedRuntime implements NodeRuntime {
   }
 
   /**
-   * Acks go to the announced address, so its loss shows with the next probe, and a healthy node
+   * Acks go to the advertised address, so its loss shows with the next probe, and a healthy node
    * needs no fast timer to notice it.
    */
   @Override
@@ -282,13 +293,12 @@ final class ThreadedRuntime implements NodeRuntime {
     return streams.isClosed();
   }
 
-  /** Also for the core: a generator of its own would be no better. */
   @Override
   public RandomGenerator random() {
     return () -> ThreadLocalRandom.current().nextLong();
   }
 
-  /** Only an encrypted cluster needs it, and the first one of a process takes its time. */
+  /** Holds the generator lazily, because creating it is slow and only encryption needs it. */
   private static final class Nonces {
     static final SecureRandom RANDOM = new SecureRandom();
   }

@@ -32,7 +32,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** One life of a node on threads and a transport. Nothing of it outlives {@link #shutdown()}. */
+/**
+ * A session on real threads and a transport. It owns the protocol thread and the threads that
+ * deliver events and messages, none of which outlives {@link #shutdown()}.
+ *
+ * <p>If one of these threads or one of the transport's dies, the whole session fails, because a
+ * node that works only in part harms its peers more than a dead one.
+ */
 final class ThreadedSession implements Session {
 
   private static final Duration ADDRESS_CHANGE_TIMEOUT = Duration.ofSeconds(5);
@@ -51,12 +57,12 @@ final class ThreadedSession implements Session {
   private final BiConsumer<Session, Throwable> onFailure;
   private final AtomicReference<@Nullable Failure> failure = new AtomicReference<>();
 
-  /** Fails as soon as the node is to end, so that its start waits for nobody any more. */
+  /** Fails when the session must end, which releases a start that is waiting for a delegate. */
   private final CompletableFuture<Object> startAborted = new CompletableFuture<>();
 
   private volatile boolean closing;
 
-  /** Binds the transport; no thread runs yet. */
+  /** Binds the transport and creates the session, without starting a thread. */
   static Session open(
       Config configured, Measurements measurements, BiConsumer<Session, Throwable> onFailure) {
     var meta = Operations.nodeMeta(configured);
@@ -89,7 +95,8 @@ final class ThreadedSession implements Session {
     this.transport = transport;
     this.onFailure = onFailure;
     runtime =
-        new ThreadedRuntime(config, configuredPort, transport, new ClusterAdapter(), this::selfCheck);
+        new ThreadedRuntime(
+            config, configuredPort, transport, new ClusterAdapter(), this::selfCheck);
     logs = runtime.logs();
     localNode = new LocalNode(runtime, config, meta, measurements);
     protocolThread = essentialThread("core", () -> runtime.loop.run(localNode.runner()));
@@ -112,8 +119,8 @@ final class ThreadedSession implements Session {
   }
 
   /**
-   * The node cannot go on. From now on it says so, and nobody waits for it any more; a separate
-   * thread shuts it down, so that the application may start it anew.
+   * Marks the session as failed. The shutdown runs on a new thread, because it waits for the others
+   * and because the application may restart the node from its callback.
    */
   private void fail(Throwable cause) {
     if (closing || !failure.compareAndSet(null, new Failure(cause, Instant.now()))) {
@@ -129,7 +136,7 @@ final class ThreadedSession implements Session {
           Guard.newDaemonThread(name, "end", () -> onFailure.accept(this, cause)).start();
           return false;
         },
-        e -> {}); // there may be no thread for a while
+        e -> {}); // retried, because the system may be out of threads for a while
   }
 
   @Override
@@ -177,7 +184,7 @@ final class ThreadedSession implements Session {
     }
   }
 
-  /** Returns whether something is unsettled, and has to be checked again. */
+  /** Checks the node's health, and returns whether the check has to be repeated. */
   private boolean selfCheck() {
     logs.members().flush();
     watchdog.lookAtSocket();
@@ -254,7 +261,11 @@ final class ThreadedSession implements Session {
         || runtime.streams.isCurrentThread();
   }
 
-  /** Streams first, then the core, then the application, which is told the rest. */
+  /**
+   * Stops the transport and the streams, then waits for the protocol thread, and last delivers the
+   * remaining events and messages. The inbox is closed before all that, so that no stream waits for
+   * the protocol.
+   */
   @Override
   public void shutdown() {
     closing = true;
@@ -293,9 +304,10 @@ final class ThreadedSession implements Session {
   }
 
   /**
-   * Waits for the thread, then interrupts it.
+   * Waits for the thread, and interrupts it after the timeout.
    *
-   * @param discard takes away first what it would turn to after the interrupt
+   * @param discard empties the thread's queue first, so that it starts nothing new after the
+   *     interrupt
    */
   private static void stopThread(Thread thread, Duration timeout, Runnable discard) {
     if (thread != Thread.currentThread() && !Guard.joinUninterruptibly(thread, timeout)) {

@@ -12,10 +12,10 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream whose reads and writes end at its deadline. Reads keep it by themselves; plain sockets
- * have no time limit for writing, so the connection is closed under a write that lasts longer. It
- * is never closed during a read, because the reader has to count the failure before the peer sees
- * the stream closed.
+ * A stream whose reads and writes end at its deadline. Reads time out by themselves. Plain sockets
+ * have no write timeout, so a timer closes the connection under a write that takes too long. No
+ * timer runs during a read, because the reader has to count the failure before the peer sees the
+ * stream closed.
  */
 final class TimedStream implements IncomingStream, AutoCloseable {
 
@@ -95,7 +95,7 @@ final class TimedStream implements IncomingStream, AutoCloseable {
         remaining -= count;
       }
     } catch (IOException e) {
-      // the peer is gone, which is what we want in the end
+      // the peer has closed the stream, so no response can be lost
     }
   }
 
@@ -114,7 +114,10 @@ final class TimedStream implements IncomingStream, AutoCloseable {
     return keptOpen;
   }
 
-  /** Whether the peer has closed it; takes a millisecond or two if not. */
+  /**
+   * Returns whether the peer has closed the stream. If it has not, this blocks for a millisecond or
+   * two.
+   */
   boolean isClosedByPeer() {
     try {
       setDeadline(System.nanoTime() + 1_000_000);
@@ -129,7 +132,7 @@ final class TimedStream implements IncomingStream, AutoCloseable {
     try {
       connection.close();
     } catch (IOException e) {
-      // nothing is left that could be done about it
+      // a stream that cannot be closed is of no further use either
     }
   }
 }

@@ -36,8 +36,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What applications hold of a node, wherever it runs. Methods that wait let the node proceed until
- * there is an answer.
+ * The {@link Memberlist} of both production and simulation. Its blocking methods start one of the
+ * {@link Operations} and wait for the result. Its getters read the published view and never block.
  */
 public final class DefaultMemberlist implements Memberlist {
 
@@ -48,7 +48,7 @@ public final class DefaultMemberlist implements Memberlist {
 
   private final NodeLifecycle lifecycle;
 
-  /** A node that is not started. */
+  /** Creates a node without starting it. */
   public DefaultMemberlist(Config config, Session.Factory sessionFactory) {
     lifecycle = new NodeLifecycle(config, sessionFactory);
   }
@@ -87,7 +87,7 @@ public final class DefaultMemberlist implements Memberlist {
     return lifecycle.problems();
   }
 
-  /** For what can be read until the last callback was delivered. */
+  /** Returns the node even during a shutdown, so that the last callbacks can still read from it. */
   private LocalNode nodeForReading() {
     var session = lifecycle.present();
     if (session == null) {
@@ -96,7 +96,7 @@ public final class DefaultMemberlist implements Memberlist {
     return session.localNode();
   }
 
-  /** For what waits for the protocol. */
+  /** Returns the running node, or throws on the protocol thread, where the call would deadlock. */
   private LocalNode nodeForBlockingCall(String operation) {
     var localNode = lifecycle.running().localNode();
     if (localNode.runtime.inProtocolThread()) {
@@ -112,7 +112,7 @@ public final class DefaultMemberlist implements Memberlist {
     try {
       return localNode.runtime.await(future, Long.MAX_VALUE, operation);
     } catch (TimeoutException e) {
-      throw new IllegalStateException(e); // there is no limit
+      throw new IllegalStateException(e); // cannot happen without a timeout
     }
   }
 
@@ -142,7 +142,9 @@ public final class DefaultMemberlist implements Memberlist {
     return result;
   }
 
-  /** The first mismatch of versions, if there was nothing else; otherwise all failures together. */
+  /**
+   * Returns the first version mismatch if all seeds failed that way, and otherwise all failures.
+   */
   private static MemberlistException failure(List<SeedFailure> failures) {
     boolean allMismatch =
         failures.stream().allMatch(f -> f.cause() instanceof ProtocolMismatchException);
@@ -324,7 +326,7 @@ public final class DefaultMemberlist implements Memberlist {
     lifecycle.running().localNode().verify(incoming, outgoing);
   }
 
-  /** Name and status, for logs and failed tests. */
+  /** Returns the name and status, for logs and test failures. */
   @Override
   public String toString() {
     return config().name() + " " + status();

@@ -15,9 +15,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One life of a node, complete but for threads and sockets: the core, both sides of streams, joins,
- * what is asked of the application and told to it. A {@link NodeRuntime} runs it. Its parts reach
- * each other through this object.
+ * A complete node except for threads and sockets, which its {@link NodeRuntime} provides. It
+ * creates the protocol and the parts around it for packets, streams, joins and delegates, and those
+ * parts reach each other through this object. Each {@link Session} has a new one.
  */
 public final class LocalNode {
 
@@ -45,9 +45,9 @@ public final class LocalNode {
   private volatile CodecSettings settings;
 
   /**
-   * Wires everything; nothing happens yet.
+   * Creates the node's parts without starting anything.
    *
-   * @param meta the delegate's metadata, see {@link Operations#nodeMeta}
+   * @param meta the delegate's metadata, from {@link Operations#nodeMeta}
    */
   public LocalNode(
       NodeRuntime runtime, Config config, byte @Nullable [] meta, Measurements measurements) {
@@ -87,7 +87,7 @@ public final class LocalNode {
             runtime.random()));
   }
 
-  /** Before an encrypted frame is read. */
+  /** Records the size of an encrypted frame before it is read, and warns if it nears the limit. */
   private void onFrameSize(long size) {
     measurements.sample(Metric.SIZE_REMOTE, size);
     if (size > StreamCodec.LARGE_FRAME) {
@@ -101,17 +101,21 @@ public final class LocalNode {
     return settings;
   }
 
-  /** Whether an address is the own one. */
+  /** Returns whether the address leads to this node. */
   boolean isLocalAddress(Address address) {
     return Addresses.isLocal(address, runtime.advertisedAddress(), config);
   }
 
-  /** The first use of a cipher takes its time, so it is not left to the first packet. */
+  /**
+   * Encodes and decodes a dummy packet, so that the slow first use of a cipher delays no real one.
+   */
   public void warmUp() {
     receiver.warmUp(sender.warmUp());
   }
 
-  /** Announces the own node; ends when the application was told of that. */
+  /**
+   * Starts the protocol. The future completes once this node's own join event has been delivered.
+   */
   public CompletableFuture<Void> start() {
     return runner
         .call(Protocol::start)
@@ -127,9 +131,9 @@ public final class LocalNode {
   }
 
   /**
-   * An application broadcast was queued or a seed was named, and the timer for that may be resting.
-   * One wake-up at a time is enough. It does not wait, since the application may hold a lock that
-   * one of its hooks needs.
+   * Wakes the protocol's idle timers, because the application has queued a broadcast or added a
+   * seed. At most one wake-up is queued at a time. This never blocks, because the application may
+   * hold a lock that one of its delegates needs.
    */
   void wake() {
     if (!runtime.inProtocolThread() && wakeQueued.compareAndSet(false, true)) {
@@ -143,61 +147,61 @@ public final class LocalNode {
     }
   }
 
-  /** Nothing new is begun; joins fail. The place ends the rest. */
+  /** Fails the joins in progress and refuses new ones. The runtime stops everything else. */
   public void close() {
     joiner.close();
     hooks.onBroadcastQueued(null);
   }
 
-  /** A packet has come; the buffer belongs to the caller again afterwards. */
+  /** Handles a received packet. The caller may reuse the buffer as soon as this returns. */
   public void receive(
       byte[] buffer, int offset, int length, NodeAddress source, long receivedNanos) {
     receiver.receive(buffer, offset, length, source, receivedNanos);
   }
 
-  /** A peer has opened a stream, which is to be closed when the future ends. */
+  /** Serves a stream that a peer has opened. The caller closes it when the future completes. */
   public CompletableFuture<Void> serve(IncomingStream stream) {
     return server.serve(stream);
   }
 
-  /** The node goes on under a name that nobody has. */
+  /** Records the name that the node has taken after a name conflict. */
   synchronized void rename(String name) {
     config = config.toBuilder().nameUnlessTaken(name).build();
   }
 
-  /** Switches verification of the running node. */
+  /** Changes whether the running node requires encryption of incoming and outgoing traffic. */
   synchronized void verify(boolean incoming, boolean outgoing) {
     config =
         config.toBuilder().gossipVerifyIncoming(incoming).gossipVerifyOutgoing(outgoing).build();
     settings = CodecSettings.of(config);
   }
 
-  /** The current configuration, including changes made at run time. */
+  /** Returns the current configuration, including changes made at run time. */
   public Config config() {
     return config;
   }
 
-  /** The protocol. */
+  /** Returns the means of calling the protocol and reading its state. */
   public ProtocolRunner runner() {
     return runner;
   }
 
-  /** What an application may ask. */
+  /** Returns the operations behind the methods of {@code Memberlist}. */
   public Operations operations() {
     return operations;
   }
 
-  /** What is counted. */
+  /** Returns the node's metrics. */
   public Measurements measurements() {
     return measurements;
   }
 
-  /** Events and the like, for the application. */
+  /** Returns the queue of events for the application. */
   public DeliveryQueue callbacks() {
     return callbacks;
   }
 
-  /** Messages for the application; null if it takes none. */
+  /** Returns the queue of user messages, or null if the application has no delegate for them. */
   public @Nullable DeliveryQueue messages() {
     return messages;
   }

@@ -27,8 +27,9 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What applications ask of a running node. Whatever takes time is under way when the method
- * returns; the future fails with what the application is to be told.
+ * The operations of a running node, in asynchronous form. {@link DefaultMemberlist} blocks on them,
+ * and the simulator calls them directly. A future fails with the exception that the application
+ * should see.
  */
 public final class Operations {
 
@@ -47,7 +48,7 @@ public final class Operations {
     sender = localNode.sender;
   }
 
-  /** The delegate's metadata, null for none. */
+  /** Returns a copy of the delegate's metadata, or null if there is none. */
   public static byte @Nullable [] nodeMeta(Config config) {
     var delegate = config.delegate();
     var meta = delegate == null ? null : delegate.nodeMeta(META_LIMIT);
@@ -57,7 +58,10 @@ public final class Operations {
     return meta == null || meta.length == 0 ? null : meta.clone();
   }
 
-  /** Joins; who has left is announced anew first. The result says so if nobody was reached. */
+  /**
+   * Starts a join. A node that has left first announces itself again. If no seed is reached, the
+   * result says so.
+   */
   public Joiner.Join join(Collection<String> seeds, Duration limit) {
     var entries = List.copyOf(seeds);
     return localNode.joiner.join(
@@ -69,9 +73,12 @@ public final class Operations {
                 : hasLeft("join").thenCompose(this::reannounceIfLeft));
   }
 
-  /** Asks the core, since a leave may be on its way to it. */
+  /**
+   * Asks the protocol thread instead of the published view, because a leave may still be queued.
+   */
   private CompletableFuture<Boolean> hasLeft(String operationName) {
-    return runtime.resumeOnWorker(runner.call((protocol, now) -> protocol.hasLeft()), operationName);
+    return runtime.resumeOnWorker(
+        runner.call((protocol, now) -> protocol.hasLeft()), operationName);
   }
 
   private CompletableFuture<Void> reannounceIfLeft(boolean left) {
@@ -90,13 +97,13 @@ public final class Operations {
             });
   }
 
-  /** Says goodbye; ends when that is spread. */
+  /** Leaves the cluster. The future completes when the leave has been gossiped. */
   public CompletableFuture<Void> leave() {
     return runner.startCommand(
         (protocol, done, now) -> protocol.leave(() -> runner.completeAfterPublish(done), now));
   }
 
-  /** Announces the delegate's metadata; ends when they are spread. */
+  /** Announces the delegate's metadata. The future completes when it has been gossiped. */
   public CompletableFuture<Void> updateNode() {
     return hasLeft("updateNode")
         .thenCompose(
@@ -118,7 +125,7 @@ public final class Operations {
     }
   }
 
-  /** Measures the time to another node. */
+  /** Pings a node, and returns the round-trip time. */
   public CompletableFuture<Duration> ping(String nodeName, InetSocketAddress address) {
     var to = new Address(resolve(address), nodeName.isEmpty() ? null : nodeName);
     sender.requireName(to);
@@ -147,7 +154,7 @@ public final class Operations {
                 now));
   }
 
-  /** Holds a push/pull with a random member. */
+  /** Performs a push/pull with a random member. */
   public CompletableFuture<Void> sync() {
     return runtime
         .resumeOnWorker(
@@ -161,13 +168,15 @@ public final class Operations {
                                 "there is no other alive member to exchange state with"))));
   }
 
-  /** Holds a push/pull with a peer. */
+  /** Performs a push/pull with the given peer. */
   public CompletableFuture<Void> sync(PeerAddress peer) {
     var to = Addresses.target(peer.address(), peer.name());
     return runStream(to, "sync", () -> localNode.client.pushPull(to));
   }
 
-  /** Drops the record of a dead or left node; false if there is none. */
+  /**
+   * Removes the record of a node that is dead or has left. The result is false if there is none.
+   */
   public CompletableFuture<Boolean> forget(String name) {
     return runner
         .call((protocol, now) -> protocol.forget(name, now))
@@ -181,18 +190,18 @@ public final class Operations {
             });
   }
 
-  /** Sends a message as one packet to a node that speaks the protocol up to a version. */
+  /** Sends a message as one packet to a node whose highest protocol version is known. */
   public void sendBestEffort(PeerAddress to, int maxVersion, byte[] message) {
     send(Addresses.target(to.address(), to.name()), message, maxVersion >= CRC_VERSION);
   }
 
-  /** Sends a message as one packet to whoever is there. */
+  /** Sends a message as one packet to an address, which need not be a member's. */
   public void sendToAddress(Address to, byte[] message) {
     var address = new Address(resolve(to.socketAddress()), to.nodeName());
     send(address, message, understandsCrc(address));
   }
 
-  /** Only an address is known, so the version comes from a member named after that IP, if any. */
+  /** Guesses the receiver's version from a member named after its IP address, if there is one. */
   private boolean understandsCrc(Address to) {
     var host = IpAddress.text(to.socketAddress().getAddress());
     return runner.view().node(host).map(node -> node.versions().max() >= CRC_VERSION).orElse(false);
@@ -223,17 +232,17 @@ public final class Operations {
     return resolved;
   }
 
-  /** Sends a message over a stream; ends when it was handed over. */
+  /** Sends a message over a stream. The future completes when the message has been written. */
   public CompletableFuture<Void> sendReliable(PeerAddress to, byte[] message) {
     var address = Addresses.target(to.address(), to.name());
     sender.requireName(address);
     var copy = message.clone();
-    return runStream(address, "sendReliable", () -> localNode.client.sendUserMessage(address, copy));
+    return runStream(
+        address, "sendReliable", () -> localNode.client.sendUserMessage(address, copy));
   }
 
   /**
-   * Streams have their own threads, if there are any, so that an interrupt of the caller cannot
-   * close a socket half-way.
+   * Runs a stream on a worker, so that an interrupt of the caller cannot close its socket half-way.
    */
   private CompletableFuture<Void> runStream(
       Address to, String operationName, Callable<CompletableFuture<Void>> operation) {
@@ -244,7 +253,8 @@ public final class Operations {
     } catch (RejectedExecutionException e) {
       throw runtime.isClosed()
           ? new IllegalStateException("the node was shut down", e)
-          : new TransportException(operationName + " to " + to + " failed: " + LogText.of(e), to, e);
+          : new TransportException(
+              operationName + " to " + to + " failed: " + LogText.of(e), to, e);
     }
   }
 }

@@ -23,8 +23,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out the core's output. It sends packets at once, runs streams outside the core, and
- * queues events after the core's turn.
+ * Carries out what the protocol decides. Packets are sent at once, streams run on workers, and
+ * events are queued after the new state has been published.
  */
 final class ProtocolOutput implements Output {
 
@@ -70,7 +70,7 @@ final class ProtocolOutput implements Output {
           return asSuccess(localNode.client.pushPull(to));
         },
         e -> {
-          if (!runtime.isClosed()) { // otherwise this node has ended it itself
+          if (!runtime.isClosed()) { // during a shutdown, this node has closed the stream itself
             var text = "Push/pull with " + to + " failed: " + e.reason();
             logs.pushPull().log(Level.ERROR, text);
           }
@@ -93,7 +93,7 @@ final class ProtocolOutput implements Output {
           localNode.sender.requireName(to);
           return asSuccess(localNode.client.ping(to, ping, deadline));
         },
-        e -> { // that nobody listens is no error; a wrong answer is
+        e -> { // an unreachable peer is expected here, but a wrong response is an error
           var level = e.connected() ? Level.ERROR : Level.DEBUG;
           var text = "Stream ping of " + to + " failed: " + e.typed().getMessage();
           logs.probe().log(level, text);
@@ -127,13 +127,14 @@ final class ProtocolOutput implements Output {
     try {
       runtime.execute(task);
     } catch (RejectedExecutionException | OutOfMemoryError e) {
-      runner.afterPublish(task); // not from within the core's own call
+      runner.afterPublish(
+          task); // reports the failure once the protocol's current call has returned
     }
   }
 
   /**
-   * A stream that the core has started. It doubles as the input that reports its end, so that this
-   * needs no allocation when memory is short.
+   * Runs a stream on a worker. It doubles as the protocol task that reports the stream's end, so
+   * that reporting needs no allocation when memory is short.
    */
   private final class StreamTask implements Runnable, ProtocolTask {
     private final long id;
@@ -160,7 +161,8 @@ final class ProtocolOutput implements Output {
     }
 
     private void complete(StreamResult outcome, @Nullable Throwable e) {
-      Guard.run(() -> result = e == null ? outcome : resultOf(e), ProtocolOutput.this::logUnexpected);
+      Guard.run(
+          () -> result = e == null ? outcome : resultOf(e), ProtocolOutput.this::logUnexpected);
       Guard.repeat(this::reportEnd, ProtocolOutput.this::logUnexpected);
     }
 
@@ -238,6 +240,6 @@ final class ProtocolOutput implements Output {
   @Override
   public void log(LogEvent event) {
     logs.write(event);
-    runtime.scheduleSelfCheck(); // which also logs the summary of lines that were held back
+    runtime.scheduleSelfCheck(); // the check also logs the summary of suppressed lines
   }
 }

@@ -14,22 +14,26 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Questions and commands for the core, and what is published of it after each turn. Events and
- * answers come after the view that belongs to them, so that whoever is told of a change can see it.
+ * Connects other threads to the {@link Protocol}: it queues their calls for the protocol thread,
+ * and publishes the protocol's state for them to read.
+ *
+ * <p>After a batch of tasks, {@link #publish} first stores an immutable view of the member table.
+ * Only then does it queue events and complete futures, so whoever learns of a change can already
+ * see it. A single-threaded simulation skips the copy and reads the protocol directly.
  */
 public final class ProtocolRunner {
 
-  /** A question to the core. */
+  /** A call that returns its result at once. */
   @FunctionalInterface
   public interface Call<T> {
-    /** Called where the core runs. */
+    /** Runs on the protocol thread. */
     T apply(Protocol protocol, long now);
   }
 
-  /** A command that is finished later, by calling {@code done}. */
+  /** A call whose result comes later, when it completes {@code done}. */
   @FunctionalInterface
   public interface Command<T> {
-    /** Called where the core runs. */
+    /** Runs on the protocol thread. */
     void start(Protocol protocol, CompletableFuture<T> done, long now);
   }
 
@@ -57,12 +61,14 @@ public final class ProtocolRunner {
     this.protocol = protocol;
   }
 
-  /** Only for the core's own thread, or for a single-threaded simulation. */
+  /**
+   * Returns the protocol, which only the protocol thread or a single-threaded simulation may use.
+   */
   public Protocol protocol() {
     return Objects.requireNonNull(protocol);
   }
 
-  /** The table as of the last turn. */
+  /** Returns the latest published view of the member table. */
   public MembershipView view() {
     if (!multiThreaded) {
       refreshView();
@@ -78,22 +84,22 @@ public final class ProtocolRunner {
     }
   }
 
-  /** Whether the own node has left. */
+  /** Returns whether this node has left the cluster. */
   public boolean hasLeft() {
     return multiThreaded ? hasLeft : protocol().hasLeft();
   }
 
-  /** Number of rumours waiting. */
+  /** Returns the number of membership broadcasts in the queue. */
   public int queuedBroadcasts() {
     return multiThreaded ? queuedBroadcasts : protocol().queuedBroadcasts();
   }
 
-  /** How often the queued rumours have been transmitted. */
+  /** Returns how often the queued broadcasts have been transmitted. */
   public RumourProgress rumourProgress() {
     return multiThreaded ? rumourProgress : protocol().rumourProgress();
   }
 
-  /** Asks the core; the answer comes after the view that belongs to it. */
+  /** Runs a call on the protocol thread. The future completes once its effect is published. */
   public <T> CompletableFuture<T> call(Call<T> call) {
     return startCommand((target, done, now) -> completeAfterPublish(done, call.apply(target, now)));
   }
@@ -107,14 +113,14 @@ public final class ProtocolRunner {
         });
   }
 
-  /** Tells the core something, if the node still runs. Waits for room. */
+  /** Queues a task, blocking while the queue is full. After a shutdown the task is discarded. */
   public void submit(ProtocolTask task) {
     runtime.submit(task, TaskPriority.BLOCKING, 0);
   }
 
   /**
-   * Gives the core a command. The future fails with {@code IllegalStateException} if the node is
-   * shut down meanwhile.
+   * Starts a command on the protocol thread. The future fails with {@code IllegalStateException} if
+   * the node is shut down first.
    */
   public <T> CompletableFuture<T> startCommand(Command<T> command) {
     var done = new CompletableFuture<T>();
@@ -139,17 +145,20 @@ public final class ProtocolRunner {
     return done;
   }
 
-  /** Where the core runs: finishes a command once the view is published. */
+  /** Completes a command once its effect is published. Only the protocol thread may call this. */
   public <T> void completeAfterPublish(CompletableFuture<T> done, T result) {
     afterPublish((target, now) -> done.complete(result));
   }
 
-  /** Completes a command without a result once the current task's effect is published. */
+  /**
+   * Completes a command that has no result, like {@link #completeAfterPublish(CompletableFuture,
+   * Object)}.
+   */
   public void completeAfterPublish(CompletableFuture<Void> done) {
     afterPublish((protocol, now) -> done.complete(null));
   }
 
-  /** Where the core runs: something that has to wait until its turn is over. */
+  /** Defers an action until the next {@link #publish}. Only the protocol thread may call this. */
   void afterPublish(ProtocolTask action) {
     hasActions = true;
     afterPublish.add(action);
@@ -159,7 +168,7 @@ public final class ProtocolRunner {
     return new IllegalStateException("the node was shut down");
   }
 
-  /** Lets the core take an input. */
+  /** Runs a task on the calling thread, which must be the protocol thread. */
   public void runTask(ProtocolTask task) {
     try {
       task.run(protocol(), runtime.nanoTime());
@@ -168,10 +177,10 @@ public final class ProtocolRunner {
     }
   }
 
-  /** Ends a turn of the core: others may see what has changed, and are told of it. */
+  /** Publishes the protocol's state to other threads, and then runs the deferred actions. */
   public void publish() {
     if (!multiThreaded && !hasActions) {
-      return; // as after most inputs of a simulation
+      return; // the usual case in a simulation
     }
     hasActions = false;
     do {
@@ -187,13 +196,13 @@ public final class ProtocolRunner {
       var actions = afterPublish;
       afterPublish = spare;
       spare = actions;
-      for (int i = 0; i < actions.size(); i++) { // without memory there is no iterator either
+      for (int i = 0; i < actions.size(); i++) { // an iterator could run out of memory
         runTask(actions.get(i));
       }
     } while (!afterPublish.isEmpty());
   }
 
-  /** Stops the core; whoever still waits for an answer is told. */
+  /** Stops the protocol, and fails all commands that have not completed. */
   public void stop() {
     protocol().stop();
     publish();

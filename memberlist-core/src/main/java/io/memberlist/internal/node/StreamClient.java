@@ -19,8 +19,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * The asking side of streams: one request and at most one answer each. Whatever fails, the futures
- * fail with a {@link StreamFailedException}, or with what a delegate has thrown.
+ * Opens streams to peers. Each carries one request and at most one response. The futures fail with
+ * a {@link StreamFailedException}, or with whatever a delegate has thrown.
  */
 final class StreamClient {
 
@@ -38,12 +38,12 @@ final class StreamClient {
     measurements = localNode.measurements;
   }
 
-  /** A regular push/pull with a peer. */
+  /** Performs a push/pull with a member. */
   CompletableFuture<Void> pushPull(Address to) {
     return pushPull(to, false, pushPull::merge);
   }
 
-  /** Asks a peer to be taken into its cluster. */
+  /** Performs the push/pull of a join, and returns how the two states differed. */
   CompletableFuture<StateComparison> join(Address to) {
     return pushPull(to, true, pushPull::mergeJoinResponse);
   }
@@ -81,7 +81,7 @@ final class StreamClient {
     return Async.mapFailure(merged, e -> StreamFailedException.of(to, e, true, timeout));
   }
 
-  /** A user message; ends when it was handed to the operating system. */
+  /** Sends a user message. The future completes when the operating system has accepted it. */
   CompletableFuture<Void> sendUserMessage(Address to, byte[] payload) {
     var bytes = codec.encodeUser(payload);
     return new Request<Void>(to, Kind.APPLICATION, Metric.MESSAGES_SENT_APPLICATION) {
@@ -103,9 +103,9 @@ final class StreamClient {
   }
 
   /**
-   * A stream ping.
+   * Pings a node over a stream.
    *
-   * @param deadline of the whole conversation
+   * @param deadline the deadline for the whole exchange
    */
   CompletableFuture<Void> ping(Address to, Ping ping, long deadline) {
     return new PingRequest<Void>(to, ping, deadline) {
@@ -178,7 +178,7 @@ final class StreamClient {
     }
   }
 
-  /** What all conversations have in common. */
+  /** The part that all requests share: the label, the metrics and the translation of failures. */
   private abstract class Request<T> implements StreamExchange<T> {
     private final Address to;
     private final Kind kind;
@@ -216,7 +216,7 @@ final class StreamClient {
       return true;
     }
 
-    /** Reads the answer, and throws if it is an error or has the wrong type. */
+    /** Reads the response, and throws if it is an error or has the wrong type. */
     final InboundFrame read(InputStream in, int type) throws IOException {
       var response = codec.readAnswer(in);
       if (response.type() == MessageType.ERROR) {

@@ -23,10 +23,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** The answering side of streams: one request and at most one answer each. */
+/**
+ * Serves the streams that peers open. Each carries one request, which is a push/pull, a ping or a
+ * user message, and at most one response.
+ */
 final class StreamServer {
 
-  /** Push/pulls served at a time; more are closed without an answer. */
+  /** The maximum of concurrent push/pulls. Further ones are closed without a response. */
   private static final int MAX_PUSH_PULLS = 127;
 
   private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
@@ -48,7 +51,9 @@ final class StreamServer {
     logs = runtime.logs();
   }
 
-  /** Serves a stream; whoever has accepted it closes it at the end, which is never a failure. */
+  /**
+   * Serves a stream. The future never fails, and the caller closes the stream when it completes.
+   */
   CompletableFuture<Void> serve(IncomingStream stream) {
     InputStream input;
     InboundFrame frame;
@@ -72,7 +77,7 @@ final class StreamServer {
             });
   }
 
-  /** Lines that differ only in the port of the peer count as the same. */
+  /** Logs a line about a peer. Lines that differ only in the peer's port count as repeats. */
   private static void log(
       RateLimitedLog log, Level level, String prefix, IncomingStream peer, String suffix) {
     var address = peer.remoteAddress();
@@ -80,8 +85,9 @@ final class StreamServer {
         LogText.host(address) + prefix + suffix, level, prefix + LogText.of(address) + suffix);
   }
 
-  /** The request cannot be read; a peer that may understand it is told so. */
-  private void rejectRequest(IncomingStream stream, InputStream input, MalformedMessageException e) {
+  /** Rejects an unreadable request, with an error response if the peer could understand one. */
+  private void rejectRequest(
+      IncomingStream stream, InputStream input, MalformedMessageException e) {
     if (e.refusal() == Refusal.END_OF_STREAM) {
       return;
     }
@@ -101,7 +107,7 @@ final class StreamServer {
     }
   }
 
-  /** Whether the peer speaks another protocol; then the log tells so, once a minute for each. */
+  /** Returns whether the peer speaks another protocol, and logs it if so. */
   private boolean logIfForeign(IncomingStream stream, InputStream input) {
     var protocol = ForeignProtocol.of(input);
     if (protocol != null) {
@@ -177,7 +183,7 @@ final class StreamServer {
     return served.whenComplete((done, e) -> activePushPulls.decrementAndGet());
   }
 
-  /** The answer is composed before the request is merged, so that neither echoes the other. */
+  /** Encodes the response before merging the request, so that the peer's records are not echoed. */
   private CompletableFuture<Void> pushPull(IncomingStream stream, InboundFrame frame)
       throws IOException {
     var remote = frame.readPushPull();
@@ -191,7 +197,7 @@ final class StreamServer {
     return CompletableFuture.allOf(merged, sent);
   }
 
-  /** An empty message is not delivered. */
+  /** Queues a user message for the delegate, unless it is empty. */
   private void receiveUserMessage(IncomingStream stream, InboundFrame frame) throws IOException {
     var payload = frame.readUser();
     observe(Kind.APPLICATION, null, stream, frame);
