@@ -38,7 +38,7 @@ final class Inbox {
   }
 
   /** Queues a task, or returns false if it was dropped for lack of room. Ignores interrupts. */
-  boolean enter(ProtocolTask task, TaskPriority priority, int bytes) {
+  boolean submit(ProtocolTask task, TaskPriority priority, int bytes) {
     var queue = priority == TaskPriority.HIGH ? high : priority == TaskPriority.LOW ? low : urgent;
     lock.lock();
     try {
@@ -120,10 +120,10 @@ final class Inbox {
   }
 
   /** Returns how full the fullest queue is, from 0 to 1. */
-  double fill() {
+  double fillRatio() {
     lock.lock();
     try {
-      return Math.max(urgent.fill(), Math.max(high.fill(), low.fill()));
+      return Math.max(urgent.fillRatio(), Math.max(high.fillRatio(), low.fillRatio()));
     } finally {
       lock.unlock();
     }
@@ -173,7 +173,7 @@ final class Inbox {
       return entries.size() < limit && bytes + extraBytes <= capacityBytes;
     }
 
-    private double fill() {
+    private double fillRatio() {
       return Math.max((double) entries.size() / limit, (double) bytes / capacityBytes);
     }
 

@@ -110,7 +110,7 @@ final class ProtocolLoop {
   }
 
   /** Logs a task's exception. The thread continues with the next task. */
-  void failed(Throwable e) {
+  void onTaskError(Throwable e) {
     Guard.report(e, errorHandler);
   }
 

@@ -53,12 +53,12 @@ final class StreamAcceptor implements StreamListener {
               Level.ERROR,
               "Closed stream from " + LogText.of(from) + ": " + reason);
     }
-    runtime.timed(connection).close();
+    runtime.toTimedStream(connection).close();
   }
 
   private void serve(StreamConnection connection, long deadline) {
     var from = connection.remoteAddress();
-    var stream = runtime.timed(connection);
+    var stream = runtime.toTimedStream(connection);
     try {
       runtime.logs().transport().log(Level.DEBUG, "Stream from " + LogText.of(from));
       stream.setDeadline(deadline);

@@ -96,7 +96,7 @@ final class StreamThreads implements Executor {
   }
 
   /** Marks the start of a shutdown, after which failing streams are expected and not logged. */
-  void stopping() {
+  void markClosed() {
     closed = true;
   }
 

@@ -58,13 +58,13 @@ final class ThreadedRuntime implements NodeRuntime {
   private final Transport transport;
   private final Resolver resolver;
   private final int seedPort;
-  final AnnouncedAddress announced;
+  final AddressMonitor addressMonitor;
   final Inbox inbox;
   final ProtocolLoop loop;
   final Deadlines deadlines;
   final StreamThreads streams;
-  final Housekeeping housekeeping;
-  private final AnnouncedAddress.Cluster cluster;
+  final SelfCheckScheduler selfChecks;
+  private final AddressMonitor.Cluster cluster;
   private final Semaphore outboundPermits = new Semaphore(MAX_OUTBOUND_STREAMS);
   private @Nullable Future<?> addressCheck;
 
@@ -78,22 +78,22 @@ final class ThreadedRuntime implements NodeRuntime {
       Config config,
       int seedPort,
       Transport transport,
-      AnnouncedAddress.Cluster cluster,
+      AddressMonitor.Cluster cluster,
       BooleanSupplier selfCheck) {
     this.cluster = cluster;
     this.transport = transport;
     this.seedPort = seedPort;
     resolver = new SystemResolver(config.dnsConfigPath());
-    var guess = AnnouncedAddress.guess(config, MachineAddress::all);
-    var initial = FirstAddress.choose(config, transport);
-    var machine = new AnnouncedAddress.Machine();
-    announced = new AnnouncedAddress(config, initial, guess, machine, cluster, logs);
+    var guess = AddressMonitor.guess(config, MachineAddress::all);
+    var initial = InitialAddress.choose(config, transport);
+    var machine = new AddressMonitor.Machine();
+    addressMonitor = new AddressMonitor(config, initial, guess, machine, cluster, logs);
     inbox = new Inbox(config.handoffQueueDepth(), INBOX_BYTES);
     loop = new ProtocolLoop(inbox, logs.state());
     deadlines = new Deadlines(config.name());
     streams = new StreamThreads(config.name(), config.streamThreads());
-    housekeeping =
-        new Housekeeping(
+    selfChecks =
+        new SelfCheckScheduler(
             (delay, action) -> deadlines.scheduleAt(nanoTime() + delay.toNanos(), action),
             selfCheck);
   }
@@ -110,10 +110,10 @@ final class ThreadedRuntime implements NodeRuntime {
 
   @Override
   public boolean submit(ProtocolTask task, TaskPriority priority, int bytes) {
-    if (cluster.alone()) {
+    if (cluster.isAlone()) {
       scheduleSelfCheck(); // no packet will arrive to reveal that this task has stalled the thread
     }
-    return inbox.enter(task, priority, bytes);
+    return inbox.submit(task, priority, bytes);
   }
 
   @Override
@@ -133,7 +133,7 @@ final class ThreadedRuntime implements NodeRuntime {
 
   @Override
   public void onProtocolError(Throwable error) {
-    loop.failed(error);
+    loop.onTaskError(error);
   }
 
   @Override
@@ -173,7 +173,7 @@ final class ThreadedRuntime implements NodeRuntime {
 
   @Override
   public void scheduleSelfCheck() {
-    housekeeping.checkSoon();
+    selfChecks.checkSoon();
   }
 
   @Override
@@ -211,7 +211,7 @@ final class ThreadedRuntime implements NodeRuntime {
       if (remaining.isNegative() || remaining.isZero()) {
         throw new SocketTimeoutException("no time is left to connect");
       }
-      try (var stream = timed(transport.dial(to, remaining))) {
+      try (var stream = toTimedStream(transport.dial(to, remaining))) {
         return runExchange(stream, exchange);
       }
     } finally {
@@ -219,7 +219,7 @@ final class ThreadedRuntime implements NodeRuntime {
     }
   }
 
-  TimedStream timed(StreamConnection connection) {
+  TimedStream toTimedStream(StreamConnection connection) {
     return new TimedStream(connection, deadlines);
   }
 
@@ -244,7 +244,7 @@ final class ThreadedRuntime implements NodeRuntime {
 
   @Override
   public void prepareToAdvertise(Address peer, boolean connected) {
-    announced.tell(peer, connected);
+    addressMonitor.prepareToAdvertise(peer, connected);
   }
 
   /**
@@ -253,7 +253,7 @@ final class ThreadedRuntime implements NodeRuntime {
    */
   @Override
   public synchronized void scheduleAddressCheck() {
-    if (announced.derived() && (addressCheck == null || addressCheck.isDone())) {
+    if (addressMonitor.isDetected() && (addressCheck == null || addressCheck.isDone())) {
       checkAddressIn(Duration.ZERO);
     }
   }
@@ -263,14 +263,14 @@ final class ThreadedRuntime implements NodeRuntime {
   }
 
   private void checkAddressNow() {
-    if (!announced.doubtful()) {
+    if (!addressMonitor.needsCheck()) {
       return;
     }
-    if (!announced.usable()) {
-      checkAddressIn(AnnouncedAddress.RECHECK);
+    if (!addressMonitor.isUsable()) {
+      checkAddressIn(AddressMonitor.RECHECK_INTERVAL);
     }
     try {
-      execute(() -> Guard.run(announced::check, this::addressCheckFailed));
+      execute(() -> Guard.run(addressMonitor::check, this::addressCheckFailed));
     } catch (RejectedExecutionException e) {
       logs.transport()
           .log(Level.DEBUG, "Could not start a thread to check the address; will try again");
@@ -285,7 +285,7 @@ final class ThreadedRuntime implements NodeRuntime {
 
   @Override
   public AdvertisedAddress advertisedAddress() {
-    return announced.get();
+    return addressMonitor.get();
   }
 
   @Override

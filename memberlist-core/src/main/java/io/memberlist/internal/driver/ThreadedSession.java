@@ -105,7 +105,7 @@ final class ThreadedSession implements Session {
     watchdog =
         new Watchdog(
             runtime.loop.activity(),
-            runtime.inbox::fill,
+            runtime.inbox::fillRatio,
             localNode.callbacks(),
             messages,
             transport::droppedPackets,
@@ -177,7 +177,7 @@ final class ThreadedSession implements Session {
       var started = localNode.start();
       Futures.await(CompletableFuture.anyOf(started, startAborted), "start");
       transport.start(packetListener(), new StreamAcceptor(localNode, runtime));
-      FirstAddress.log(localNode.config(), runtime.advertisedAddress(), logs);
+      InitialAddress.logStart(localNode.config(), runtime.advertisedAddress(), logs);
     } catch (RuntimeException | Error e) {
       shutdown();
       throw e;
@@ -187,10 +187,10 @@ final class ThreadedSession implements Session {
   /** Checks the node's health, and returns whether the check has to be repeated. */
   private boolean selfCheck() {
     logs.members().flush();
-    watchdog.lookAtSocket();
-    watchdog.tick();
+    watchdog.pollDroppedPackets();
+    watchdog.logNewProblems();
     runtime.scheduleAddressCheck();
-    return !watchdog.allIdle() || runtime.announced.needsPolling();
+    return !watchdog.isIdle() || runtime.addressMonitor.needsPolling();
   }
 
   @Override
@@ -203,9 +203,9 @@ final class ThreadedSession implements Session {
       @Override
       public void onPacket(
           byte[] buffer, int offset, int length, InetSocketAddress from, long receivedNanos) {
-        runtime.housekeeping.packetArrived(receivedNanos);
-        if (watchdog.coreStalled(receivedNanos)) {
-          runtime.housekeeping.checkNow();
+        runtime.selfChecks.onPacket(receivedNanos);
+        if (watchdog.isProtocolStalled(receivedNanos)) {
+          runtime.selfChecks.checkNow();
         }
         localNode.receive(buffer, offset, length, Addresses.of(from), receivedNanos);
       }
@@ -218,14 +218,14 @@ final class ThreadedSession implements Session {
   }
 
   /** Lets the address check see the members, and announce a new address. */
-  private final class ClusterAdapter implements AnnouncedAddress.Cluster {
+  private final class ClusterAdapter implements AddressMonitor.Cluster {
     @Override
-    public boolean alone() {
+    public boolean isAlone() {
       return localNode.runner().view().othersAlive() == 0;
     }
 
     @Override
-    public List<InetAddress> others() {
+    public List<InetAddress> peerAddresses() {
       return localNode.runner().view().allNodes().stream()
           .filter(node -> !node.name().equals(localNode.config().name()))
           .sorted(Comparator.comparing(Node::state))
@@ -234,7 +234,7 @@ final class ThreadedSession implements Session {
     }
 
     @Override
-    public void move(AdvertisedAddress to) {
+    public void moveTo(AdvertisedAddress to) {
       var address = new NodeAddress(to.ip(), to.port());
       var meta = Operations.nodeMeta(localNode.config());
       var runner = localNode.runner();
@@ -269,7 +269,7 @@ final class ThreadedSession implements Session {
   @Override
   public void shutdown() {
     closing = true;
-    runtime.streams.stopping();
+    runtime.streams.markClosed();
     localNode.close();
     runtime.inbox.close();
     try {

@@ -94,7 +94,7 @@ final class CallbackQueue extends DeliveryQueue {
         enqueue(() -> pending.deliver(delegate));
       } else {
         overflow.put(name, pending);
-        arrived();
+        signalQueued();
       }
     } finally {
       lock.unlock();
@@ -120,22 +120,22 @@ final class CallbackQueue extends DeliveryQueue {
 
   private void enqueue(Runnable callback) {
     queue.add(callback);
-    measurements.gauge(Metric.EVENTS_PENDING, waiting());
-    arrived();
+    measurements.gauge(Metric.EVENTS_PENDING, sizeLocked());
+    signalQueued();
   }
 
   @Override
-  int waiting() {
+  int sizeLocked() {
     return queue.size() + overflow.size();
   }
 
   @Override
-  double fill() {
+  double fillRatio() {
     return Math.min(1, (double) size() / LIMIT);
   }
 
   /** Returns a future that completes when everything queued so far has been delivered. */
-  CompletableFuture<@Nullable Void> delivered() {
+  CompletableFuture<@Nullable Void> whenDelivered() {
     var done = new CompletableFuture<@Nullable Void>();
     lock.lock();
     try {
@@ -159,7 +159,7 @@ final class CallbackQueue extends DeliveryQueue {
       callback = nextMerged();
     }
     if (callback != null) {
-      measurements.gauge(Metric.EVENTS_PENDING, waiting());
+      measurements.gauge(Metric.EVENTS_PENDING, sizeLocked());
     }
     return callback;
   }

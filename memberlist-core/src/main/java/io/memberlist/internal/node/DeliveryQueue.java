@@ -37,13 +37,13 @@ public abstract class DeliveryQueue implements Runnable {
   abstract @Nullable Runnable poll();
 
   /** Returns the number of queued calls. The caller holds the lock. */
-  abstract int waiting();
+  abstract int sizeLocked();
 
   /** Removes all queued calls. The caller holds the lock. */
   abstract void clear();
 
   /** Signals that a call was queued. The caller holds the lock. */
-  final void arrived() {
+  final void signalQueued() {
     notEmpty.signal();
     runtime.onDeliveryQueued(this);
   }
@@ -54,7 +54,7 @@ public abstract class DeliveryQueue implements Runnable {
   }
 
   /** Returns how full the queue is, from 0 to 1. */
-  abstract double fill();
+  abstract double fillRatio();
 
   /** Returns the tracker of the call in progress. */
   final Activity activity() {
@@ -65,7 +65,7 @@ public abstract class DeliveryQueue implements Runnable {
   public final int size() {
     lock.lock();
     try {
-      return waiting();
+      return sizeLocked();
     } finally {
       lock.unlock();
     }
@@ -120,7 +120,7 @@ public abstract class DeliveryQueue implements Runnable {
   private @Nullable Runnable next(boolean block) {
     lock.lock();
     try {
-      if (block && waiting() == 0) {
+      if (block && sizeLocked() == 0) {
         awaitCalls();
       }
       return poll();
@@ -143,9 +143,9 @@ public abstract class DeliveryQueue implements Runnable {
         lock.lock();
       }
     }
-    while (!closed && waiting() == 0) {
+    while (!closed && sizeLocked() == 0) {
       notEmpty.awaitUninterruptibly();
     }
-    inBurst = waiting() > 1;
+    inBurst = sizeLocked() > 1;
   }
 }

@@ -125,7 +125,7 @@ public final class LocalNode {
                 throw new VetoException(
                     "this node, \"" + config.name() + "\", was refused by its own alive delegate");
               }
-              return callbacks.delivered();
+              return callbacks.whenDelivered();
             })
         .thenRun(() -> hooks.onBroadcastQueued(this::wake));
   }

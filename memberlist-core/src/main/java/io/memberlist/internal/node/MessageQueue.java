@@ -67,7 +67,7 @@ final class MessageQueue extends DeliveryQueue {
   }
 
   @Override
-  double fill() {
+  double fillRatio() {
     lock.lock();
     try {
       return Math.max((double) queue.size() / capacity, (double) bytes / capacityBytes);
@@ -83,7 +83,7 @@ final class MessageQueue extends DeliveryQueue {
   private void enqueue(byte[] message) {
     queue.add(message);
     bytes += message.length;
-    arrived();
+    signalQueued();
   }
 
   @Override
@@ -98,7 +98,7 @@ final class MessageQueue extends DeliveryQueue {
   }
 
   @Override
-  int waiting() {
+  int sizeLocked() {
     return queue.size();
   }
 

@@ -65,7 +65,7 @@ public final class Watchdog {
   }
 
   /** Asks the transport for lost packets, which may be too slow for {@link #problems}. */
-  public void lookAtSocket() {
+  public void pollDroppedPackets() {
     long dropped = droppedPackets.getAsLong();
     synchronized (this) {
       loss.update(dropped, runtime.nanoTime());
@@ -73,7 +73,7 @@ public final class Watchdog {
   }
 
   /** Logs new problems, outside the lock so that a slow log cannot block {@link #problems}. */
-  public void tick() {
+  public void logNewProblems() {
     newProblems().forEach(problem -> log.log(Level.WARN, problem.text()));
   }
 
@@ -88,7 +88,7 @@ public final class Watchdog {
   /**
    * Returns whether the protocol thread is stalled. This is cheap enough to call for every packet.
    */
-  public boolean coreStalled(long now) {
+  public boolean isProtocolStalled(long now) {
     return protocolThread.elapsedNanos(now) > STALL_THRESHOLD.toNanos();
   }
 
@@ -96,7 +96,7 @@ public final class Watchdog {
    * Returns whether the last check found no problem, and no work is in progress that could get
    * stuck.
    */
-  public synchronized boolean allIdle() {
+  public synchronized boolean isIdle() {
     return logged.isEmpty()
         && halfFullSince.isEmpty()
         && !protocolThread.isRunning()
@@ -121,10 +121,10 @@ public final class Watchdog {
       found.add(problem(Code.PROTOCOL_STALLED, text, now - stalledNanos));
     }
     checkBlocked("An event delegate", callbacks.activity(), callbacks.size(), now, found);
-    checkFill("events for the application", callbacks.fill(), now, found);
+    checkFill("events for the application", callbacks.fillRatio(), now, found);
     if (messages != null) {
       checkBlocked("Delegate.notifyMsg", messages.activity(), messages.size(), now, found);
-      checkFill("messages for the application", messages.fill(), now, found);
+      checkFill("messages for the application", messages.fillRatio(), now, found);
     }
     checkFill("packets for the protocol", inboxFill.getAsDouble(), now, found);
     if (loss.isRecent(now)) {

@@ -21,10 +21,10 @@ class InboxTest {
   void whoMustNotWaitGetsInAlsoWhenTheLaneIsFull() {
     var inbox = new Inbox(10, MANY_BYTES);
     for (int i = 0; i < 1024; i++) {
-      inbox.enter(task("ping"), TaskPriority.BLOCKING, 0);
+      inbox.submit(task("ping"), TaskPriority.BLOCKING, 0);
     }
 
-    inbox.enter(task("wake"), TaskPriority.UNBOUNDED, 0);
+    inbox.submit(task("wake"), TaskPriority.UNBOUNDED, 0);
 
     var drained = new ArrayList<ProtocolTask>();
     inbox.drainUrgent(drained, 2000);
@@ -34,10 +34,10 @@ class InboxTest {
   @Test
   void bulkTakesTheHighLaneFirstAndEachInOrder() {
     var inbox = new Inbox(10, MANY_BYTES);
-    inbox.enter(task("suspect 1"), TaskPriority.LOW, 1);
-    inbox.enter(task("alive 1"), TaskPriority.HIGH, 1);
-    inbox.enter(task("suspect 2"), TaskPriority.LOW, 1);
-    inbox.enter(task("alive 2"), TaskPriority.HIGH, 1);
+    inbox.submit(task("suspect 1"), TaskPriority.LOW, 1);
+    inbox.submit(task("alive 1"), TaskPriority.HIGH, 1);
+    inbox.submit(task("suspect 2"), TaskPriority.LOW, 1);
+    inbox.submit(task("alive 2"), TaskPriority.HIGH, 1);
 
     run(inbox);
     run(inbox);
@@ -49,9 +49,9 @@ class InboxTest {
   void aFloodOfSuspectsDoesNotDelayAnAlive() {
     var inbox = new Inbox(5000, MANY_BYTES);
     for (int i = 0; i < 5000; i++) {
-      inbox.enter(task("suspect"), TaskPriority.LOW, 1);
+      inbox.submit(task("suspect"), TaskPriority.LOW, 1);
     }
-    inbox.enter(task("alive"), TaskPriority.HIGH, 1);
+    inbox.submit(task("alive"), TaskPriority.HIGH, 1);
 
     run(inbox);
 
@@ -83,10 +83,10 @@ class InboxTest {
   void whoMeetsAFullUrgentLaneWaitsForRoom() {
     var inbox = new Inbox(1, 1);
     for (int i = 0; i < 1024; i++) {
-      inbox.enter(task("ping"), TaskPriority.BLOCKING, 0);
+      inbox.submit(task("ping"), TaskPriority.BLOCKING, 0);
     }
 
-    var waiting = Nodes.inBackground(() -> inbox.enter(task("ack"), TaskPriority.BLOCKING, 0));
+    var waiting = Nodes.inBackground(() -> inbox.submit(task("ack"), TaskPriority.BLOCKING, 0));
     var batch = new ArrayList<ProtocolTask>();
     inbox.drainUrgent(batch, 1);
 
@@ -100,17 +100,17 @@ class InboxTest {
     var inbox = new Inbox(1, 1);
     var discarded = Collections.synchronizedList(new ArrayList<String>());
     for (int i = 0; i < 1024; i++) {
-      inbox.enter(discardable("ping", discarded), TaskPriority.BLOCKING, 0);
+      inbox.submit(discardable("ping", discarded), TaskPriority.BLOCKING, 0);
     }
     var waiting =
         Nodes.inBackground(
-            () -> inbox.enter(discardable("ack", discarded), TaskPriority.BLOCKING, 0));
+            () -> inbox.submit(discardable("ack", discarded), TaskPriority.BLOCKING, 0));
 
     inbox.close();
 
     await().until(waiting::isDone);
     assertThat(discarded).hasSize(1025).contains("ack");
-    assertThat(inbox.enter(task("alive"), TaskPriority.HIGH, 1)).as("swallowed").isTrue();
+    assertThat(inbox.submit(task("alive"), TaskPriority.HIGH, 1)).as("swallowed").isTrue();
     run(inbox);
     assertThat(ran).isEmpty();
   }
@@ -120,7 +120,7 @@ class InboxTest {
     var inbox = new Inbox(1, 1);
     var waiting = Nodes.inBackground(() -> inbox.await(Long.MAX_VALUE));
 
-    inbox.enter(task("dead"), TaskPriority.LOW, 1);
+    inbox.submit(task("dead"), TaskPriority.LOW, 1);
 
     await().until(waiting::isDone);
   }
@@ -133,7 +133,7 @@ class InboxTest {
   }
 
   private boolean offer(Inbox inbox, int bytes) {
-    return inbox.enter(task("alive"), TaskPriority.HIGH, bytes);
+    return inbox.submit(task("alive"), TaskPriority.HIGH, bytes);
   }
 
   private void run(Inbox inbox) {

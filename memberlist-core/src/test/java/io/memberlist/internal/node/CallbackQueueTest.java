@@ -59,7 +59,7 @@ class CallbackQueueTest {
 
   @Test
   void aboveTheLimitTheEventsOfANodeAreMerged() throws Exception {
-    fill();
+    fillRatio();
     change(Kind.JOIN, "a");
     change(Kind.UPDATE, "a");
     change(Kind.JOIN, "b");
@@ -81,7 +81,7 @@ class CallbackQueueTest {
   void theApplicationHearsOfTheEndOnlyOfThoseItHasHeardOfBefore() throws Exception {
     change(Kind.JOIN, "known");
     change(Kind.LEAVE, "known");
-    fill();
+    fillRatio();
     change(Kind.JOIN, "unknown");
     change(Kind.LEAVE, "unknown"); // it never happened, as far as the application is concerned
     change(Kind.REAP, "unknown");
@@ -110,7 +110,7 @@ class CallbackQueueTest {
 
   @Test
   void theLaneNeverHoldsMoreThanItsLimitAndOneEntryForEachNode() {
-    fill();
+    fillRatio();
     for (int i = 0; i < 1000; i++) {
       change(Kind.UPDATE, "node-" + i % 10);
     }
@@ -166,7 +166,7 @@ class CallbackQueueTest {
     assertThat(told).containsExactly("join a");
   }
 
-  private void fill() {
+  private void fillRatio() {
     for (int i = 0; i < CallbackQueue.LIMIT; i++) {
       change(Kind.UPDATE, "first");
     }
@@ -174,7 +174,7 @@ class CallbackQueueTest {
 
   private void deliver() throws Exception {
     var thread = new Thread(lane);
-    var delivered = lane.delivered();
+    var delivered = lane.whenDelivered();
     thread.start();
     delivered.get(60, SECONDS);
     lane.close();

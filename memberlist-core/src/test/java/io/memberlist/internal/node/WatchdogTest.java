@@ -138,8 +138,8 @@ class WatchdogTest {
   @Test
   void packetsThatTheSystemHasDroppedAreAProblemForAMinute() {
     dropped.set(7);
-    watch.lookAtSocket();
-    watch.lookAtSocket();
+    watch.pollDroppedPackets();
+    watch.pollDroppedPackets();
 
     assertThat(after(50))
         .singleElement()

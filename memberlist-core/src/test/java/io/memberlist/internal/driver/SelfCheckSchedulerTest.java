@@ -9,17 +9,17 @@ import java.util.Queue;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
-class HousekeepingTest {
+class SelfCheckSchedulerTest {
 
   private final Queue<Runnable> timers = new ArrayDeque<>();
 
-  private Housekeeping checking(BooleanSupplier check) {
-    return new Housekeeping((delay, action) -> timers.add(action), check);
+  private SelfCheckScheduler checking(BooleanSupplier check) {
+    return new SelfCheckScheduler((delay, action) -> timers.add(action), check);
   }
 
-  private static void receive(Housekeeping housekeeping, int packets, Duration apart) {
+  private static void receive(SelfCheckScheduler selfChecks, int packets, Duration apart) {
     for (int i = 0; i < packets; i++) {
-      housekeeping.packetArrived(i * apart.toNanos());
+      selfChecks.onPacket(i * apart.toNanos());
     }
   }
 

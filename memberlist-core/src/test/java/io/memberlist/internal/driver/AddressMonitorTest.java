@@ -28,12 +28,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** A machine whose default route leads elsewhere than to the cluster, as with Vagrant and Swarm. */
-class AnnouncedAddressTest {
+class AddressMonitorTest {
 
   private final Machine machine = new Machine();
   private final Cluster cluster = new Cluster();
 
-  AnnouncedAddressTest() {
+  AddressMonitorTest() {
     machine.add("127.0.0.1/8", "lo", false);
     machine.add("10.0.2.15/24", "eth0", true);
     machine.add("192.168.56.11/24", "eth1", false);
@@ -41,55 +41,55 @@ class AnnouncedAddressTest {
 
   @Test
   void theAddressByWhichASeedIsReachedReplacesTheGuess() throws Exception {
-    var announced = start(c -> c);
+    var addressMonitor = start(c -> c);
 
-    announced.tell(at("192.168.56.10"), true);
+    addressMonitor.prepareToAdvertise(at("192.168.56.10"), true);
 
-    assertThat(text(announced)).isEqualTo("192.168.56.11");
-    assertThat(announced.get().port()).isEqualTo(7946);
+    assertThat(text(addressMonitor)).isEqualTo("192.168.56.11");
+    assertThat(addressMonitor.get().port()).isEqualTo(7946);
     assertThat(cluster.moves).containsExactly("192.168.56.11");
   }
 
   @Test
   void theAddressIsPolledOnlyWhileItIsAGuessOrNobodyElseWouldMissIt() throws Exception {
-    var announced = start(c -> c);
-    assertThat(announced.needsPolling()).as("a guess").isTrue();
+    var addressMonitor = start(c -> c);
+    assertThat(addressMonitor.needsPolling()).as("a guess").isTrue();
 
-    announced.tell(at("192.168.56.10"), true);
-    assertThat(announced.needsPolling()).as("alone").isTrue();
+    addressMonitor.prepareToAdvertise(at("192.168.56.10"), true);
+    assertThat(addressMonitor.needsPolling()).as("alone").isTrue();
 
     cluster.others.add("192.168.56.10");
-    assertThat(announced.needsPolling()).as("in a cluster").isFalse();
+    assertThat(addressMonitor.needsPolling()).as("in a cluster").isFalse();
     assertThat(start(c -> c.advertiseAddr("10.0.2.15")).needsPolling()).as("configured").isFalse();
   }
 
   @Test
   void aSeedThatIsDownShowsTheNetworkAsWell() throws Exception {
-    var announced = start(c -> c);
+    var addressMonitor = start(c -> c);
 
-    announced.tell(at("192.168.56.10"), false);
+    addressMonitor.prepareToAdvertise(at("192.168.56.10"), false);
 
-    assertThat(text(announced)).isEqualTo("192.168.56.11");
+    assertThat(text(addressMonitor)).isEqualTo("192.168.56.11");
   }
 
   @Test
   void aSeedOnTheSameMachineShowsNothing() throws Exception {
-    var announced = start(c -> c);
+    var addressMonitor = start(c -> c);
 
-    announced.tell(at("127.0.0.1"), true);
+    addressMonitor.prepareToAdvertise(at("127.0.0.1"), true);
 
-    assertThat(text(announced)).isEqualTo("10.0.2.15");
+    assertThat(text(addressMonitor)).isEqualTo("10.0.2.15");
   }
 
   @Test
   void whatOthersKnowAlreadyStays() throws Exception {
-    var announced = start(c -> c);
-    announced.tell(at("10.0.2.2"), true);
-    announced.tell(at("192.168.56.10"), true);
+    var addressMonitor = start(c -> c);
+    addressMonitor.prepareToAdvertise(at("10.0.2.2"), true);
+    addressMonitor.prepareToAdvertise(at("192.168.56.10"), true);
     cluster.others.add("10.0.2.2");
-    announced.tell(at("192.168.56.10"), true);
+    addressMonitor.prepareToAdvertise(at("192.168.56.10"), true);
 
-    assertThat(text(announced)).isEqualTo("10.0.2.15");
+    assertThat(text(addressMonitor)).isEqualTo("10.0.2.15");
     assertThat(cluster.moves).isEmpty();
   }
 
@@ -97,11 +97,11 @@ class AnnouncedAddressTest {
   void guestsOfThisMachineDoNotChangeWhatTheRestIsTold() throws Exception {
     machine.add("172.17.0.1/16", "docker0", false);
     machine.bridges.add("172.17.0.1");
-    var announced = start(c -> c);
+    var addressMonitor = start(c -> c);
 
-    announced.tell(at("172.17.0.2"), true);
+    addressMonitor.prepareToAdvertise(at("172.17.0.2"), true);
 
-    assertThat(text(announced)).isEqualTo("10.0.2.15");
+    assertThat(text(addressMonitor)).isEqualTo("10.0.2.15");
   }
 
   @Test
@@ -111,19 +111,19 @@ class AnnouncedAddressTest {
             c -> c.advertiseAddr("10.0.2.15"),
             c -> c.bindAddr("10.0.2.15"),
             c -> c.advertiseNetwork("eth0"))) {
-      var announced = start(settings);
+      var addressMonitor = start(settings);
 
-      announced.tell(at("192.168.56.10"), true);
+      addressMonitor.prepareToAdvertise(at("192.168.56.10"), true);
 
-      assertThat(text(announced)).isEqualTo("10.0.2.15");
+      assertThat(text(addressMonitor)).isEqualTo("10.0.2.15");
     }
   }
 
   @Test
   void aLoopbackAddressIsNeverToldToAnotherMachine() {
-    var announced = start(c -> c.bindAddr("127.0.0.1"));
+    var addressMonitor = start(c -> c.bindAddr("127.0.0.1"));
 
-    assertThatThrownBy(() -> announced.tell(at("192.168.56.10"), true))
+    assertThatThrownBy(() -> addressMonitor.prepareToAdvertise(at("192.168.56.10"), true))
         .isInstanceOfSatisfying(
             StreamFailedException.class,
             e ->
@@ -135,36 +135,36 @@ class AnnouncedAddressTest {
   @Test
   void aNodeThatStartedBeforeTheNetworkAnnouncesTheAddressThatCame() throws Exception {
     machine.addresses.removeIf(address -> !address.interfaceName().equals("lo"));
-    var announced = start(c -> c);
-    assertThat(text(announced)).isEqualTo("127.0.0.1");
+    var addressMonitor = start(c -> c);
+    assertThat(text(addressMonitor)).isEqualTo("127.0.0.1");
 
     machine.add("10.0.0.7/24", "eth0", true);
 
-    assertThat(announced.doubtful()).isTrue();
-    check(announced, 2);
-    assertThat(text(announced)).isEqualTo("10.0.0.7");
+    assertThat(addressMonitor.needsCheck()).isTrue();
+    check(addressMonitor, 2);
+    assertThat(text(addressMonitor)).isEqualTo("10.0.0.7");
   }
 
   @Test
   void aNodeThatStartedBeforeTheNetworkWaitsForTheOneThatIsAskedFor() {
     machine.addresses.removeIf(address -> !address.interfaceName().equals("lo"));
-    var announced = start(c -> c.advertiseNetwork("192.168.0.0/16"));
+    var addressMonitor = start(c -> c.advertiseNetwork("192.168.0.0/16"));
 
     machine.add("10.0.2.15/24", "eth0", true);
-    check(announced, 2);
-    assertThat(text(announced)).isEqualTo("127.0.0.1");
+    check(addressMonitor, 2);
+    assertThat(text(addressMonitor)).isEqualTo("127.0.0.1");
 
     machine.add("192.168.56.11/24", "eth1", false);
-    check(announced, 2);
-    assertThat(text(announced)).isEqualTo("192.168.56.11");
+    check(addressMonitor, 2);
+    assertThat(text(addressMonitor)).isEqualTo("192.168.56.11");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "192.168.0.0/16"})
   void nobodyIsToldAnAddressThatIsBeingChanged(String network) {
     machine.addresses.removeIf(address -> !address.interfaceName().equals("lo"));
-    var announced = start(c -> c.advertiseNetwork(network));
-    var telling = new Thread(() -> announced.tell(at("192.168.56.10"), true));
+    var addressMonitor = start(c -> c.advertiseNetwork(network));
+    var telling = new Thread(() -> addressMonitor.prepareToAdvertise(at("192.168.56.10"), true));
     cluster.whileMoving =
         () -> {
           telling.start();
@@ -173,7 +173,7 @@ class AnnouncedAddressTest {
         };
 
     machine.add("192.168.56.11/24", "eth1", false);
-    check(announced, 2);
+    check(addressMonitor, 2);
 
     assertThat(cluster.moves).containsExactly("192.168.56.11");
     await().until(() -> !telling.isAlive());
@@ -181,31 +181,31 @@ class AnnouncedAddressTest {
 
   @Test
   void anAddressThatIsGoneIsReplacedByOneThatReachesTheOthers() throws Exception {
-    var announced = start(c -> c);
-    announced.tell(at("192.168.56.10"), true);
+    var addressMonitor = start(c -> c);
+    addressMonitor.prepareToAdvertise(at("192.168.56.10"), true);
     cluster.others.add("192.168.56.10");
-    assertThat(announced.doubtful()).isFalse();
+    assertThat(addressMonitor.needsCheck()).isFalse();
 
     machine.remove("192.168.56.11");
     machine.add("192.168.56.77/24", "eth1", false);
-    assertThat(announced.doubtful()).isTrue();
-    check(announced, 2);
+    assertThat(addressMonitor.needsCheck()).isTrue();
+    check(addressMonitor, 2);
 
-    assertThat(text(announced)).isEqualTo("192.168.56.77");
+    assertThat(text(addressMonitor)).isEqualTo("192.168.56.77");
     assertThat(cluster.moves).containsExactly("192.168.56.11", "192.168.56.77");
   }
 
   @Test
   void whatWasTakenInAHurryIsReplacedWhenTheNetworkIsBack() throws Exception {
-    var announced = start(c -> c);
-    announced.tell(at("192.168.56.10"), true);
+    var addressMonitor = start(c -> c);
+    addressMonitor.prepareToAdvertise(at("192.168.56.10"), true);
     cluster.others.add("192.168.56.10");
 
     machine.remove("192.168.56.11");
-    check(announced, 2);
+    check(addressMonitor, 2);
     machine.add("192.168.56.77/24", "eth1", false);
-    assertThat(announced.doubtful()).isTrue();
-    check(announced, 2);
+    assertThat(addressMonitor.needsCheck()).isTrue();
+    check(addressMonitor, 2);
 
     assertThat(cluster.moves).containsExactly("192.168.56.11", "10.0.2.15", "192.168.56.77");
   }
@@ -213,63 +213,63 @@ class AnnouncedAddressTest {
   @Test
   void withoutAnyWayToTheOthersTheAddressStays() {
     machine.remove("192.168.56.11");
-    var announced = start(c -> c);
+    var addressMonitor = start(c -> c);
     cluster.others.add("10.0.2.2");
 
     machine.remove("10.0.2.15");
     machine.add("172.17.0.1/16", "docker0", false);
-    check(announced, 20);
+    check(addressMonitor, 20);
 
     assertThat(cluster.moves).isEmpty();
   }
 
   @Test
   void anAddressThatIsRenewedStays() {
-    var announced = start(c -> c);
+    var addressMonitor = start(c -> c);
     cluster.others.add("10.0.2.2");
 
     machine.remove("10.0.2.15");
-    check(announced, 1);
+    check(addressMonitor, 1);
     machine.add("10.0.2.15/24", "eth0", true);
-    check(announced, 1);
+    check(addressMonitor, 1);
 
     assertThat(cluster.moves).isEmpty();
   }
 
   @Test
   void aNetworkThatIsAskedForIsKeptWhenTheAddressChanges() {
-    var announced = start(c -> c.advertiseNetwork("192.168.0.0/16"));
+    var addressMonitor = start(c -> c.advertiseNetwork("192.168.0.0/16"));
     cluster.others.add("10.0.2.2");
-    assertThat(text(announced)).isEqualTo("192.168.56.11");
+    assertThat(text(addressMonitor)).isEqualTo("192.168.56.11");
 
     machine.remove("192.168.56.11");
     machine.add("192.168.56.77/24", "eth1", false);
-    check(announced, 2);
+    check(addressMonitor, 2);
 
-    assertThat(text(announced)).isEqualTo("192.168.56.77");
+    assertThat(text(addressMonitor)).isEqualTo("192.168.56.77");
   }
 
   @Test
   void aNodeThatIsAloneFollowsABetterNetworkThatComesLater() {
     machine.remove("10.0.2.15");
-    var announced = start(c -> c);
-    assertThat(text(announced)).isEqualTo("192.168.56.11");
-    check(announced, 1);
+    var addressMonitor = start(c -> c);
+    assertThat(text(addressMonitor)).isEqualTo("192.168.56.11");
+    check(addressMonitor, 1);
     assertThat(cluster.moves).isEmpty();
 
     machine.add("10.0.2.15/24", "eth0", true);
-    check(announced, 2);
+    check(addressMonitor, 2);
 
     assertThat(cluster.moves).containsExactly("10.0.2.15");
   }
 
   @Test
   void anAddressThatTheClusterRefusesIsNotTaken() throws Exception {
-    var announced = start(c -> c.cidrsAllowed(List.of("10.0.0.0/8")));
+    var addressMonitor = start(c -> c.cidrsAllowed(List.of("10.0.0.0/8")));
 
-    announced.tell(at("192.168.56.10"), true);
+    addressMonitor.prepareToAdvertise(at("192.168.56.10"), true);
 
-    assertThat(text(announced)).isEqualTo("10.0.2.15");
+    assertThat(text(addressMonitor)).isEqualTo("10.0.2.15");
     assertThat(cluster.moves).isEmpty();
   }
 
@@ -280,10 +280,10 @@ class AnnouncedAddressTest {
     lines.start();
     logger.addAppender(lines);
     try {
-      var announced = start(c -> c);
+      var addressMonitor = start(c -> c);
       cluster.others.add("10.0.2.2");
       machine.addresses.removeIf(address -> !address.interfaceName().equals("lo"));
-      check(announced, 100);
+      check(addressMonitor, 100);
     } finally {
       logger.detachAppender(lines);
     }
@@ -298,22 +298,22 @@ class AnnouncedAddressTest {
             });
   }
 
-  private static void check(AnnouncedAddress announced, int times) {
+  private static void check(AddressMonitor addressMonitor, int times) {
     for (int i = 0; i < times; i++) {
-      announced.check();
+      addressMonitor.check();
     }
   }
 
   /** As the engine does: the transport's or the configured address comes first. */
-  private AnnouncedAddress start(UnaryOperator<Config.Builder> settings) {
+  private AddressMonitor start(UnaryOperator<Config.Builder> settings) {
     var config = settings.apply(Config.lan().name("a")).build();
-    var guess = AnnouncedAddress.guess(config, machine::addresses);
+    var guess = AddressMonitor.guess(config, machine::addresses);
     var ip =
         config.advertiseAddr() != null
             ? config.advertiseAddr()
             : guess == null ? config.bindAddr() : IpAddress.text(guess);
     var first = new AdvertisedAddress(ip(ip).getAddress(), 7946, "at first");
-    return new AnnouncedAddress(config, first, guess, machine, cluster, new Logs(System::nanoTime));
+    return new AddressMonitor(config, first, guess, machine, cluster, new Logs(System::nanoTime));
   }
 
   /** Until then it may wait for the network of a container, or for a network that is misspelt. */
@@ -326,7 +326,7 @@ class AnnouncedAddressTest {
     lines.start();
     logger.addAppender(lines);
     try {
-      FirstAddress.log(config, loopback, new Logs(System::nanoTime));
+      InitialAddress.logStart(config, loopback, new Logs(System::nanoTime));
     } finally {
       logger.detachAppender(lines);
     }
@@ -339,8 +339,8 @@ class AnnouncedAddressTest {
                 + " (memberlist.advertise-network) 203.0.113.0/24, eth77");
   }
 
-  private static String text(AnnouncedAddress announced) {
-    return IpAddress.text(announced.get().ip());
+  private static String text(AddressMonitor addressMonitor) {
+    return IpAddress.text(addressMonitor.get().ip());
   }
 
   private static Address at(String ip) {
@@ -352,7 +352,7 @@ class AnnouncedAddressTest {
   }
 
   /** Routes lead to networks of 24 bits, and the rest through the default route. */
-  private static final class Machine extends AnnouncedAddress.Machine {
+  private static final class Machine extends AddressMonitor.Machine {
     final List<MachineAddress> addresses = new ArrayList<>();
     final List<String> bridges = new ArrayList<>();
 
@@ -390,34 +390,34 @@ class AnnouncedAddressTest {
     }
 
     @Override
-    public boolean has(InetAddress address) {
+    public boolean hasAddress(InetAddress address) {
       return address.isLoopbackAddress()
           || addresses.stream().anyMatch(a -> Arrays.equals(a.ip(), address.getAddress()));
     }
 
     @Override
-    public boolean hostsNetworkOf(InetAddress address) {
+    public boolean isBridge(InetAddress address) {
       return bridges.contains(address.getHostAddress());
     }
   }
 
-  private static final class Cluster implements AnnouncedAddress.Cluster {
+  private static final class Cluster implements AddressMonitor.Cluster {
     final List<String> others = new ArrayList<>();
     final List<String> moves = new ArrayList<>();
     Runnable whileMoving = () -> {};
 
     @Override
-    public boolean alone() {
+    public boolean isAlone() {
       return others.isEmpty();
     }
 
     @Override
-    public List<InetAddress> others() {
-      return others.stream().map(AnnouncedAddressTest::ip).toList();
+    public List<InetAddress> peerAddresses() {
+      return others.stream().map(AddressMonitorTest::ip).toList();
     }
 
     @Override
-    public void move(AdvertisedAddress to) {
+    public void moveTo(AdvertisedAddress to) {
       moves.add(IpAddress.text(to.ip()));
       whileMoving.run();
     }
@@ -425,19 +425,19 @@ class AnnouncedAddressTest {
 
   @Test
   void anAddressThatIsBrieflyGoneTwiceIsKept() throws Exception {
-    var announced = start(c -> c);
-    announced.tell(at("192.168.56.10"), true);
+    var addressMonitor = start(c -> c);
+    addressMonitor.prepareToAdvertise(at("192.168.56.10"), true);
     cluster.others.add("192.168.56.10");
 
     for (int renewal = 0; renewal < 2; renewal++) {
       machine.remove("192.168.56.11");
-      announced.check();
+      addressMonitor.check();
       machine.add("192.168.56.11/24", "eth1", false);
-      assertThat(announced.doubtful()).isTrue();
-      announced.check();
+      assertThat(addressMonitor.needsCheck()).isTrue();
+      addressMonitor.check();
     }
 
     assertThat(cluster.moves).containsExactly("192.168.56.11");
-    assertThat(announced.doubtful()).isFalse();
+    assertThat(addressMonitor.needsCheck()).isFalse();
   }
 }

@@ -29,13 +29,13 @@ import org.jspecify.annotations.Nullable;
  * the node is alone. Once a stream to a peer has confirmed the address, it changes only if the
  * machine loses it. A configured address never changes.
  */
-final class AnnouncedAddress {
+final class AddressMonitor {
 
   /**
    * The interval of checks while the address is gone. It is short so that peers learn the new
    * address before they declare the node dead, after which its name cannot move for half a minute.
    */
-  static final Duration RECHECK = Duration.ofSeconds(1);
+  static final Duration RECHECK_INTERVAL = Duration.ofSeconds(1);
 
   /** One miss is tolerated, because an address disappears briefly while it is renewed. */
   private static final int MISSES_BEFORE_REPLACING = 2;
@@ -58,12 +58,12 @@ final class AnnouncedAddress {
       return MachineAddress.sourceFor(target);
     }
 
-    boolean has(InetAddress address) {
+    boolean hasAddress(InetAddress address) {
       return MachineAddress.isOfThisMachine(address);
     }
 
     /** Returns whether the address belongs to a bridge for this machine's containers or VMs. */
-    boolean hostsNetworkOf(InetAddress address) {
+    boolean isBridge(InetAddress address) {
       return MachineAddress.isOfBridge(address);
     }
   }
@@ -71,13 +71,13 @@ final class AnnouncedAddress {
   /** The operations that this class needs from the node. */
   interface Cluster {
     /** Returns whether this node is the only alive member. */
-    boolean alone();
+    boolean isAlone();
 
     /** Returns the addresses of the other nodes, alive ones first. */
-    List<InetAddress> others();
+    List<InetAddress> peerAddresses();
 
     /** Gossips the new address, and blocks until that is done. */
-    void move(AdvertisedAddress to);
+    void moveTo(AdvertisedAddress to);
   }
 
   private final Config config;
@@ -96,7 +96,7 @@ final class AnnouncedAddress {
    *
    * @param guess the result of {@link #guess}, from before the transport chose the initial address
    */
-  AnnouncedAddress(
+  AddressMonitor(
       Config config,
       AdvertisedAddress initial,
       byte @Nullable [] guess,
@@ -127,7 +127,7 @@ final class AnnouncedAddress {
   }
 
   /** Returns whether the address was detected rather than configured, and so may change. */
-  boolean derived() {
+  boolean isDetected() {
     return detected;
   }
 
@@ -137,7 +137,7 @@ final class AnnouncedAddress {
    * @param connected whether the stream to the peer is already open
    * @throws StreamFailedException if the peer could not reach the address
    */
-  void tell(Address to, boolean connected) {
+  void prepareToAdvertise(Address to, boolean connected) {
     var target = to.socketAddress().getAddress();
     var source = target == null ? null : machine.sourceFor(target);
     if (source == null) {
@@ -146,7 +146,7 @@ final class AnnouncedAddress {
     if (detected) {
       preferSource(source, connected);
     }
-    if (connected && isLoopback() && !machine.has(target)) {
+    if (connected && isLoopback() && !machine.hasAddress(target)) {
       throw StreamFailedException.notReachable(to, IpAddress.text(current.ip()), REMEDY);
     }
   }
@@ -164,11 +164,11 @@ final class AnnouncedAddress {
   }
 
   private void preferSourceLocked(InetAddress source, boolean connected) {
-    boolean usable = usable();
-    if (confirmed && usable || !cluster.alone()) {
+    boolean usable = isUsable();
+    if (confirmed && usable || !cluster.isAlone()) {
       return;
     }
-    if (usable && machine.hostsNetworkOf(source)) {
+    if (usable && machine.isBridge(source)) {
       return; // containers reach every address of their host, but other machines miss this one
     }
     if (!source.equals(ip()) && isAllowed(source)) {
@@ -180,8 +180,8 @@ final class AnnouncedAddress {
   /**
    * Returns whether {@link #check()} may have something to do. This is much cheaper than the check.
    */
-  boolean doubtful() {
-    return detected && (!confirmed || misses.get() > 0 || !usable());
+  boolean needsCheck() {
+    return detected && (!confirmed || misses.get() > 0 || !isUsable());
   }
 
   /**
@@ -190,7 +190,7 @@ final class AnnouncedAddress {
    */
   boolean needsPolling() {
     boolean guessed = !confirmed && config.advertiseNetwork().isEmpty();
-    return detected && (guessed || misses.get() > 0 || cluster.alone());
+    return detected && (guessed || misses.get() > 0 || cluster.isAlone());
   }
 
   /** Checks that the address is still the right one, and replaces it if not. */
@@ -205,9 +205,9 @@ final class AnnouncedAddress {
   }
 
   private void checkLocked() {
-    if (usable()) {
+    if (isUsable()) {
       misses.set(0);
-      if (!confirmed && cluster.alone()) {
+      if (!confirmed && cluster.isAlone()) {
         updateGuess();
       } else if (!confirmed) {
         followRoutesToPeers();
@@ -258,14 +258,14 @@ final class AnnouncedAddress {
     var sources = sourcesForPeers();
     if (!sources.isEmpty()
         && !sources.contains(ip())
-        && sources.stream().noneMatch(machine::hostsNetworkOf)) {
+        && sources.stream().noneMatch(machine::isBridge)) {
       move(sources.get(0), "address from which other members are reached");
     }
   }
 
   private List<InetAddress> sourcesForPeers() {
     return config.advertiseNetwork().isEmpty()
-        ? cluster.others().stream()
+        ? cluster.peerAddresses().stream()
             .limit(MAX_PEERS_TO_CHECK)
             .map(machine::sourceFor)
             .filter(source -> source != null && isAllowed(source))
@@ -279,7 +279,7 @@ final class AnnouncedAddress {
       return sources.get(0);
     }
     boolean anyNetwork = config.advertiseNetwork().isEmpty();
-    var choice = !anyNetwork || cluster.alone() ? choice() : null;
+    var choice = !anyNetwork || cluster.isAlone() ? choice() : null;
     var address = choice == null ? null : IpAddress.inetAddress(choice.address().ip());
     return address == null || address.isLoopbackAddress() || !isAllowed(address) ? null : address;
   }
@@ -322,7 +322,7 @@ final class AnnouncedAddress {
                 + reason,
             Map.of("address", IpAddress.text(next.ip())));
     current = next;
-    cluster.move(next);
+    cluster.moveTo(next);
   }
 
   private InetAddress ip() {
@@ -330,8 +330,8 @@ final class AnnouncedAddress {
   }
 
   /** Returns whether other machines can reach the node at its current address. */
-  boolean usable() {
-    return !isLoopback() && machine.has(ip());
+  boolean isUsable() {
+    return !isLoopback() && machine.hasAddress(ip());
   }
 
   private boolean isLoopback() {

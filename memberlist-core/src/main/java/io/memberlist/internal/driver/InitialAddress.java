@@ -16,12 +16,12 @@ import io.memberlist.transport.Transport;
 import java.util.Map;
 
 /** Chooses the address that a node advertises at startup, and warns about doubtful choices. */
-final class FirstAddress {
+final class InitialAddress {
 
   /** The size of the IPv6 and UDP headers together. */
   private static final int HEADER_BYTES = 48;
 
-  private FirstAddress() {}
+  private InitialAddress() {}
 
   /** Returns the address to advertise, in its 16-byte form if the configuration asks for that. */
   static AdvertisedAddress choose(Config config, Transport transport) {
@@ -43,7 +43,7 @@ final class FirstAddress {
   private static AdvertisedAddress addressInNetwork(Config config, Transport transport) {
     var candidates = MachineAddress.all();
     var choice =
-        AnnouncedAddress.choose(config, candidates)
+        AddressMonitor.choose(config, candidates)
             .orElseThrow(
                 () ->
                     new NoAdvertiseAddressException(
@@ -56,7 +56,7 @@ final class FirstAddress {
   }
 
   /** Logs the start of the node, with any warnings about its address. */
-  static void log(Config config, AdvertisedAddress advertised, Logs logs) {
+  static void logStart(Config config, AdvertisedAddress advertised, Logs logs) {
     boolean encrypted = CodecSettings.of(config).encryptionEnabled();
     var address = new NodeAddress(advertised.ip(), advertised.port());
     logs.state()

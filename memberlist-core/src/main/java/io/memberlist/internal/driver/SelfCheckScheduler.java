@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
  * could go wrong, and repeats while something is unsettled. Routine probing causes none, so an idle
  * node wakes no thread for it.
  */
-final class Housekeeping {
+final class SelfCheckScheduler {
 
   private static final Duration DELAY = Duration.ofSeconds(5);
 
@@ -35,7 +35,7 @@ final class Housekeeping {
    * @param timer runs an action after a delay
    * @param check returns whether it has to be repeated
    */
-  Housekeeping(BiConsumer<Duration, Runnable> timer, BooleanSupplier check) {
+  SelfCheckScheduler(BiConsumer<Duration, Runnable> timer, BooleanSupplier check) {
     this.timer = timer;
     this.check = check;
   }
@@ -51,7 +51,7 @@ final class Housekeeping {
   }
 
   /** Counts a packet, because the operating system may drop some when many arrive. */
-  void packetArrived(long now) {
+  void onPacket(long now) {
     if (packets == 0 || now - windowStart > DELAY.toNanos()) {
       windowStart = now;
       packets = 0;
