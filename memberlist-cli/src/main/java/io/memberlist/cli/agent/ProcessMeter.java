@@ -3,20 +3,40 @@ package io.memberlist.cli.agent;
 import io.memberlist.cli.Json;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** What this process uses. */
 public final class ProcessMeter {
 
+  /** The serial collector leaves some garbage in place in three of four full collections. */
+  private static final int COLLECTIONS = 4;
+
   private ProcessMeter() {}
 
-  /** Used heap after a collection, bytes. */
+  /**
+   * Returns the bytes of heap that survive a collection. The heap's current usage would also count
+   * the allocation buffers that threads have taken since, which are megabytes each.
+   */
   public static long heapBytes() {
-    var memory = ManagementFactory.getMemoryMXBean();
+    survivingBytes(); // the first reading loads classes, which only later readings count
+    long least = Long.MAX_VALUE;
+    for (int i = 0; i < COLLECTIONS; i++) {
+      least = Math.min(least, survivingBytes());
+    }
+    // Nothing is reported as surviving if the JVM ignores requests to collect.
+    return least > 0 ? least : ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+  }
+
+  private static long survivingBytes() {
     System.gc();
-    memory.gc();
-    return memory.getHeapMemoryUsage().getUsed();
+    long bytes = 0;
+    for (var pool : ManagementFactory.getMemoryPoolMXBeans()) {
+      var usage = pool.getType() == MemoryType.HEAP ? pool.getCollectionUsage() : null;
+      bytes += usage == null ? 0 : usage.getUsed();
+    }
+    return bytes;
   }
 
   /** Resident memory in KiB; 0 where the system does not tell. */
