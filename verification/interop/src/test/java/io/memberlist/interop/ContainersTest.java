@@ -50,7 +50,8 @@ class ContainersTest {
         .results()
         .forEach(found -> variables.put(found.group(1), found.group(2)));
 
-    try (var seed = Memberlist.create(Config.lan().name("seed").bindAddr(seedHost).build())) {
+    var config = Config.lan().name("seed").bindAddr(seedHost).label("orders-prod").build();
+    try (var seed = Memberlist.create(config)) {
       var options = " --server.port=0 --sample.demo-nodes=0 --memberlist.name=orders";
       var orders = shell.start(folder, "java -jar '" + JAR + "'" + options, variables);
       Await.until(orders::log, Shell.LIMIT, () -> seed.node("orders").isPresent());

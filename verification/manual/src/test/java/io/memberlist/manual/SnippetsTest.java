@@ -22,12 +22,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.factory.config.YamlMapFactoryBean;
+import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.io.ByteArrayResource;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Every snippet of the pages for users is compiled, bound, read or run. */
 class SnippetsTest {
+
+  /** Spring Boot allows 30 s for leaving the cluster, and 30 s for running requests. */
+  private static final int SHUTDOWN_SECONDS = 60;
 
   private static final JsonMapper JSON =
       JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
@@ -192,6 +196,16 @@ class SnippetsTest {
     assertThat(at(policy, "spec/ingress/0/from/0/podSelector/matchLabels")).isEqualTo(labels);
     assertThat(at(deployment, "spec/template/spec/containers/0/env/0"))
         .isEqualTo(Map.of("name", "MEMBERLIST_JOIN_SEEDS", "value", at(service, "metadata/name")));
+    assertThat(at(deployment, "spec/template/spec/containers/0/env/1/name"))
+        .isEqualTo("MEMBERLIST_LABEL");
+    assertThat((int) at(deployment, "spec/template/spec/terminationGracePeriodSeconds"))
+        .isGreaterThan(
+            SHUTDOWN_SECONDS
+                + (int)
+                    at(
+                        deployment,
+                        "spec/template/spec/containers/0/lifecycle/preStop/sleep/seconds"));
+    assertThat(at(service, "spec/ports/0/name")).as("for Istio").isEqualTo("tcp-gossip");
     for (var protocol : List.of("TCP", "UDP")) {
       assertThat((List<?>) at(service, "spec/ports"))
           .anySatisfy(port -> assertGossip(port, "port", protocol));
@@ -220,6 +234,10 @@ class SnippetsTest {
 
     assertThat(at(services, "services/orders/environment/MEMBERLIST_JOIN_SEEDS"))
         .isEqualTo("orders");
+    assertThat(at(services, "services/orders/environment/MEMBERLIST_LABEL")).isNotNull();
+    var grace =
+        DurationStyle.detectAndParse((String) at(services, "services/orders/stop_grace_period"));
+    assertThat(grace.toSeconds()).isGreaterThan(SHUTDOWN_SECONDS);
   }
 
   /** One after the other, as they stand there, at one application. */
