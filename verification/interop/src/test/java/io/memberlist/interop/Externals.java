@@ -20,6 +20,7 @@ enum Externals {
   GO("go", "install Go 1.25 or newer (https://go.dev/dl)"),
   SERF("serf", "on Debian: apt-get install serf"),
   ALERTMANAGER("prometheus-alertmanager", "on Debian: apt-get install prometheus-alertmanager"),
+  PROMTOOL("promtool", "on Debian: apt-get install prometheus"),
   TSHARK("tshark", "on Debian: apt-get install tshark"),
   TCPDUMP("tcpdump", "on Debian: apt-get install tcpdump"),
   ZSH("zsh", "on Debian: apt-get install zsh"),

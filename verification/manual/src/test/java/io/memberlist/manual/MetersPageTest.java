@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The monitoring page and the dashboard name the meters as Prometheus sees them. */
+/** The monitoring page, the alerts and the dashboard name the meters as Prometheus sees them. */
 class MetersPageTest {
 
   private static final Pattern METRIC = Pattern.compile("memberlist_[a-z_]+");
@@ -57,6 +57,13 @@ class MetersPageTest {
     assertThat(scrapedNames())
         .hasSizeGreaterThan(25)
         .allMatch(name -> documented.contains(name.replaceAll("_(count|sum|max|bucket)$", "")));
+  }
+
+  @Test
+  void theAlertsUseOnlyMetersThatExist() {
+    var used = METRIC.matcher(Pages.read("prometheus-alerts.yml")).results().map(m -> m.group());
+
+    assertThat(used).isNotEmpty().isSubsetOf(scrapedNames());
   }
 
   @Test

@@ -1,0 +1,46 @@
+# Alerts for applications that use Memberlist. Add this file to rule_files in prometheus.yml.
+groups:
+  - name: memberlist
+    rules:
+      - alert: MemberlistMembersMissing
+        # Replace 3 with the smallest number of instances that you run.
+        expr: memberlist_members < 3
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} sees too few members: {{ $value }}"
+
+      - alert: MemberlistMemberFailed
+        expr: increase(memberlist_node_changes_total{change="failed"}[10m]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} saw a member fail"
+
+      - alert: MemberlistNodeSlow
+        expr: memberlist_health_score > 2
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} is slowed by CPU load, garbage collection or the network"
+
+      - alert: MemberlistUdpBlocked
+        expr: memberlist_members_stream_only > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} reaches some members over TCP only"
+
+      - alert: MemberlistLabelOrKeyDiffers
+        # A new instance is refused at its TCP join. Only one that is already a member sends packets.
+        expr: >-
+          sum without (reason) (increase(memberlist_streams_refused_total{reason=~"label|decrypt"}[5m])) > 0
+          or
+          sum without (reason) (increase(memberlist_packets_dropped_total{reason=~"label|decrypt"}[5m])) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} refuses a sender with a different label or key; its log names the address"

@@ -1,0 +1,74 @@
+# Unit tests for docs/prometheus-alerts.yml in promtool's format. AlertRulesTest runs them.
+rule_files: [prometheus-alerts.yml]
+tests:
+  - name: a member is missing for more than a minute, but not during a restart
+    interval: 30s
+    input_series:
+      - series: memberlist_members{instance="alone"}
+        values: 3 1 1 1 1
+      - series: memberlist_members{instance="restart"}
+        values: 3 3 3 2 2
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: MemberlistMembersMissing
+        exp_alerts:
+          - exp_labels: {instance: alone, severity: warning}
+            exp_annotations: {summary: "alone sees too few members: 1"}
+
+  - name: a failure raises an alert for ten minutes, and a leave raises none
+    interval: 1m
+    input_series:
+      - series: memberlist_node_changes_total{instance="a", change="failed"}
+        values: 0 1+0x12
+      - series: memberlist_node_changes_total{instance="b", change="left"}
+        values: 0 1+0x12
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: MemberlistMemberFailed
+        exp_alerts:
+          - exp_labels: {instance: a, change: failed, severity: warning}
+            exp_annotations: {summary: a saw a member fail}
+      - eval_time: 12m
+        alertname: MemberlistMemberFailed
+
+  - name: lasting slowness and blocked UDP raise alerts, and short spells do not
+    interval: 1m
+    input_series:
+      - series: memberlist_health_score{instance="a"}
+        values: 3+0x6
+      - series: memberlist_health_score{instance="b"}
+        values: 0 0 0 0 7 7 7
+      - series: memberlist_members_stream_only{instance="a"}
+        values: 1+0x6
+      - series: memberlist_members_stream_only{instance="b"}
+        values: 0 0 0 0 1 1 1
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: MemberlistNodeSlow
+        exp_alerts:
+          - exp_labels: {instance: a, severity: warning}
+            exp_annotations: {summary: "a is slowed by CPU load, garbage collection or the network"}
+      - eval_time: 6m
+        alertname: MemberlistUdpBlocked
+        exp_alerts:
+          - exp_labels: {instance: a, severity: warning}
+            exp_annotations: {summary: a reaches some members over TCP only}
+
+  - name: packets with another key raise an alert, and other damage does not
+    interval: 1m
+    input_series:
+      - series: memberlist_packets_dropped_total{instance="a", reason="decrypt"}
+        values: 0+60x2
+      - series: memberlist_streams_refused_total{instance="a", reason="decrypt"}
+        values: 0+0x2
+      - series: memberlist_packets_dropped_total{instance="b", reason="crc"}
+        values: 0+60x2
+      - series: memberlist_streams_refused_total{instance="b", reason="timeout"}
+        values: 0+60x2
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: MemberlistLabelOrKeyDiffers
+        exp_alerts:
+          - exp_labels: {instance: a, severity: warning}
+            exp_annotations:
+              summary: a refuses a sender with a different label or key; its log names the address
