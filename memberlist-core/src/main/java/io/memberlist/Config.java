@@ -298,7 +298,7 @@ public final class Config {
     return get(Setting.ALIVE);
   }
 
-  /** Resolver configuration file, whose first name server is queried over TCP. */
+  /** Resolver file with the name servers and the search list for seeds. */
   public String dnsConfigPath() {
     return get(Setting.DNS_CONFIG_PATH);
   }

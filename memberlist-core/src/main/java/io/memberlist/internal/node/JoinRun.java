@@ -8,6 +8,7 @@ import io.memberlist.TransportException;
 import io.memberlist.internal.guard.Guard;
 import io.memberlist.internal.log.LogText;
 import io.memberlist.internal.net.FormerMember;
+import io.memberlist.internal.net.NameServerException;
 import io.memberlist.transport.Address;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -167,13 +168,15 @@ final class JoinRun {
   }
 
   private void resolve(Item item) {
+    item.resolving = true;
     List<Address> addresses;
     try {
       addresses = resolution.resolve(item.entry);
     } catch (UnknownHostException e) {
       var nowhere = new Address(InetSocketAddress.createUnresolved(item.seed, 0), null);
-      var text = "unknown host in seed \"" + item.seed + "\"";
-      fail(item, "unknown host", new TransportException(text, nowhere, e));
+      var reason = NameServerException.reason(e);
+      var text = reason + " in seed \"" + item.seed + "\"";
+      fail(item, reason, new TransportException(text, nowhere, e));
       return;
     } catch (IllegalArgumentException e) {
       var reason = "not an address: " + LogText.of(e);
@@ -248,6 +251,7 @@ final class JoinRun {
 
     private final @Nullable Address address;
     private final int order;
+    private volatile boolean resolving;
     private boolean finished;
     private boolean other;
     private @Nullable SeedFailure failure;
@@ -264,7 +268,8 @@ final class JoinRun {
     }
 
     private SeedFailure timedOut(Duration limit) {
-      var reason = "timed out after " + LogText.of(limit);
+      var reason =
+          "timed out after " + LogText.of(limit) + (resolving ? " waiting for a name server" : "");
       return failure(reason, new MemberlistException("could not join " + seed + ": " + reason));
     }
   }

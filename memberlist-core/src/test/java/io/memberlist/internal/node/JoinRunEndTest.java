@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.memberlist.SeedFailure;
+import io.memberlist.internal.net.NameServerException;
 import io.memberlist.transport.Address;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -62,6 +63,25 @@ class JoinRunEndTest {
 
     assertThat(run.result(LIMIT).failures())
         .extracting(SeedFailure::seed, SeedFailure::reason)
-        .containsExactly(tuple("slow.example", "timed out after 10 s"));
+        .containsExactly(tuple("slow.example", "timed out after 10 s waiting for a name server"));
+  }
+
+  @Test
+  void aFailedNameServerIsNoUnknownHost() {
+    var run =
+        new JoinRun(
+            seed -> {
+              throw new NameServerException("10.0.0.2:53 did not answer");
+            },
+            to -> CompletableFuture.completedFuture(true),
+            work::add);
+    run.addSeed("orders");
+    run.start();
+
+    work.remove().run();
+
+    assertThat(run.result(LIMIT).failures())
+        .extracting(SeedFailure::reason)
+        .containsExactly("name server failed: 10.0.0.2:53 did not answer");
   }
 }

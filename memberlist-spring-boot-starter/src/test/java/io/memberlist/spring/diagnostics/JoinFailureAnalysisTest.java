@@ -11,10 +11,13 @@ import io.memberlist.spring.test.Ports;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.msgpack.core.MessagePack;
@@ -55,6 +58,21 @@ class JoinFailureAnalysisTest extends StartFailures {
             """
                 .formatted(free, UNKNOWN_HOST));
     assertThat(printed.action()).isEqualTo(JOIN_ACTION);
+  }
+
+  @Test
+  void theNameServerIsDown(CapturedOutput output, @TempDir Path directory) throws IOException {
+    var server = "127.0.0.1:" + Ports.free();
+    var file = Files.writeString(directory.resolve("resolv.conf"), "nameserver " + server);
+
+    var printed =
+        startOnce(output, "srv+_gossip._tcp.example", "memberlist.dns-config-path=" + file);
+
+    assertThat(printed.description())
+        .contains("srv+_gossip._tcp.example: name server failed: " + server + " did not answer");
+    assertThat(printed.action())
+        .startsWith("Check that the name servers in " + file)
+        .doesNotContain("memberlist.label");
   }
 
   @Test
