@@ -7,15 +7,15 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The address to announce when none is configured and the node listens on all of them.
+ * The address to advertise when none is configured and the node listens on all interfaces.
  *
- * @param address the chosen one
- * @param reason why, such as {@code private address of eth0}
+ * @param address the chosen address
+ * @param reason why it was chosen, such as {@code private address of eth0}
  * @param fallback whether there was no private address, which deserves a warning
  */
 public record AddressChoice(MachineAddress address, String reason, boolean fallback) {
 
-  // without ::ffff:0:0/96 of both lists: mapped addresses count as IPv4 here
+  // Both lists omit ::ffff:0:0/96, because mapped addresses count as IPv4 here.
   private static final AllowList NOT_FORWARDABLE =
       blocks(
           """
@@ -32,7 +32,7 @@ public record AddressChoice(MachineAddress address, String reason, boolean fallb
           """);
 
   /**
-   * "Reserved for future use" on paper, the addresses of pods in clusters that ran out of others.
+   * This block is reserved for future use, but clusters that ran out of addresses give it to pods.
    */
   private static final AllowList RESERVED = blocks("240.0.0.0/4");
 
@@ -43,7 +43,7 @@ public record AddressChoice(MachineAddress address, String reason, boolean fallb
           .thenComparing(MachineAddress::isIpv4, Comparator.reverseOrder())
           .thenComparingInt(MachineAddress::prefixLength);
 
-  /** One kind of address that may be announced. */
+  /** One kind of address that may be advertised. */
   private record Kind(Predicate<MachineAddress> fits, String name, boolean fallback) {}
 
   private static final List<Kind> BEST_FIRST =
@@ -62,12 +62,12 @@ public record AddressChoice(MachineAddress address, String reason, boolean fallb
     return AllowList.of(List.of(texts.split("\\s")));
   }
 
-  /** Whether the machine has no address that others could reach. */
+  /** Returns whether the machine has no address that others could reach. */
   public boolean isLoopback() {
     return isLoopback(address);
   }
 
-  /** The best of {@code addresses}; empty if not even a loopback address is among them. */
+  /** Returns the best address, or empty if not even a loopback address is among them. */
   public static Optional<AddressChoice> of(List<MachineAddress> addresses) {
     var up = addresses.stream().filter(MachineAddress::up).sorted(PREFERENCE).toList();
     return BEST_FIRST.stream()
@@ -80,7 +80,7 @@ public record AddressChoice(MachineAddress address, String reason, boolean fallb
   }
 
   /**
-   * The best address within the first of the networks that has one, whatever block it is in.
+   * Returns the best address in the first network that has one, be it private or public.
    *
    * @param networks each a CIDR, an IP address or the name of an interface
    * @param addresses those of the machine
@@ -101,7 +101,7 @@ public record AddressChoice(MachineAddress address, String reason, boolean fallb
         .findFirst();
   }
 
-  /** Whether the network, a CIDR, an IP address or the name of an interface, has the address. */
+  /** Returns whether the address is in a network given as a CIDR, address or interface name. */
   static boolean isWithin(String network, MachineAddress address) {
     var ip = IpAddress.parse(network);
     if (ip != null) {
@@ -114,8 +114,8 @@ public record AddressChoice(MachineAddress address, String reason, boolean fallb
   }
 
   /**
-   * Every address with the reason why it cannot be announced; for the message if {@link #of} finds
-   * none.
+   * Lists every address with the reason why it cannot be advertised, for the error message when
+   * {@link #of} finds none.
    */
   public static List<String> rejections(List<MachineAddress> addresses) {
     return addresses.stream()
@@ -123,7 +123,7 @@ public record AddressChoice(MachineAddress address, String reason, boolean fallb
         .toList();
   }
 
-  /** Whether the address is in a block of RFC 6890; others are public. */
+  /** Returns whether the address is in a special-purpose block of RFC 6890. */
   public static boolean isPrivate(byte[] ip) {
     return PRIVATE.contains(ip);
   }

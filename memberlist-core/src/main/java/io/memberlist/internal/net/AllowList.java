@@ -15,7 +15,7 @@ public final class AllowList {
   /**
    * Reads networks such as {@code 10.0.0.0/8} or {@code fd00::/8}.
    *
-   * @throws IllegalArgumentException naming the bad ones
+   * @throws IllegalArgumentException if entries are malformed, naming them
    */
   public static AllowList of(List<String> texts) {
     var networks = new ArrayList<Cidr>();
@@ -35,13 +35,13 @@ public final class AllowList {
     return new AllowList(networks);
   }
 
-  /** Whether anything can be refused. */
+  /** Returns whether the list restricts anything. */
   public boolean active() {
     return !networks.isEmpty();
   }
 
   /**
-   * Whether an address is allowed.
+   * Returns whether an address is allowed.
    *
    * @param ip 4 or 16 bytes; a mapped address counts as IPv4
    */
@@ -49,7 +49,7 @@ public final class AllowList {
     return !active() || contains(ip);
   }
 
-  /** Whether one of the networks has the address. */
+  /** Returns whether one of the networks contains the address. */
   boolean contains(byte[] ip) {
     for (var network : networks) {
       if (network.contains(ip)) {

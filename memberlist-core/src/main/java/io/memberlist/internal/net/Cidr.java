@@ -2,7 +2,7 @@ package io.memberlist.internal.net;
 
 import org.jspecify.annotations.Nullable;
 
-/** One network; IPv4 and IPv6 are kept apart, mapped addresses are IPv4. */
+/** A network in CIDR notation. It is either IPv4 or IPv6; mapped addresses count as IPv4. */
 final class Cidr {
 
   private final byte[] network;
@@ -16,7 +16,7 @@ final class Cidr {
   /**
    * Reads {@code address/bits}; host bits are ignored.
    *
-   * @return null if the text is none
+   * @return null if the text is not a CIDR
    */
   static @Nullable Cidr parse(String text) {
     var parts = text.trim().split("/", -1);

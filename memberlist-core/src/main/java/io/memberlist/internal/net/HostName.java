@@ -19,7 +19,7 @@ public final class HostName {
 
   private HostName() {}
 
-  /** What the system calls itself, else what the environment says; empty if neither does. */
+  /** Returns the host name from the system, else from the environment, else an empty string. */
   public static String get() {
     return get(LINUX, System.getenv());
   }
@@ -42,7 +42,7 @@ public final class HostName {
     }
   }
 
-  /** For systems without such a file; asked once, since it starts a process. */
+  /** Runs {@code hostname} on systems other than Linux, only once because it starts a process. */
   private static final class Command {
     static final String ANSWER = ask();
 

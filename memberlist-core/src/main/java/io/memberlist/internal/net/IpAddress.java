@@ -17,7 +17,7 @@ public final class IpAddress {
    * Reads an IP literal. Unlike {@code InetAddress.getByName} it takes neither {@code 10.1} nor
    * {@code 010.0.0.1}, nor an IPv6 zone.
    *
-   * @return 4 bytes for IPv4, also in mapped form, else 16; null if the text is none
+   * @return 4 bytes for IPv4, also in mapped form, else 16; null if the text is not an IP literal
    */
   public static byte @Nullable [] parse(String text) {
     if (text.indexOf(':') < 0) {
@@ -27,7 +27,7 @@ public final class IpAddress {
     return bytes == null ? null : unmapped(bytes);
   }
 
-  /** Whether the text is an IP literal. */
+  /** Returns whether the text is an IP literal. */
   public static boolean isLiteral(String text) {
     return parse(text) != null;
   }
@@ -50,8 +50,8 @@ public final class IpAddress {
   }
 
   /**
-   * A number of decimal digits only; -1 if the text is none or the number is above {@code max}.
-   * Without a regular expression, which a node would load for this alone.
+   * Parses decimal digits, and returns -1 for any other text or a number above {@code max}. It
+   * avoids regular expressions, whose classes a node would load for this alone.
    */
   static int decimal(String text, int max) {
     int value = 0;
@@ -68,7 +68,7 @@ public final class IpAddress {
     return text.isEmpty() ? -1 : value;
   }
 
-  /** The JDK parses such a text as a literal, without a DNS lookup. */
+  /** Checks the characters first, so that the JDK parses the text without a DNS lookup. */
   private static byte @Nullable [] parseV6(String text) {
     int last = text.lastIndexOf(':');
     boolean ipv4 = text.indexOf('.') >= 0;
@@ -90,7 +90,7 @@ public final class IpAddress {
     }
   }
 
-  /** Whether these are 16 bytes that stand for an IPv4 address ({@code ::ffff:0:0/96}). */
+  /** Returns whether these are 16 bytes that stand for an IPv4 address ({@code ::ffff:0:0/96}). */
   public static boolean isMapped(byte[] ip) {
     if (ip.length != 16 || ip[10] != -1 || ip[11] != -1) {
       return false;
@@ -103,12 +103,12 @@ public final class IpAddress {
     return true;
   }
 
-  /** The 4-byte form of a mapped address; anything else unchanged. */
+  /** Returns the 4-byte form of a mapped address, and any other address unchanged. */
   public static byte[] unmapped(byte[] ip) {
     return isMapped(ip) ? Arrays.copyOfRange(ip, MAPPED_PREFIX, 16) : ip;
   }
 
-  /** The 16-byte form of an IPv4 address; anything else unchanged. */
+  /** Returns the 16-byte form of an IPv4 address, and any other address unchanged. */
   public static byte[] mapped(byte[] ip) {
     if (ip.length != 4) {
       return ip;
@@ -120,7 +120,7 @@ public final class IpAddress {
     return bytes;
   }
 
-  /** Whether all bytes are 0: {@code 0.0.0.0} or {@code ::}. */
+  /** Returns whether all bytes are 0: {@code 0.0.0.0} or {@code ::}. */
   public static boolean isUnspecified(byte[] ip) {
     for (byte b : unmapped(ip)) {
       if (b != 0) {
@@ -131,7 +131,7 @@ public final class IpAddress {
   }
 
   /**
-   * The JDK's form of an address.
+   * Converts bytes to an {@link InetAddress}.
    *
    * @param ip 4 or 16 bytes
    */
@@ -143,13 +143,13 @@ public final class IpAddress {
     }
   }
 
-  /** Address and port in the JDK's form. */
+  /** Converts bytes and a port to an {@link InetSocketAddress}. */
   public static InetSocketAddress socketAddress(byte[] ip, int port) {
     return new InetSocketAddress(inetAddress(ip), port);
   }
 
   /**
-   * Text of an address as the world writes it (RFC 5952), without brackets: {@code 2001:db8::5}.
+   * Formats an address by RFC 5952, without brackets: {@code 2001:db8::5}.
    *
    * @param ip 4 or 16 bytes; a mapped address is an IPv4 address
    */
@@ -158,7 +158,7 @@ public final class IpAddress {
     if (text.indexOf(':') < 0) {
       return text;
     }
-    var groups = ":" + text + ":"; // the JDK writes all eight
+    var groups = ":" + text + ":"; // the JDK writes all eight groups
     for (var gap = ":0".repeat(8) + ":"; gap.length() > 3; gap = gap.substring(2)) {
       int at = groups.indexOf(gap);
       if (at >= 0) {
@@ -170,14 +170,14 @@ public final class IpAddress {
     return text;
   }
 
-  /** The same, followed by the zone of a link-local address if it has one. */
+  /** Formats an address, followed by its zone if it has one. */
   public static String text(InetAddress address) {
     var text = text(address.getAddress());
     var zone = address.getHostAddress().indexOf('%');
     return zone < 0 ? text : text + address.getHostAddress().substring(zone);
   }
 
-  /** Address and port, IPv6 addresses in brackets. */
+  /** Formats an address and port, with an IPv6 address in brackets. */
   public static String text(InetAddress address, int port) {
     var host = text(address);
     return (host.indexOf(':') >= 0 ? "[" + host + "]:" : host + ":") + port;

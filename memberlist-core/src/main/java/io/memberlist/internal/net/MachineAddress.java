@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public record MachineAddress(
     byte[] ip, int prefixLength, String interfaceName, boolean up, boolean defaultRoute) {
 
-  /** All addresses of all interfaces, in the system's order. */
+  /** Returns the addresses of all interfaces, in the system's order. */
   public static List<MachineAddress> all() {
     try {
       var routed = interfaceOfDefaultRoute();
@@ -68,7 +68,7 @@ public record MachineAddress(
     return null;
   }
 
-  /** The interface with the address; null if there is none. */
+  /** Returns the interface that has the address, or null. */
   private static @Nullable NetworkInterface owner(InetAddress address) {
     try {
       return NetworkInterface.getByInetAddress(address);
@@ -78,10 +78,10 @@ public record MachineAddress(
   }
 
   /**
-   * The address of this machine from which it would send to the target: one by which the target can
+   * Returns the source address of the route to the target, at which the target can therefore
    * answer. Nothing is sent.
    *
-   * @return null if there is no route, or the way is the loopback interface
+   * @return null if there is no route, or it goes through the loopback interface
    */
   public static @Nullable InetAddress sourceFor(InetAddress target) {
     try (var socket = new DatagramSocket()) {
@@ -89,16 +89,18 @@ public record MachineAddress(
       var local = socket.getLocalAddress();
       return local == null || local.isAnyLocalAddress() || local.isLoopbackAddress() ? null : local;
     } catch (IOException | UncheckedIOException e) {
-      return null; // no route, then
+      return null; // there is no route to the target
     }
   }
 
-  /** Whether a socket of this machine could have the address; the unspecified one counts. */
+  /** Returns whether a socket could be bound to the address, which includes the wildcard. */
   public static boolean isOfThisMachine(InetAddress address) {
     return address.isAnyLocalAddress() || address.isLoopbackAddress() || owner(address) != null;
   }
 
-  /** Whether the address belongs to a bridge for this machine's containers or VMs (Linux). */
+  /**
+   * Returns whether the address belongs to a bridge for this machine's containers or VMs (Linux).
+   */
   public static boolean isOfBridge(InetAddress address) {
     var owner = owner(address);
     try {
@@ -110,7 +112,7 @@ public record MachineAddress(
     }
   }
 
-  /** Longest packet that the interface with the address sends whole; 0 if that is not known. */
+  /** Returns the MTU of the interface that has the address, or 0 if it is unknown. */
   public static int mtu(InetAddress address) {
     var owner = owner(address);
     try {
@@ -124,7 +126,7 @@ public record MachineAddress(
     return ip.length == 4;
   }
 
-  /** Address and interface. */
+  /** Returns the address and the name of its interface. */
   @Override
   public String toString() {
     return IpAddress.text(ip) + " of " + interfaceName;

@@ -25,16 +25,16 @@ public final class PlainText {
   private static String stripped(String text) {
     int from = 0;
     int to = text.length();
-    while (from < to && isUnseen(text.charAt(from))) {
+    while (from < to && isInvisible(text.charAt(from))) {
       from++;
     }
-    while (to > from && isUnseen(text.charAt(to - 1))) {
+    while (to > from && isInvisible(text.charAt(to - 1))) {
       to--;
     }
     return text.substring(from, to);
   }
 
-  /** The words of a list with commas, semicolons, blanks or line ends between them. */
+  /** Splits a list at commas, semicolons, blanks and line ends. */
   public static List<String> words(String text) {
     var words = new ArrayList<String>();
     int from = 0;
@@ -51,11 +51,11 @@ public final class PlainText {
   }
 
   static boolean separates(char c) {
-    return c == ',' || c == ';' || isUnseen(c);
+    return c == ',' || c == ';' || isInvisible(c);
   }
 
-  /** Whether this is white space of any kind, a control character or a mark without width. */
-  private static boolean isUnseen(char c) {
+  /** Returns whether this is white space, a control character or a zero-width mark. */
+  private static boolean isInvisible(char c) {
     return c <= ' '
         || c >= 0x7f
             && (Character.isWhitespace(c)

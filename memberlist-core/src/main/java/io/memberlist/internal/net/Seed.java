@@ -4,12 +4,12 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entry of a join, taken apart: {@code [name/]host[:port]}, or {@code [name/]srv+host}. Of a
- * URL, such as Docker and Kubernetes put into variables, host and port are used.
+ * A parsed seed: {@code [name/]host[:port]}, or {@code [name/]srv+host}. Of a URL, such as Docker
+ * and Kubernetes put into variables, host and port are used.
  *
  * @param nodeName name of the node there; null if not given
  * @param host IP literal or name to look up, without brackets
- * @param port 0..65535; of no meaning for a service
+ * @param port 0..65535; unused for a service
  * @param service whether the host is the name of a service, whose records tell hosts and ports
  */
 public record Seed(@Nullable String nodeName, String host, int port, boolean service) {
@@ -19,10 +19,10 @@ public record Seed(@Nullable String nodeName, String host, int port, boolean ser
   private static final String USUAL_PORT = "7946";
 
   /**
-   * Takes an entry apart.
+   * Parses a seed.
    *
-   * @param defaultPort for entries without one
-   * @throws IllegalArgumentException saying what is wrong with it
+   * @param defaultPort for a seed without a port
+   * @throws IllegalArgumentException if the seed is malformed, saying how
    */
   public static Seed parse(String text, int defaultPort) {
     var entry = PlainText.of(text);
@@ -31,7 +31,7 @@ public record Seed(@Nullable String nodeName, String host, int port, boolean ser
     }
     int slash = entry.lastIndexOf('/'); // names may have some, hosts have none
     if (slash == 0) {
-      throw wrong(entry, "has an empty node name before the slash");
+      throw malformed(entry, "has an empty node name before the slash");
     }
     var nodeName = slash < 0 ? null : entry.substring(0, slash);
     var address = entry.substring(slash + 1);
@@ -41,13 +41,13 @@ public record Seed(@Nullable String nodeName, String host, int port, boolean ser
     return address(nodeName, address, entry, defaultPort);
   }
 
-  /** Whether the text begins with a scheme: {@code tcp://}. */
+  /** Returns whether the text begins with a scheme such as {@code tcp://}. */
   public static boolean isUrl(String text) {
     int slash = text.indexOf('/');
     return slash > 1 && text.startsWith(SCHEME_END, slash - 1);
   }
 
-  /** What stands between the scheme and the path, without a user. */
+  /** Returns the host and port of a URL, without user and password. */
   static String authority(String url) {
     int from = url.indexOf(SCHEME_END) + SCHEME_END.length();
     int to = from;
@@ -60,22 +60,25 @@ public record Seed(@Nullable String nodeName, String host, int port, boolean ser
   private static String service(String address) {
     var name = address.substring(SERVICE.length());
     if (name.isEmpty() || name.indexOf(':') >= 0) {
-      throw wrong(address, "is not srv+name; the port comes from the records");
+      throw malformed(address, "is not srv+name; the port comes from the records");
     }
     return name;
   }
 
   private static Seed address(
       @Nullable String nodeName, String address, String entry, int defaultPort) {
-    requireOneMeaning(address, defaultPort);
+    requireUnambiguous(address, defaultPort);
     var complete = ensurePort(address, defaultPort);
     int colon = complete.lastIndexOf(':');
     int port = port(complete.substring(colon + 1), entry);
     return new Seed(nodeName, host(complete.substring(0, colon), entry), port, false);
   }
 
-  /** {@code ::1:7946} is an address, but hardly the one that was meant. */
-  private static void requireOneMeaning(String address, int defaultPort) {
+  /**
+   * Rejects a text such as {@code ::1:7946}, a valid address that was probably meant to end in a
+   * port.
+   */
+  private static void requireUnambiguous(String address, int defaultPort) {
     int colon = address.lastIndexOf(':');
     var end = address.substring(colon + 1);
     boolean likePort = end.equals(USUAL_PORT) || end.equals(String.valueOf(defaultPort));
@@ -89,7 +92,7 @@ public record Seed(@Nullable String nodeName, String host, int port, boolean ser
     }
   }
 
-  /** Whether an address ends in a port; unbracketed IPv6 never does. */
+  /** Returns whether an address ends in a port; unbracketed IPv6 never does. */
   static boolean hasPort(String address) {
     if (address.lastIndexOf('[') == 0) {
       return address.lastIndexOf(':') > address.lastIndexOf(']');
@@ -99,8 +102,8 @@ public record Seed(@Nullable String nodeName, String host, int port, boolean ser
   }
 
   /**
-   * The address with a port; IPv6 literals in brackets. One that has a port is returned as it is,
-   * but without brackets around both.
+   * Appends the port to an address that has none, with an IPv6 literal in brackets. Brackets around
+   * a whole {@code host:port} are removed.
    */
   static String ensurePort(String address, int port) {
     if (hasPort(address)) {
@@ -128,7 +131,7 @@ public record Seed(@Nullable String nodeName, String host, int port, boolean ser
   private static int port(String text, String entry) {
     int port = text.length() <= 9 ? IpAddress.decimal(text, 65_535) : -1;
     if (port < 0) {
-      throw wrong(entry, "has no port within 0..65535 after the colon");
+      throw malformed(entry, "has no port within 0..65535 after the colon");
     }
     return port;
   }
@@ -137,34 +140,34 @@ public record Seed(@Nullable String nodeName, String host, int port, boolean ser
     boolean bracketed = text.startsWith("[") && text.endsWith("]");
     var host = bracketed ? text.substring(1, text.length() - 1) : text;
     if (host.isEmpty()) {
-      throw wrong(entry, "has no host");
+      throw malformed(entry, "has no host");
     }
     if (host.indexOf('[') >= 0 || host.indexOf(']') >= 0) {
-      throw wrong(entry, "has misplaced brackets");
+      throw malformed(entry, "has misplaced brackets");
     }
     if (IpAddress.isLiteral(host)) {
       return host;
     }
     int zone = host.indexOf('%');
     if (zone >= 0 && IpAddress.isLiteral(host.substring(0, zone))) {
-      throw wrong(
+      throw malformed(
           entry, "has a zone, which is valid on one machine only; use an address without %");
     }
-    if (!isPossible(host)) {
-      throw wrong(entry, "is neither an IP address nor a name; write host:port");
+    if (!isWellFormed(host)) {
+      throw malformed(entry, "is neither an IP address nor a name; write host:port");
     }
     if (host.indexOf(':') >= 0) {
-      throw wrong(entry, "is not an IPv6 address; to give a port as well use [addr]:port");
+      throw malformed(entry, "is not an IPv6 address; to give a port as well use [addr]:port");
     }
     return host;
   }
 
-  private static IllegalArgumentException wrong(String text, String what) {
+  private static IllegalArgumentException malformed(String text, String what) {
     return new IllegalArgumentException("\"" + text + "\" " + what);
   }
 
-  /** Whether a resolver could know the host. */
-  private static boolean isPossible(String host) {
+  /** Returns whether the host is well-formed enough for a resolver to know it. */
+  private static boolean isWellFormed(String host) {
     boolean number = true;
     boolean name = false;
     for (int i = 0; i < host.length(); i++) {

@@ -5,12 +5,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Several seeds in one text. */
+/** Splits a text that lists several seeds. */
 public final class SeedList {
 
   /**
-   * A host and its port with blanks around the colon, as in YAML. Hosts are no longer than 255
-   * characters, and nothing is tried twice, so that a long text takes no longer than its length.
+   * Matches a host and port with blanks around the colon, as in YAML. The pattern limits a host to
+   * 255 characters and never backtracks, so matching takes linear time.
    */
   private static final Pattern APART =
       Pattern.compile(
@@ -20,8 +20,8 @@ public final class SeedList {
   private SeedList() {}
 
   /**
-   * The entries in some texts, with line ends, blanks, commas or semicolons between them; empty
-   * ones and comments are left out.
+   * Returns the seeds in some texts, separated by line ends, blanks, commas or semicolons. Empty
+   * entries and comments are left out.
    */
   public static List<String> of(Collection<String> texts) {
     var entries = new ArrayList<String>();
@@ -33,9 +33,9 @@ public final class SeedList {
     return entries;
   }
 
-  /** Takes a line apart. The name of a node may have blanks: what precedes a slash is one name. */
+  /** Splits a line. A node name may contain blanks, so the words before a slash are one name. */
   private static void split(String line, List<String> entries) {
-    var hosts = new ArrayList<String>(); // or the first words of a name
+    var hosts = new ArrayList<String>(); // these may turn out to begin a node name
     int from = 0;
     int wordFrom = 0;
     for (int i = 0; i <= line.length(); i++) {
@@ -62,7 +62,7 @@ public final class SeedList {
     entries.addAll(hosts);
   }
 
-  /** A word without what is left of quotes, brackets and dashes that make a list. */
+  /** Strips the quotes, brackets and dashes of a YAML or JSON list from a word. */
   private static String host(String word) {
     var bare = word.equals("-") ? "" : word.replace("\"", "").replace("'", "");
     long open = bare.chars().filter(c -> c == '[').count();
