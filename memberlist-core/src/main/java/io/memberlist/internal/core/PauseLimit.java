@@ -1,7 +1,6 @@
 package io.memberlist.internal.core;
 
 import io.memberlist.NodeState;
-import io.memberlist.internal.log.LogText;
 import io.memberlist.internal.table.MemberRecord;
 import io.memberlist.internal.timing.TimerQueue;
 import java.time.Duration;
@@ -61,8 +60,10 @@ final class PauseLimit {
   private void afterSecondProbe(Probe second, MemberRecord member, long now) {
     if (second.failedWithNacks(MIN_NACKS)) {
       var text =
-          "%s has been silent for longer than detection.max-pause (%s)"
-              .formatted(member.name(), LogText.of(maxPause));
+          member.name()
+              + " has been silent for longer than detection.max-pause ("
+              + maxPause.toMillis()
+              + " ms)";
       prober.declareDead(member.name(), second.incarnation, "pause", text, now);
     }
   }
