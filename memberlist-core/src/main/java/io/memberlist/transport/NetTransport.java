@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 public final class NetTransport implements Transport {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.transport");
-  private static final long THREAD_END_SECONDS = 5;
+  private static final long THREAD_STOP_SECONDS = 5;
 
   private final String nodeName;
   private final List<String> bindAddrs;
@@ -93,18 +93,18 @@ public final class NetTransport implements Transport {
 
   @Override
   public AdvertisedAddress finalAdvertiseAddress(@Nullable String ip, int port) {
-    int announced = port == 0 ? boundPort() : port;
+    int advertisedPort = port == 0 ? boundPort() : port;
     if (ip != null) {
       var literal = IpAddress.parse(ip);
       if (literal == null) {
         throw new IllegalArgumentException("advertiseAddr \"" + ip + "\" is not an IP address");
       }
-      return new AdvertisedAddress(literal, announced, "configured");
+      return new AdvertisedAddress(literal, advertisedPort, "configured");
     }
     var bound = requireNonNull(IpAddress.parse(bindAddrs.get(0)));
     return IpAddress.isUnspecified(bound)
-        ? addressOfMachine(announced)
-        : new AdvertisedAddress(bound, announced, "bind address");
+        ? addressOfMachine(advertisedPort)
+        : new AdvertisedAddress(bound, advertisedPort, "bind address");
   }
 
   private AdvertisedAddress addressOfMachine(int port) {
@@ -134,15 +134,15 @@ public final class NetTransport implements Transport {
     for (int i = 0; i < bindAddrs.size(); i++) {
       var listening = sockets.streams.get(i);
       var reader = readers.get(i);
-      threads.add(thread("udp-" + i, packets, "receive packets", () -> reader.receive(packets)));
+      threads.add(newThread("udp-" + i, packets, "receive packets", () -> reader.receive(packets)));
       threads.add(
-          thread("accept-" + i, packets, "accept a stream", () -> accept(listening, streams)));
+          newThread("accept-" + i, packets, "accept a stream", () -> accept(listening, streams)));
     }
     threads.forEach(Thread::start);
   }
 
-  private Thread thread(String role, PacketListener listener, String what, ReceiveLoop.Step step) {
-    var loop = new ReceiveLoop(what, step, this::isStopped, untilStopped(stopped));
+  private Thread newThread(String role, PacketListener listener, String description, ReceiveLoop.Step step) {
+    var loop = new ReceiveLoop(description, step, this::isStopped, untilStopped(stopped));
     return Guard.newDaemonThread(
         nodeName, role, () -> Guard.runEssential(loop, this::isStopped, listener::onFailure));
   }
@@ -155,7 +155,7 @@ public final class NetTransport implements Transport {
   }
 
   private void accept(ServerSocket listening, StreamListener listener) throws IOException {
-    var connection = opened(listening.accept());
+    var connection = register(listening.accept());
     try {
       listener.onStream(connection);
     } catch (Throwable e) {
@@ -204,7 +204,7 @@ public final class NetTransport implements Transport {
           ? io
           : new IOException("cannot connect to " + to + ": " + e.getMessage(), e);
     }
-    return opened(socket);
+    return register(socket);
   }
 
   private static void requireResolved(Address to) throws UnknownHostException {
@@ -214,7 +214,7 @@ public final class NetTransport implements Transport {
   }
 
   /** Remembers the stream, so that {@link #shutdown()} closes it. */
-  private SocketConnection opened(Socket socket) throws IOException {
+  private SocketConnection register(Socket socket) throws IOException {
     try {
       var connection = new SocketConnection(socket, connections::remove);
       connections.add(connection);
@@ -252,7 +252,7 @@ public final class NetTransport implements Transport {
    * down relies on nothing being received any more.
    */
   static void await(List<Thread> threads) {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(THREAD_END_SECONDS);
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(THREAD_STOP_SECONDS);
     for (var thread : threads) {
       Guard.joinUninterruptibly(thread, Duration.ofNanos(deadline - System.nanoTime()));
     }

@@ -164,8 +164,8 @@ final class GuardedHooks implements Hooks {
   }
 
   @Override
-  public NamedBroadcast intern(NamedBroadcast rumour) {
-    return runtime.intern(rumour);
+  public NamedBroadcast intern(NamedBroadcast broadcast) {
+    return runtime.intern(broadcast);
   }
 
   @Override

@@ -70,9 +70,9 @@ public final class StreamFailedException extends RuntimeException {
    * What a stream has failed with; whatever a delegate has thrown stays as it is.
    *
    * @param connected whether the connection was made
-   * @param limit that a time-out has exceeded
+   * @param timeout that a time-out has exceeded
    */
-  static Throwable of(Address to, Throwable e, boolean connected, Duration limit) {
+  static Throwable of(Address to, Throwable e, boolean connected, Duration timeout) {
     var text = LogText.of(e);
     if (e instanceof MalformedMessageException malformed) {
       return unreadable(to, malformed);
@@ -81,7 +81,7 @@ public final class StreamFailedException extends RuntimeException {
       return new StreamFailedException("failed: " + text, typed, true);
     }
     if (e instanceof SocketTimeoutException) {
-      var applied = e instanceof SystemTimeoutException system ? system.elapsed() : limit;
+      var applied = e instanceof SystemTimeoutException system ? system.elapsed() : timeout;
       var reason = "timed out after " + LogText.of(applied);
       return new StreamFailedException(to, reason, "", e, connected);
     }
@@ -93,7 +93,7 @@ public final class StreamFailedException extends RuntimeException {
       return new StreamFailedException(to, "unreachable: " + text, "", e, false);
     }
     if (e instanceof EOFException || e instanceof SocketException) {
-      return withoutAnswer(to, e);
+      return closedWithoutResponse(to, e);
     }
     return e instanceof IOException || e instanceof IllegalArgumentException
         ? new StreamFailedException(to, "failed: " + text, "", e, true)
@@ -102,7 +102,7 @@ public final class StreamFailedException extends RuntimeException {
 
   private static StreamFailedException unreadable(Address to, MalformedMessageException e) {
     if (e.refusal() == Refusal.END_OF_STREAM) {
-      return withoutAnswer(to, e);
+      return closedWithoutResponse(to, e);
     }
     return e.reason() == Reason.DECRYPT
         ? new StreamFailedException(
@@ -110,20 +110,20 @@ public final class StreamFailedException extends RuntimeException {
         : notMemberlist(to, String.valueOf(e.getMessage()), e);
   }
 
-  private static StreamFailedException withoutAnswer(Address to, Throwable cause) {
+  private static StreamFailedException closedWithoutResponse(Address to, Throwable cause) {
     var reason = "connection closed without an answer (different label or encryption?)";
     return new StreamFailedException(to, reason, "", cause, true);
   }
 
   /** The answer is not what was asked for. */
-  static StreamFailedException notMemberlist(Address to, String what, @Nullable Throwable cause) {
+  static StreamFailedException notMemberlist(Address to, String detail, @Nullable Throwable cause) {
     var reason = "the answer is not memberlist's (is this the right port?)";
-    return new StreamFailedException(to, reason, ": " + what, cause, true);
+    return new StreamFailedException(to, reason, ": " + detail, cause, true);
   }
 
   /** The peer would take a loopback address that it is told for one of its own. */
-  public static StreamFailedException notReachable(Address to, String announced, String remedy) {
-    var reason = "this node announces " + announced + ", where others cannot reach it; " + remedy;
+  public static StreamFailedException notReachable(Address to, String advertised, String remedy) {
+    var reason = "this node announces " + advertised + ", where others cannot reach it; " + remedy;
     return new StreamFailedException(to, reason, "", null, true);
   }
 
