@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Packets over UDP, streams over TCP. It uses plain sockets, because a channel is closed for good
- * when a thread that is interrupted sends through it.
+ * Sends packets over UDP and streams over TCP. It uses plain sockets, because a channel closes
+ * permanently when an interrupted thread sends through it.
  */
 public final class NetTransport implements Transport {
 
@@ -61,7 +61,7 @@ public final class NetTransport implements Transport {
     this.machineAddresses = machineAddresses;
   }
 
-  /** Makes transports that are bound as the configuration says. */
+  /** Returns a factory of transports that bind to the configured address and port. */
   public static TransportFactory factory() {
     return context ->
         bind(
@@ -72,13 +72,14 @@ public final class NetTransport implements Transport {
   }
 
   /**
-   * Binds one socket for packets and one for streams on each address.
+   * Binds a UDP and a TCP socket on each address.
    *
-   * @param nodeName for thread names
-   * @param bindAddrs IP literals, at least one; packets leave from the first
-   * @param port 0 for a free one, the same for all
+   * @param nodeName the node's name, which is used in thread names
+   * @param bindAddrs IP literals, at least one; packets are sent from the first
+   * @param port the port of all sockets, or 0 for any free one
    * @param statistics where received bytes are counted
-   * @throws io.memberlist.TransportBindException if a socket cannot be bound; none stays bound then
+   * @throws io.memberlist.TransportBindException if a socket cannot be bound, in which case none
+   *     stays bound
    */
   public static NetTransport bind(
       String nodeName, List<String> bindAddrs, int port, Statistics statistics) {
@@ -141,13 +142,14 @@ public final class NetTransport implements Transport {
     threads.forEach(Thread::start);
   }
 
-  private Thread newThread(String role, PacketListener listener, String description, ReceiveLoop.Step step) {
+  private Thread newThread(
+      String role, PacketListener listener, String description, ReceiveLoop.Step step) {
     var loop = new ReceiveLoop(description, step, this::isStopped, untilStopped(stopped));
     return Guard.newDaemonThread(
         nodeName, role, () -> Guard.runEssential(loop, this::isStopped, listener::onFailure));
   }
 
-  /** A pause that ends early when the latch is released. */
+  /** Returns a pause that ends early when the latch is released. */
   static ReceiveLoop.Pause untilStopped(CountDownLatch stopped) {
     return nanos -> {
       var ignored = stopped.await(nanos, TimeUnit.NANOSECONDS);
@@ -175,7 +177,7 @@ public final class NetTransport implements Transport {
     requireResolved(to);
     try {
       var packet = new DatagramPacket(buffer, offset, length, to.socketAddress());
-      long sentNanos = System.nanoTime(); // before, so that no ack can be earlier
+      long sentNanos = System.nanoTime(); // taken before sending, so that no ack can precede it
       sockets.packets.get(0).send(packet);
       return sentNanos;
     } catch (IllegalArgumentException e) {
@@ -248,8 +250,8 @@ public final class NetTransport implements Transport {
   }
 
   /**
-   * Waits for the others of these threads to end, even if interrupted, since who shuts a transport
-   * down relies on nothing being received any more.
+   * Waits for the threads, other than the caller, to end. It ignores interrupts, because the caller
+   * of a shutdown relies on nothing being received afterwards.
    */
   static void await(List<Thread> threads) {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(THREAD_STOP_SECONDS);

@@ -20,8 +20,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a stream failed. It carries the reason for a {@code SeedFailure}, the exception for the
- * application and the result for the core.
+ * Describes a failed stream for its three audiences: a short reason for a {@code SeedFailure}, an
+ * exception for the application, and a result for the protocol.
  */
 public final class StreamFailedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -45,12 +45,12 @@ public final class StreamFailedException extends RuntimeException {
         connected);
   }
 
-  /** One of the closed list of reasons. */
+  /** Returns the short reason, as {@code SeedFailure} documents it. */
   String reason() {
     return reason;
   }
 
-  /** What an application is told. */
+  /** Returns the exception that the application should see. */
   public MemberlistException typed() {
     return typed;
   }
@@ -61,16 +61,17 @@ public final class StreamFailedException extends RuntimeException {
         : StreamResult.FAILURE;
   }
 
-  /** Whether the connection was made at least. */
+  /** Returns whether the connection was established before the failure. */
   boolean connected() {
     return connected;
   }
 
   /**
-   * What a stream has failed with; whatever a delegate has thrown stays as it is.
+   * Translates the failure of a stream. An unknown exception, which a delegate has thrown, is
+   * returned as it is.
    *
-   * @param connected whether the connection was made
-   * @param timeout that a time-out has exceeded
+   * @param connected whether the connection was established
+   * @param timeout the timeout to name if the failure is one
    */
   static Throwable of(Address to, Throwable e, boolean connected, Duration timeout) {
     var text = LogText.of(e);
@@ -85,7 +86,8 @@ public final class StreamFailedException extends RuntimeException {
       var reason = "timed out after " + LogText.of(applied);
       return new StreamFailedException(to, reason, "", e, connected);
     }
-    if (e instanceof ConnectException && !connected) { // its text is in the system's language
+    if (e instanceof ConnectException
+        && !connected) { // the message is localised, so it is not used
       var hint = "; is the port reachable over TCP and UDP?";
       return new StreamFailedException(to, "connection refused", hint, e, false);
     }
@@ -115,25 +117,27 @@ public final class StreamFailedException extends RuntimeException {
     return new StreamFailedException(to, reason, "", cause, true);
   }
 
-  /** The answer is not what was asked for. */
+  /** Creates the failure for a response that does not match the request. */
   static StreamFailedException notMemberlist(Address to, String detail, @Nullable Throwable cause) {
     var reason = "the answer is not memberlist's (is this the right port?)";
     return new StreamFailedException(to, reason, ": " + detail, cause, true);
   }
 
-  /** The peer would take a loopback address that it is told for one of its own. */
+  /**
+   * Creates the failure for advertising a loopback address, which the peer would take for its own.
+   */
   public static StreamFailedException notReachable(Address to, String advertised, String remedy) {
     var reason = "this node announces " + advertised + ", where others cannot reach it; " + remedy;
     return new StreamFailedException(to, reason, "", null, true);
   }
 
-  /** The peer sent an err message. */
+  /** Creates the failure for an error response. */
   static StreamFailedException refused(String remoteText) {
     return new StreamFailedException(
         "refused: " + remoteText, new RemoteErrorException(remoteText), true);
   }
 
-  /** The merge delegate threw. */
+  /** Creates the failure for an exception of the merge delegate. */
   static StreamFailedException vetoed(Throwable e) {
     var text = LogText.of(e);
     var typed = e instanceof VetoException veto ? veto : new VetoException(text);
