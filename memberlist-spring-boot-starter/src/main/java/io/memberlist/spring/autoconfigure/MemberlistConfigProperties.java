@@ -13,19 +13,21 @@ import org.springframework.util.StringUtils;
 import org.springframework.util.unit.DataSize;
 
 /**
- * The part of {@link MemberlistProperties} that is {@link Config} under the same names. What
- * depends on the preset is null until set, so that an explicit value wins over every preset.
+ * The part of {@link MemberlistProperties} that mirrors {@link Config} under the same names. A
+ * property whose default depends on the preset is null until it is set.
  */
 public abstract class MemberlistConfigProperties {
 
   MemberlistConfigProperties() {}
 
-  /** Without what gets around a text in files and variables, and would make it another one. */
+  /**
+   * Strips the whitespace and quotes that files and environment variables tend to add to a value.
+   */
   static @Nullable String plain(@Nullable String text) {
     return text == null ? null : SettingText.plain(text);
   }
 
-  /** Base values. */
+  /** Sets of defaults for different networks. */
   public enum Preset {
     /** For a local network. */
     LAN,
@@ -34,7 +36,7 @@ public abstract class MemberlistConfigProperties {
     /** For one machine. */
     LOCAL;
 
-    /** A configuration to start from. */
+    /** Returns a builder with the defaults of this preset. */
     public Config.Builder builder() {
       return switch (this) {
         case LAN -> Config.lan();
@@ -205,7 +207,7 @@ public abstract class MemberlistConfigProperties {
   private Duration queueCheckInterval = Duration.ofSeconds(30);
 
   /**
-   * What a setting of the node is to be: the property of the same name.
+   * Returns the value of the property that is named like a setting of the node.
    *
    * @param setting one of {@link Config#settings()}
    * @return null to leave it to the preset
@@ -218,7 +220,9 @@ public abstract class MemberlistConfigProperties {
     return value instanceof DataSize size ? size(size) : value;
   }
 
-  /** Five times as fast as a BeanWrapper, which an application would notice when it starts. */
+  /**
+   * Calls the getter directly, because a BeanWrapper takes five times as long and delays startup.
+   */
   private static @Nullable Object property(Object bean, String name) {
     var getter = ReflectionUtils.findMethod(bean.getClass(), "get" + name);
     var found = getter != null ? getter : ReflectionUtils.findMethod(bean.getClass(), "is" + name);
@@ -267,7 +271,7 @@ public abstract class MemberlistConfigProperties {
 
   public void setBindAddr(String bindAddr) {
     var address = SettingText.address(bindAddr);
-    this.bindAddr = address.isEmpty() ? "0.0.0.0" : address; // a variable without a value
+    this.bindAddr = address.isEmpty() ? "0.0.0.0" : address; // empty if a variable is unset
   }
 
   public int getBindPort() {

@@ -25,8 +25,8 @@ import org.springframework.boot.diagnostics.FailureAnalyzer;
 import org.springframework.core.env.Environment;
 
 /**
- * The node could not be configured or started, or with {@code fail-fast} did not join: what is
- * wrong, where it was set, the remedy.
+ * Explains why the node could not be configured, started or, with {@code fail-fast}, joined. The
+ * analysis names the problem, where the property was set, and the remedy.
  */
 final class MemberlistFailureAnalyzer implements FailureAnalyzer {
 
@@ -65,17 +65,17 @@ final class MemberlistFailureAnalyzer implements FailureAnalyzer {
       } else if (cause instanceof InvalidMemberlistKeyException key) {
         return key(key);
       } else if (cause instanceof AddressNotAllowedException address) {
-        return notAllowed(address);
+        return addressNotAllowed(address);
       } else if (cause instanceof NoAdvertiseAddressException none) {
         return noAddress(none);
       } else if (cause instanceof TransportBindException bind) {
-        return bind.portInUse() ? portInUse(bind) : notOurs(bind);
+        return bind.portInUse() ? portInUse(bind) : cannotBind(bind);
       } else if (cause instanceof NodeMetadataException metadata) {
         return metadata(metadata);
       } else if (cause instanceof NameTakenException taken) {
         return nameTaken(taken);
       } else if (cause instanceof NotEnoughSeedsException few) {
-        return tooFew(few);
+        return notEnoughSeeds(few);
       } else if (cause instanceof ProtocolMismatchException mismatch) {
         return mismatch(mismatch);
       } else if (cause instanceof NoSeedReachableException none) {
@@ -86,7 +86,7 @@ final class MemberlistFailureAnalyzer implements FailureAnalyzer {
                 : seeds == 1
                     ? "the only seed did not answer."
                     : "none of %s seeds answered.".formatted(seeds);
-        return late(what, none.failures(), none);
+        return joinTimedOut(what, none.failures(), none);
       }
     }
     return null;
@@ -116,7 +116,7 @@ final class MemberlistFailureAnalyzer implements FailureAnalyzer {
         cause);
   }
 
-  private FailureAnalysis notAllowed(AddressNotAllowedException cause) {
+  private FailureAnalysis addressNotAllowed(AddressNotAllowedException cause) {
     return new FailureAnalysis(
         "The advertised address %s is not within 'memberlist.cidrs-allowed' (%s), so this node would refuse itself."
                 .formatted(cause.address(), String.join(", ", cause.allowed()))
@@ -153,7 +153,7 @@ final class MemberlistFailureAnalyzer implements FailureAnalyzer {
         cause);
   }
 
-  private FailureAnalysis notOurs(TransportBindException cause) {
+  private FailureAnalysis cannotBind(TransportBindException cause) {
     var reason = cause.getCause() == null ? "unknown reason" : cause.getCause().getMessage();
     var host = cause.address().indexOf(':') < 0 ? cause.address() : "[" + cause.address() + "]";
     return new FailureAnalysis(
@@ -205,7 +205,7 @@ final class MemberlistFailureAnalyzer implements FailureAnalyzer {
         cause);
   }
 
-  private FailureAnalysis tooFew(NotEnoughSeedsException cause) {
+  private FailureAnalysis notEnoughSeeds(NotEnoughSeedsException cause) {
     if (cause.getAnswered() >= cause.getWanted()) {
       return new FailureAnalysis(
           "Memberlist could not join the cluster: " + cause.getMessage() + ".",
@@ -213,14 +213,14 @@ final class MemberlistFailureAnalyzer implements FailureAnalyzer {
               + " anyway.",
           cause);
     }
-    return late(
+    return joinTimedOut(
         "only %s of the seeds answered, but 'memberlist.join.min-seeds' is %s."
             .formatted(cause.getAnswered(), cause.getWanted()),
         cause.getFailures(),
         cause);
   }
 
-  private FailureAnalysis late(String what, List<SeedFailure> failures, Throwable cause) {
+  private FailureAnalysis joinTimedOut(String what, List<SeedFailure> failures, Throwable cause) {
     return new FailureAnalysis(
         failures.stream()
             .map(MemberlistFailureAnalyzer::seed)
