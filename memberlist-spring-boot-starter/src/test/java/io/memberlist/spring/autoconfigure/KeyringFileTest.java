@@ -101,7 +101,7 @@ class KeyringFileTest {
         });
 
     assertThat(file).content().isEqualTo(BOTH);
-    assertThat(folder).isDirectoryNotContaining(path -> path.toString().endsWith(".tmp"));
+    assertThat(folder).isDirectoryNotContaining(path -> !path.equals(file));
   }
 
   @Test
