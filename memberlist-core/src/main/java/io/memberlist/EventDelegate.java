@@ -17,7 +17,11 @@ public interface EventDelegate {
   /** Called when a node fails or leaves; its state indicates which. */
   default void notifyLeave(Node node) {}
 
-  /** Called when the metadata, versions or address of a live node change. */
+  /**
+   * Called when the metadata or versions of a live node change, and when the local node changes its
+   * address while it is alone. Any other node leaves or fails first, and joins again at its new
+   * address.
+   */
   default void notifyUpdate(Node node) {}
 
   /**

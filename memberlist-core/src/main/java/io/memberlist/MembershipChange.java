@@ -14,7 +14,7 @@ public record MembershipChange(Kind kind, Node node) {
     JOIN,
     /** The member failed or left; its state indicates which. */
     LEAVE,
-    /** The member's metadata, versions or address changed. */
+    /** The member's metadata or versions changed, or the address of a local node that is alone. */
     UPDATE
   }
 }

@@ -22,7 +22,7 @@ public record Notice(Duration at, String observer, Kind kind, Node subject) {
     LEFT,
     /** The member was declared dead. */
     FAILED,
-    /** The member's metadata, versions or address changed. */
+    /** The member's metadata or versions changed, or the address of a local node that is alone. */
     UPDATED,
     /** Other nodes could not reach the member. */
     SUSPECTED,

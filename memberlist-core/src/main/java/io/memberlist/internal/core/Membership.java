@@ -251,7 +251,8 @@ final class Membership {
     if (before == NodeState.SUSPECT) {
       notifier.recovered(record);
     }
-    if (!known.sameMeta(record.info().meta())
+    if (!known.address().equals(record.info().address())
+        || !known.sameMeta(record.info().meta())
         || !Arrays.equals(known.versions(), record.info().versions())) {
       notifier.updated(record);
     }

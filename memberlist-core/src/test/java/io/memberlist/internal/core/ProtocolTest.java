@@ -261,7 +261,9 @@ class ProtocolTest {
     assertThat(done).containsExactly("moved");
     assertThat(node.protocol.view().local().addressBytes()).isEqualTo(SOMEWHERE.ip());
     assertThat(node.protocol.view().local().incarnation()).isEqualTo(2);
-    assertThat(node.output.takeEvents()).as("no coming and going").containsExactly("JOIN me");
+    assertThat(node.output.takeEvents())
+        .as("no coming and going")
+        .containsExactly("JOIN me", "UPDATE me");
   }
 
   @Test

@@ -4,7 +4,11 @@ import io.memberlist.Node;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Published when the metadata, versions or address of a member change. */
+/**
+ * Published when the metadata or versions of a member change, and when the local node changes its
+ * address while it is alone. Any other member leaves or fails first, and joins again at its new
+ * address.
+ */
 public class NodeUpdatedEvent extends NodeEvent {
   private static final long serialVersionUID = 1L;
 
