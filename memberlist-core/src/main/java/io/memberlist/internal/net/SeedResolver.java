@@ -26,6 +26,15 @@ public final class SeedResolver {
     this.defaultPort = defaultPort;
   }
 
+  /** Returns whether a seed has a name that must be looked up, as opposed to an IP address. */
+  public static boolean needsLookup(String entry) {
+    try {
+      return !IpAddress.isLiteral(Seed.parse(entry, 1).host());
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
+  }
+
   /** Returns whether a seed names no port, so that the default port applies. */
   public static boolean withoutPort(String entry) {
     try {

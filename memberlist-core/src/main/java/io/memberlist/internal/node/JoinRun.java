@@ -9,6 +9,7 @@ import io.memberlist.internal.guard.Guard;
 import io.memberlist.internal.log.LogText;
 import io.memberlist.internal.net.FormerMember;
 import io.memberlist.internal.net.NameServerException;
+import io.memberlist.internal.net.SeedResolver;
 import io.memberlist.transport.Address;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -168,7 +169,7 @@ final class JoinRun {
   }
 
   private void resolve(Item item) {
-    item.resolving = true;
+    item.resolving = SeedResolver.needsLookup(item.seed);
     List<Address> addresses;
     try {
       addresses = resolution.resolve(item.entry);

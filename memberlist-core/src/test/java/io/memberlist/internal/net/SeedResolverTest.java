@@ -18,6 +18,14 @@ class SeedResolverTest {
   private final SeedResolver seeds = new SeedResolver(names, 7946);
 
   @Test
+  void onlyNamesNeedALookUp() {
+    assertThat(List.of("orders", "a/orders:7000", "srv+_gossip._tcp.example"))
+        .allMatch(SeedResolver::needsLookup);
+    assertThat(List.of("10.0.0.1", "a/[::1]:7000", "orders:port"))
+        .noneMatch(SeedResolver::needsLookup);
+  }
+
+  @Test
   void literalsAreNeverLookedUp() throws Exception {
     assertThat(seeds.resolve("10.1.2.3")).containsExactly(target("10.1.2.3", 7946, null));
     assertThat(seeds.resolve("::1")).containsExactly(target("::1", 7946, null));
