@@ -151,8 +151,7 @@ final class CrashCheck {
       return Result.GONE;
     }
     boolean nobodyToAsk = context.table.numMembers() <= 2;
-    // a member whose UDP is blocked is silent whether it lives or not
-    if (!(helperAnswered || nobodyToAsk) || member.probeStats().streamOnly()) {
+    if (!helperAnswered && !nobodyToAsk) {
       return Result.INCONCLUSIVE;
     }
     prober.membership.suspect(new Suspect(incarnation, target.name(), context.localName), now);

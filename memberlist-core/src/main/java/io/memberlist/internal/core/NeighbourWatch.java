@@ -146,13 +146,19 @@ final class NeighbourWatch {
     if (now - connection.openedAt >= MAX_AGE_NANOS) {
       update(now);
     } else if (result == StreamResult.CLOSED) {
-      var check = new CrashCheck(prober, member, (found, end) -> onChecked(member, found, end));
-      checks.put(member, check);
-      check.begin(now);
+      check(member, now);
     } else {
       // a reset is no sign of a crash: firewalls send it, and a process that ends closes in order
       var reason = result == StreamResult.SUCCESS ? Reason.UNSUPPORTED : Reason.UNREACHABLE;
       unwatched.add(member, reason, now);
+    }
+  }
+
+  private void check(MemberRecord member, long now) {
+    if (!member.probeStats().streamOnly()) { // with UDP blocked, a living member is silent too
+      var check = new CrashCheck(prober, member, (found, end) -> onChecked(member, found, end));
+      checks.put(member, check);
+      check.begin(now);
     }
   }
 

@@ -172,6 +172,22 @@ class NeighbourWatchTest {
   }
 
   @Test
+  void aMemberWhoseUdpIsBlockedIsLeftToTheRegularProbes() {
+    var stream = watching("m2");
+    node.nextPing();
+    node.passMillis(600);
+    node.streamEnds(StreamResult.SUCCESS);
+    node.passMillis(410);
+    int pings = node.sent(Ping.class).size();
+
+    end(stream, StreamResult.CLOSED);
+    node.passMillis(400);
+
+    assertThat(node.sent(Ping.class)).hasSize(pings);
+    assertThat(node.output.streamPings).hasSize(1);
+  }
+
+  @Test
   void aPauseOfThisNodeEndsTheCheck() {
     closeAndThen(watching("m2"), StreamResult.REFUSED);
 
