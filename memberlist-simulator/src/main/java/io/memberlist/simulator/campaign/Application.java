@@ -28,7 +28,7 @@ final class Application implements Delegate, EventDelegate, PingDelegate {
     public void finished() {}
   }
 
-  private static final double FAILING = 0.02;
+  private static final double FAILURE_RATE = 0.02;
 
   private final SimRandom random;
   private final TransmitLimitedQueue queue = new TransmitLimitedQueue(2, () -> 10);
@@ -37,7 +37,7 @@ final class Application implements Delegate, EventDelegate, PingDelegate {
   private int version;
   private int failures;
   private int joins;
-  private boolean calm;
+  private boolean throwingDisabled;
 
   Application(SimRandom random) {
     this.random = random;
@@ -48,7 +48,7 @@ final class Application implements Delegate, EventDelegate, PingDelegate {
   }
 
   /** Its process has begun. */
-  void begin() {
+  void onStart() {
     members.clear();
   }
 
@@ -58,8 +58,8 @@ final class Application implements Delegate, EventDelegate, PingDelegate {
   }
 
   /** It throws nothing from now on. */
-  void calmDown() {
-    calm = true;
+  void stopThrowing() {
+    throwingDisabled = true;
   }
 
   /** How often it was given the state of another application by a join, on either side. */
@@ -74,7 +74,7 @@ final class Application implements Delegate, EventDelegate, PingDelegate {
 
   /** An exception, or an error of its own, such as languages have for what is still to be done. */
   private void maybeThrow(String where) {
-    if (random.chance(FAILING) && !calm) {
+    if (random.chance(FAILURE_RATE) && !throwingDisabled) {
       failures++;
       var text = "the application fails in " + where;
       if (failures % 2 == 0) {

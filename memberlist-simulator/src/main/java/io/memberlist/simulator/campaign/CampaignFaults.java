@@ -16,7 +16,7 @@ import java.util.List;
  */
 final class CampaignFaults {
 
-  private static final long LONGEST_NANOS = Duration.ofSeconds(60).toNanos();
+  private static final long MAX_DURATION_NANOS = Duration.ofSeconds(60).toNanos();
 
   private final SimCluster cluster;
   private final CampaignPlan plan;
@@ -25,7 +25,7 @@ final class CampaignFaults {
   private final FalseDeaths falseDeaths;
   private final SimRandom random;
   private final List<Runnable> faults;
-  private boolean over;
+  private boolean ended;
   private boolean split;
 
   CampaignFaults(
@@ -61,7 +61,7 @@ final class CampaignFaults {
   }
 
   private void next() {
-    if (!over) {
+    if (!ended) {
       falseDeaths.faultBegins();
       faults.get(random.nextInt(faults.size())).run();
       begin();
@@ -70,7 +70,7 @@ final class CampaignFaults {
 
   /** The network is in order from now on; processes go on when their time has come. */
   void end() {
-    over = true;
+    ended = true;
     cluster.network().heal();
     cluster.network().resetLinks();
     cluster.network().conditions(LinkConditions.DEFAULT);
@@ -87,7 +87,7 @@ final class CampaignFaults {
 
   private void badLinks() {
     for (int i = random.nextInt(cluster.size()); i >= 0; i--) {
-      cluster.network().link(any(), any(), conditions(0.9));
+      cluster.network().link(randomNode(), randomNode(), conditions(0.9));
     }
     cluster.clock().after(duration(), cluster.network()::resetLinks);
   }
@@ -103,12 +103,12 @@ final class CampaignFaults {
         .withStreams(0.2 * random.nextDouble(), 0.2 * random.nextDouble());
   }
 
-  private int any() {
+  private int randomNode() {
     return random.nextInt(cluster.size());
   }
 
   private Duration duration() {
-    return Duration.ofNanos(random.between(100_000_000, LONGEST_NANOS));
+    return Duration.ofNanos(random.between(100_000_000, MAX_DURATION_NANOS));
   }
 
   /** Heals link by link, in random order, if chance wants it so. */
@@ -128,12 +128,12 @@ final class CampaignFaults {
   }
 
   private void isolation() {
-    cluster.network().isolate(any());
+    cluster.network().isolate(randomNode());
     cutFor(duration());
   }
 
   private void oneWay() {
-    int to = any();
+    int to = randomNode();
     for (int from = 0; from < cluster.size(); from++) {
       if (from != to && random.chance(0.7)) {
         cut(from, to);
@@ -148,12 +148,12 @@ final class CampaignFaults {
 
   private void cutFor(Duration time) {
     coverage.count(Met.PARTITION);
-    split |= time.compareTo(plan.harmless()) > 0;
+    split |= time.compareTo(plan.selfHealingLimit()) > 0;
     cluster.clock().after(time, cluster.network()::heal);
   }
 
   private void pause() {
-    var node = cluster.node(any());
+    var node = cluster.node(randomNode());
     if (node.running() && !node.stopped()) {
       var time = duration();
       split |= time.compareTo(plan.remember()) > 0;
@@ -162,7 +162,7 @@ final class CampaignFaults {
   }
 
   private void block() {
-    var node = cluster.node(any());
+    var node = cluster.node(randomNode());
     if (node.running() && !node.stopped()) {
       var time = duration();
       split |= time.compareTo(plan.remember()) > 0;
@@ -171,7 +171,7 @@ final class CampaignFaults {
   }
 
   private void crash() {
-    var node = cluster.node(any());
+    var node = cluster.node(randomNode());
     if (!node.running()) {
       return;
     }
@@ -186,24 +186,24 @@ final class CampaignFaults {
   private void maybeRestart(SimNode node) {
     if (random.chance(0.8)) {
       boolean move = random.chance(0.3);
-      boolean remembers = random.nextBoolean();
-      cluster.clock().after(duration(), () -> restarts.restart(node, move, remembers));
+      boolean usesSavedPeers = random.nextBoolean();
+      cluster.clock().after(duration(), () -> restarts.restart(node, move, usesSavedPeers));
     }
   }
 
   private void leave() {
-    var node = cluster.node(any());
+    var node = cluster.node(randomNode());
     if (!node.running() || node.stopped() || node.state().hasLeft()) {
       return;
     }
     node.leave();
-    int life = node.lives();
+    int startCount = node.lives();
     cluster
         .clock()
         .after(
             Duration.ofNanos(random.between(0, 5_000_000_000L)),
             () -> {
-              if (node.running() && node.lives() == life) {
+              if (node.running() && node.lives() == startCount) {
                 node.kill();
                 maybeRestart(node);
               }
@@ -211,7 +211,7 @@ final class CampaignFaults {
   }
 
   private void update() {
-    var node = cluster.node(any());
+    var node = cluster.node(randomNode());
     if (node.running() && !node.stopped() && !node.state().hasLeft()) {
       node.updateNode();
     }

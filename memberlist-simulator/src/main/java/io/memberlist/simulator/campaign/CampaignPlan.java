@@ -39,17 +39,17 @@ record CampaignPlan(
     boolean slow,
     Duration stormy) {
 
-  private static final int LEAST = 2;
+  private static final int MIN_NODES = 2;
 
   /**
    * The plan of a seed.
    *
    * @param variant null to let the seed decide
    */
-  static CampaignPlan of(long seed, int mostNodes, @Nullable Variant variant) {
+  static CampaignPlan of(long seed, int maxNodes, @Nullable Variant variant) {
     var random = new SimRandom(seed, -1);
-    int range = mostNodes - LEAST + 1;
-    int nodes = LEAST + Math.min(random.nextInt(range), random.nextInt(range));
+    int range = maxNodes - MIN_NODES + 1;
+    int nodes = MIN_NODES + Math.min(random.nextInt(range), random.nextInt(range));
     return new CampaignPlan(
         nodes,
         improved(variant, random.nextBoolean()),
@@ -72,7 +72,7 @@ record CampaignPlan(
     var random = new SimRandom(seed, -2);
     var builder =
         SimCluster.of(seed).nodes(nodes).config((number, config) -> configure(config, random));
-    return behaving(builder, random).off();
+    return withBehaviours(builder, random).off();
   }
 
   private Config.Builder configure(Config.Builder config, SimRandom random) {
@@ -93,7 +93,7 @@ record CampaignPlan(
     return config;
   }
 
-  private SimClusterBuilder behaving(SimClusterBuilder builder, SimRandom random) {
+  private SimClusterBuilder withBehaviours(SimClusterBuilder builder, SimRandom random) {
     var behaviours = new Behaviour[nodes];
     for (int i = 0; i < nodes; i++) {
       var behaviour = Behaviour.DEFAULT;
@@ -120,12 +120,12 @@ record CampaignPlan(
   }
 
   /** How long a partition may last so that the specified behaviour heals it by itself (E7). */
-  Duration harmless() {
+  Duration selfHealingLimit() {
     return Duration.ofSeconds(1).plus(suspicion());
   }
 
   /** How long a dead record may keep its name from being taken over by another address. */
-  Duration dropping() {
+  Duration pruneTime() {
     return remember.plusSeconds(2L * nodes);
   }
 
@@ -135,12 +135,12 @@ record CampaignPlan(
    * are dropped at the end of a round of probes, and the rest is found by push/pulls with random
    * members, or by rejoin.
    */
-  Duration bound() {
+  Duration convergenceBound() {
     var dying = suspicion().multipliedBy(6).plusSeconds(9 + 10);
     int doublings = 32 - Integer.numberOfLeadingZeros(nodes);
     int stretched = Math.max(1, doublings - 4);
     var exchanging = pushPull.multipliedBy(stretched).multipliedBy(4L + doublings);
     var rejoining = improved ? Duration.ofSeconds(99 + 10) : Duration.ZERO;
-    return dying.plus(dropping()).plus(exchanging).plus(rejoining);
+    return dying.plus(pruneTime()).plus(exchanging).plus(rejoining);
   }
 }

@@ -21,11 +21,11 @@ public final class CampaignRun {
   /** Greatest cluster if nothing else is said. */
   public static final int MOST_NODES = 64;
 
-  private static final Duration SETTLED = Duration.ofSeconds(15);
-  private static final Duration STARTING = Duration.ofSeconds(10);
+  private static final Duration STABLE_PERIOD = Duration.ofSeconds(15);
+  private static final Duration START_WINDOW = Duration.ofSeconds(10);
 
   private final long seed;
-  private final int mostNodes;
+  private final int maxNodes;
   private final @Nullable Variant variant;
   private final CampaignPlan plan;
   private final SimCluster cluster;
@@ -36,14 +36,13 @@ public final class CampaignRun {
   private final Restarts restarts;
   private final CampaignFaults faults;
   private final Middleboxes middleboxes;
-  private final Users users;
+  private final Workload workload;
 
-  private CampaignRun(
-      long seed, int mostNodes, @Nullable Variant variant, @Nullable Writer events) {
+  private CampaignRun(long seed, int maxNodes, @Nullable Variant variant, @Nullable Writer events) {
     this.seed = seed;
-    this.mostNodes = mostNodes;
+    this.maxNodes = maxNodes;
     this.variant = variant;
-    plan = CampaignPlan.of(seed, mostNodes, variant);
+    plan = CampaignPlan.of(seed, maxNodes, variant);
     cluster = plan.cluster(seed);
     if (events != null) {
       EventLog.of(cluster, events);
@@ -56,37 +55,37 @@ public final class CampaignRun {
     restarts = new Restarts(cluster, random);
     faults = new CampaignFaults(cluster, plan, coverage, restarts, falseDeaths, random);
     middleboxes = new Middleboxes(cluster, falseDeaths, new SimRandom(seed, -5));
-    users = new Users(cluster, restarts, new SimRandom(seed, -4));
+    workload = new Workload(cluster, restarts, new SimRandom(seed, -4));
   }
 
   /** Runs the variant that the seed chooses; see the other method. */
-  public static CampaignResult run(long seed, int mostNodes, @Nullable Writer events) {
-    return run(seed, mostNodes, null, events);
+  public static CampaignResult run(long seed, int maxNodes, @Nullable Writer events) {
+    return run(seed, maxNodes, null, events);
   }
 
   /**
    * Runs.
    *
-   * @param mostNodes greatest cluster, at least 2
+   * @param maxNodes greatest cluster, at least 2
    * @param variant null to let the seed decide
    * @param events takes the event log; null for none
    * @throws SimulationFailure if something does not hold; says how to repeat the run
    */
   public static CampaignResult run(
-      long seed, int mostNodes, @Nullable Variant variant, @Nullable Writer events) {
-    var run = new CampaignRun(seed, mostNodes, variant, events);
+      long seed, int maxNodes, @Nullable Variant variant, @Nullable Writer events) {
+    var run = new CampaignRun(seed, maxNodes, variant, events);
     try {
       return run.run();
     } catch (SimulationFailure e) {
-      throw run.explained(String.valueOf(e.getMessage()), e);
+      throw run.withReplayHint(String.valueOf(e.getMessage()), e);
     } catch (RuntimeException | Error e) {
-      throw run.explained("unexpected " + e, e);
+      throw run.withReplayHint("unexpected " + e, e);
     }
   }
 
-  private SimulationFailure explained(String what, Throwable cause) {
+  private SimulationFailure withReplayHint(String what, Throwable cause) {
     var options =
-        (mostNodes == MOST_NODES ? "" : " --nodes " + mostNodes)
+        (maxNodes == MOST_NODES ? "" : " --nodes " + maxNodes)
             + (variant == null ? "" : " --variant " + variant);
     var failure =
         cluster.failure(
@@ -104,23 +103,23 @@ public final class CampaignRun {
     start();
     faults.begin();
     middleboxes.begin();
-    users.begin();
+    workload.begin();
     cluster.run(plan.stormy());
     faults.end();
     middleboxes.end();
-    users.end();
-    long calm = cluster.clock().now();
-    cluster.runUntil(this::everybodyMoves, Duration.ofMinutes(2));
+    workload.end();
+    long faultsEndedAt = cluster.clock().now();
+    cluster.runUntil(this::noNodeIsStalledOrLeaving, Duration.ofMinutes(2));
     if (!plan.improved() && (faults.split() || middleboxes.used() || restarts.restarted())) {
       joinAgain();
-      cluster.clock().after(plan.dropping(), this::joinOnceMore);
+      cluster.clock().after(plan.pruneTime(), this::joinOnceMore);
     }
-    var convergence = settled(calm);
-    users.comeAndGo();
-    cluster.awaitConverged(plan.bound());
-    users.check();
+    var convergence = awaitStableConvergence(faultsEndedAt);
+    workload.checkLeaveAndRejoin();
+    cluster.awaitConverged(plan.convergenceBound());
+    workload.check();
     var deaths = falseDeaths.byRule();
-    users.giveUp();
+    workload.checkTimeoutAgainstPausedPeer();
     coverage.refutations(cluster.nodes());
     return new CampaignResult(
         seed,
@@ -130,7 +129,7 @@ public final class CampaignRun {
         checks.steps(),
         Duration.ofNanos(cluster.clock().now()),
         convergence,
-        plan.bound(),
+        plan.convergenceBound(),
         deaths,
         coverage);
   }
@@ -138,14 +137,14 @@ public final class CampaignRun {
   /**
    * Waits until all views agree and go on to do so: what was accused last may still be under way.
    */
-  private Duration settled(long calm) {
-    long end = cluster.clock().now() + plan.bound().toNanos();
+  private Duration awaitStableConvergence(long faultsEndedAt) {
+    long end = cluster.clock().now() + plan.convergenceBound().toNanos();
     while (true) {
       cluster.awaitConverged(Duration.ofNanos(end - cluster.clock().now()));
       long now = cluster.clock().now();
-      cluster.run(SETTLED);
+      cluster.run(STABLE_PERIOD);
       if (cluster.converged()) {
-        return Duration.ofNanos(now - calm);
+        return Duration.ofNanos(now - faultsEndedAt);
       }
     }
   }
@@ -154,15 +153,15 @@ public final class CampaignRun {
     cluster.node(0).start();
     for (int i = 1; i < cluster.size(); i++) {
       var node = cluster.node(i);
-      var at = Duration.ofNanos(random.between(0, STARTING.toNanos()));
+      var at = Duration.ofNanos(random.between(0, START_WINDOW.toNanos()));
       cluster
           .clock()
           .after(at, () -> restarts.start(node, List.of(cluster.node(0).address().toString())));
     }
-    cluster.run(STARTING.multipliedBy(2));
+    cluster.run(START_WINDOW.multipliedBy(2));
   }
 
-  private boolean everybodyMoves() {
+  private boolean noNodeIsStalledOrLeaving() {
     return cluster.nodes().stream()
         .noneMatch(node -> node.running() && (node.stopped() || node.state().hasLeft()));
   }

@@ -11,7 +11,7 @@ import java.util.List;
 /** Starts nodes as an application would: joins until somebody was reached. */
 final class Restarts {
 
-  private static final Duration LIMIT = Duration.ofSeconds(10);
+  private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(10);
 
   private final SimCluster cluster;
   private final SimRandom random;
@@ -23,7 +23,7 @@ final class Restarts {
   }
 
   /** Starts a node again, if it is not running. */
-  void restart(SimNode node, boolean move, boolean remembers) {
+  void restart(SimNode node, boolean move, boolean usesSavedPeers) {
     if (node.running()) {
       return;
     }
@@ -31,7 +31,7 @@ final class Restarts {
       node.move(cluster.newAddress());
     }
     restarted = true;
-    start(node, remembers ? node.memory() : List.of());
+    start(node, usesSavedPeers ? node.memory() : List.of());
   }
 
   /** Whether a node was started again; it may have found only others that are lost themselves. */
@@ -40,34 +40,37 @@ final class Restarts {
   }
 
   /** Starts a node, which joins through what it remembers and two others. */
-  void start(SimNode node, Collection<String> remembered) {
+  void start(SimNode node, Collection<String> savedPeers) {
     if (node.config().delegate() instanceof Application application) {
-      application.begin();
+      application.onStart();
     }
     node.start();
-    joinUntilReached(node, node.lives(), remembered);
+    joinUntilReached(node, node.lives(), savedPeers);
   }
 
   /** Repeats the join after 1 s and a random part of another until another node was reached. */
-  void joinUntilReached(SimNode node, int life, Collection<String> remembered) {
-    if (!node.running() || node.lives() != life || node.state().hasLeft() || cluster.size() == 1) {
+  void joinUntilReached(SimNode node, int startCount, Collection<String> savedPeers) {
+    if (!node.running()
+        || node.lives() != startCount
+        || node.state().hasLeft()
+        || cluster.size() == 1) {
       return;
     }
-    var seeds = new LinkedHashSet<>(remembered);
-    seeds.add(other(node));
-    seeds.add(other(node));
+    var seeds = new LinkedHashSet<>(savedPeers);
+    seeds.add(randomPeer(node));
+    seeds.add(randomPeer(node));
     node.join(
         seeds,
-        LIMIT,
+        JOIN_TIMEOUT,
         result -> {
           if (result.others() == 0) {
             var pause = Duration.ofNanos(1_000_000_000L + random.nextLong(1_000_000_000L));
-            cluster.clock().after(pause, () -> joinUntilReached(node, life, remembered));
+            cluster.clock().after(pause, () -> joinUntilReached(node, startCount, savedPeers));
           }
         });
   }
 
-  private String other(SimNode node) {
+  private String randomPeer(SimNode node) {
     int number = random.nextInt(cluster.size() - 1);
     return cluster.node(number >= node.number() ? number + 1 : number).hostName();
   }

@@ -29,7 +29,7 @@ public final class SimNetwork {
   private final Map<Long, LinkConditions> links = new HashMap<>();
   private final Map<Long, Firewall> firewalls = new HashMap<>();
   private final Map<Integer, Proxy> proxies = new HashMap<>();
-  private final Set<SimStream> standing = new LinkedHashSet<>();
+  private final Set<SimStream> keptOpen = new LinkedHashSet<>();
   private final CutLinks cuts = new CutLinks();
   private final Fanout observers = new Fanout();
   private LinkConditions conditions = LinkConditions.DEFAULT;
@@ -73,8 +73,8 @@ public final class SimNetwork {
   }
 
   /** Conditions from one endpoint to another, one way. */
-  public void link(int from, int to, LinkConditions own) {
-    links.put(key(from, to), own);
+  public void link(int from, int to, LinkConditions link) {
+    links.put(key(from, to), link);
   }
 
   /** Forgets all conditions of single links. */
@@ -126,7 +126,7 @@ public final class SimNetwork {
   public void firewall(int from, int to, Firewall rule) {
     firewalls.put(key(from, to), rule);
     if (rule == Firewall.RESET) {
-      List.copyOf(standing).forEach(stream -> stream.resetIfDialled(from, to));
+      List.copyOf(keptOpen).forEach(stream -> stream.resetIfDialled(from, to));
     }
   }
 
@@ -157,7 +157,7 @@ public final class SimNetwork {
     if (receiver == null) {
       return;
     }
-    var link = between(from.number(), receiver.number());
+    var link = linkConditions(from.number(), receiver.number());
     var rule = firewall(from.number(), receiver.number());
     if (cuts.has(from.number(), receiver.number())
         || (rule != null && rule.dropsPackets())
@@ -167,13 +167,13 @@ public final class SimNetwork {
     }
     var packet = Arrays.copyOf(buffer, length);
     if (random.chance(link.corruption())) {
-      packet = corrupted(packet);
+      packet = corrupt(packet);
     }
     deliver(from, to, receiver, packet, delay(link));
-    disorder(from, to, receiver, packet, link);
+    maybeDuplicate(from, to, receiver, packet, link);
   }
 
-  private void disorder(
+  private void maybeDuplicate(
       NetworkEndpoint from,
       NodeAddress to,
       NetworkEndpoint receiver,
@@ -187,7 +187,7 @@ public final class SimNetwork {
     }
   }
 
-  private byte[] corrupted(byte[] packet) {
+  private byte[] corrupt(byte[] packet) {
     if (packet.length > 1 && random.nextInt(4) == 0) {
       return Arrays.copyOf(packet, 1 + random.nextInt(packet.length - 1));
     }
@@ -203,7 +203,7 @@ public final class SimNetwork {
 
   /** How long something takes on the way, drawn anew each time. */
   long delay(int from, int to) {
-    return delay(between(from, to));
+    return delay(linkConditions(from, to));
   }
 
   private long delay(LinkConditions link) {
@@ -250,13 +250,13 @@ public final class SimNetwork {
 
   /** A process has ended, and its machine goes on: it closes the streams that stay open. */
   public void ended(NetworkEndpoint endpoint) {
-    for (var stream : List.copyOf(standing)) {
+    for (var stream : List.copyOf(keptOpen)) {
       stream.ended(endpoint);
     }
   }
 
-  Set<SimStream> standing() {
-    return standing;
+  Set<SimStream> keptOpen() {
+    return keptOpen;
   }
 
   SimClock clock() {
@@ -271,12 +271,12 @@ public final class SimNetwork {
     return observers;
   }
 
-  LinkConditions between(int from, int to) {
+  LinkConditions linkConditions(int from, int to) {
     if (links.isEmpty()) {
       return conditions;
     }
-    var own = links.get(key(from, to));
-    return own == null ? conditions : own;
+    var link = links.get(key(from, to));
+    return link == null ? conditions : link;
   }
 
   @Nullable Firewall firewall(int from, int to) {

@@ -21,9 +21,9 @@ public final class SimStream {
   private final StreamCaller caller;
   private long deadline;
   private boolean connected;
-  private boolean over;
-  private boolean staying;
-  private byte @Nullable [] last;
+  private boolean closed;
+  private boolean keepOpen;
+  private byte @Nullable [] keptOpenResponse;
 
   SimStream(
       SimNetwork network,
@@ -41,15 +41,15 @@ public final class SimStream {
   void dial(long connectDeadline) {
     deadline(connectDeadline);
     var target = peer;
-    if (target == null || lost(target)) {
+    if (target == null || isConnectLost(target)) {
       return;
     }
-    long refusal = ways(target, 2);
-    long arrival = refusal + network.delay(from.number(), target.number());
-    var link = network.between(from.number(), target.number());
+    long refusedAt = afterTrips(target, 2);
+    long arrival = refusedAt + network.delay(from.number(), target.number());
+    var link = network.linkConditions(from.number(), target.number());
     var reach = reach(target);
     if (reach == Reach.REFUSING || network.random().chance(link.streamRefusal())) {
-      network.clock().at(refusal, () -> fail(StreamFailure.REFUSED));
+      network.clock().at(refusedAt, () -> fail(StreamFailure.REFUSED));
     } else if (reach == Reach.LISTENING) {
       network.clock().at(arrival, this::connect);
     }
@@ -72,21 +72,23 @@ public final class SimStream {
   }
 
   /** Whether the connection attempt is lost, all its retries included. */
-  private boolean lost(NetworkEndpoint target) {
+  private boolean isConnectLost(NetworkEndpoint target) {
     return !network.streamsPass(from.number(), target.number())
-        || network.random().chance(network.between(from.number(), target.number()).streamLoss())
+        || network
+            .random()
+            .chance(network.linkConditions(from.number(), target.number()).streamLoss())
         || lostThrice(from.number(), target.number())
         || lostThrice(target.number(), from.number());
   }
 
   private boolean lostThrice(int one, int other) {
-    double loss = network.between(one, other).loss();
+    double loss = network.linkConditions(one, other).loss();
     return network.random().chance(loss * loss * loss);
   }
 
-  private long ways(NetworkEndpoint target, int number) {
+  private long afterTrips(NetworkEndpoint target, int trips) {
     long at = network.clock().now();
-    for (int i = 0; i < number; i++) {
+    for (int i = 0; i < trips; i++) {
       at += network.delay(from.number(), target.number());
     }
     return at;
@@ -94,7 +96,7 @@ public final class SimStream {
 
   private void connect() {
     var target = peer;
-    if (over || target == null || !network.streamsPass(from.number(), target.number())) {
+    if (closed || target == null || !network.streamsPass(from.number(), target.number())) {
       return;
     }
     connected = true;
@@ -107,55 +109,58 @@ public final class SimStream {
     network.clock().at(nanos, () -> expire(nanos));
   }
 
-  private void expire(long set) {
-    if (set == deadline) {
-      if (last == null) {
+  private void expire(long expiredDeadline) {
+    if (expiredDeadline == deadline) {
+      if (keptOpenResponse == null) {
         fail(StreamFailure.TIMED_OUT);
       } else {
-        breakOff(last, StreamFailure.TIMED_OUT);
+        breakOff(keptOpenResponse, StreamFailure.TIMED_OUT);
       }
     }
   }
 
   /** A firewall resets this standing stream if the first endpoint has dialled the second. */
   void resetIfDialled(int dialler, int target) {
-    if (from.number() == dialler && peer != null && peer.number() == target && last != null) {
-      breakOff(last, StreamFailure.RESET);
+    if (from.number() == dialler
+        && peer != null
+        && peer.number() == target
+        && keptOpenResponse != null) {
+      breakOff(keptOpenResponse, StreamFailure.RESET);
     }
   }
 
   private void breakOff(byte[] answer, StreamFailure why) {
-    network.standing().remove(this);
-    if (!over) {
-      over = true;
+    network.keptOpen().remove(this);
+    if (!closed) {
+      closed = true;
       caller.brokenOff(answer, why);
     }
   }
 
   /** Accepting side: does not close after the answer. */
   public void stay() {
-    staying = true;
+    keepOpen = true;
   }
 
   /** The process of that endpoint has ended, and its system closes the stream. */
-  void ended(NetworkEndpoint gone) {
-    var answer = last;
-    if (gone == peer && answer != null) {
-      carry(gone.number(), from.number(), () -> hear(answer));
+  void ended(NetworkEndpoint exited) {
+    var answer = keptOpenResponse;
+    if (exited == peer && answer != null) {
+      transmit(exited.number(), from.number(), () -> deliverResponse(answer));
     }
   }
 
   /** Caller: writes its request. */
   public void write(byte[] request) {
     var target = peer;
-    if (over || !connected || target == null) {
+    if (closed || !connected || target == null) {
       return;
     }
     network
         .observer()
         .streamWritten(network.clock().now(), from.number(), target.number(), request);
-    var received = maybeCut(from.number(), target.number(), request);
-    carry(from.number(), target.number(), () -> request(target, received));
+    var received = maybeTruncate(from.number(), target.number(), request);
+    transmit(from.number(), target.number(), () -> request(target, received));
   }
 
   private void request(NetworkEndpoint target, byte[] request) {
@@ -172,7 +177,7 @@ public final class SimStream {
 
   private void reset(NetworkEndpoint target) {
     if (target.reach() != Reach.SILENT) {
-      carry(target.number(), from.number(), () -> fail(StreamFailure.RESET));
+      transmit(target.number(), from.number(), () -> fail(StreamFailure.RESET));
     }
   }
 
@@ -183,25 +188,25 @@ public final class SimStream {
       return;
     }
     network.observer().streamWritten(network.clock().now(), target.number(), from.number(), answer);
-    var received = maybeCut(target.number(), from.number(), answer);
-    carry(target.number(), from.number(), () -> end(received));
+    var received = maybeTruncate(target.number(), from.number(), answer);
+    transmit(target.number(), from.number(), () -> onResponse(received));
   }
 
   /** Accepting side: closes without an answer. */
   public void close() {
     var target = peer;
     if (target != null) {
-      carry(target.number(), from.number(), () -> end(new byte[0]));
+      transmit(target.number(), from.number(), () -> onResponse(new byte[0]));
     }
   }
 
   /** Caller: has what it wanted; hears no more. */
   public void finish() {
-    network.standing().remove(this);
-    over = true;
+    network.keptOpen().remove(this);
+    closed = true;
   }
 
-  private void carry(int one, int other, Runnable arrival) {
+  private void transmit(int one, int other, Runnable arrival) {
     long at = network.clock().now() + network.delay(one, other);
     network
         .clock()
@@ -214,33 +219,34 @@ public final class SimStream {
             });
   }
 
-  private byte[] maybeCut(int one, int other, byte[] bytes) {
-    if (bytes.length == 0 || !network.random().chance(network.between(one, other).streamCut())) {
+  private byte[] maybeTruncate(int one, int other, byte[] bytes) {
+    if (bytes.length == 0
+        || !network.random().chance(network.linkConditions(one, other).streamCut())) {
       return bytes;
     }
     return Arrays.copyOf(bytes, network.random().nextInt(bytes.length));
   }
 
-  private void end(byte[] answer) {
-    if (staying && !over) {
-      last = answer;
-      network.standing().add(this);
+  private void onResponse(byte[] answer) {
+    if (keepOpen && !closed) {
+      keptOpenResponse = answer;
+      network.keptOpen().add(this);
     } else {
-      hear(answer);
+      deliverResponse(answer);
     }
   }
 
-  private void hear(byte[] answer) {
-    network.standing().remove(this);
-    if (!over) {
-      over = true;
+  private void deliverResponse(byte[] answer) {
+    network.keptOpen().remove(this);
+    if (!closed) {
+      closed = true;
       caller.answered(answer);
     }
   }
 
   private void fail(StreamFailure why) {
-    if (!over) {
-      over = true;
+    if (!closed) {
+      closed = true;
       network.observer().streamFailed(network.clock().now(), from.number(), to, why);
       caller.failed(why);
     }

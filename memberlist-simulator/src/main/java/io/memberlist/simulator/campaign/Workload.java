@@ -19,34 +19,35 @@ import java.util.stream.Stream;
  * up, wait in a callback, end the process out of one. Whatever they have begun has to end, and in
  * the end they must have been told of exactly the members that there are.
  */
-final class Users {
+final class Workload {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  private static final Duration WAIT_LIMIT = Duration.ofSeconds(2);
 
   /** As for applications that name no limit: a join has to end by itself. */
   private static final Duration NO_LIMIT = Duration.ofDays(365);
 
   /** Enough for an answer, and too little for anything that is only noticed by a timer. */
-  private static final Duration AT_ONCE = Duration.ofMillis(900);
+  private static final Duration ROUND_TRIP_LIMIT = Duration.ofMillis(900);
 
   /** Something under way in one life of a node. */
-  private record Begun(SimNode node, int life, String what, BooleanSupplier done) {}
+  private record PendingOperation(
+      SimNode node, int startCount, String what, BooleanSupplier done) {}
 
   private final SimCluster cluster;
   private final Restarts restarts;
   private final SimRandom random;
-  private final List<Consumer<SimNode>> habits;
-  private final List<Begun> begun = new ArrayList<>();
-  private boolean over;
+  private final List<Consumer<SimNode>> actions;
+  private final List<PendingOperation> operations = new ArrayList<>();
+  private boolean ended;
 
-  Users(SimCluster cluster, Restarts restarts, SimRandom random) {
+  Workload(SimCluster cluster, Restarts restarts, SimRandom random) {
     this.cluster = cluster;
     this.restarts = restarts;
     this.random = random;
-    habits = List.of(this::send, this::sync, this::update, this::joinAndGiveUp);
+    actions = List.of(this::send, this::sync, this::update, this::joinAndMaybeInterrupt);
     for (var node : cluster.nodes()) {
       if (node.config().delegate() instanceof Application application) {
-        application.callback(() -> called(node));
+        application.callback(() -> onCallback(node));
       }
     }
   }
@@ -57,26 +58,26 @@ final class Users {
   }
 
   private void next() {
-    if (over) {
+    if (ended) {
       return;
     }
     var node = cluster.node(random.nextInt(cluster.size()));
     if (node.running() && !node.state().hasLeft()) {
-      habits.get(random.nextInt(habits.size())).accept(node);
+      actions.get(random.nextInt(actions.size())).accept(node);
     }
     begin();
   }
 
   /** The applications only listen from now on. */
   void end() {
-    over = true;
+    ended = true;
   }
 
-  private void remember(SimNode node, String what, BooleanSupplier done) {
-    begun.add(new Begun(node, node.lives(), what, done));
+  private void track(SimNode node, String what, BooleanSupplier done) {
+    operations.add(new PendingOperation(node, node.lives(), what, done));
   }
 
-  private PeerAddress anybody(SimNode node) {
+  private PeerAddress randomMember(SimNode node) {
     List<Node> known = node.view().members();
     var to = known.get(random.nextInt(known.size()));
     return new PeerAddress(to.name(), new NodeAddress(to.addressBytes(), to.port()));
@@ -84,35 +85,35 @@ final class Users {
 
   private void send(SimNode node) {
     var message = new byte[random.nextInt(2000)];
-    remember(node, "a message", node.sendReliable(anybody(node), message)::done);
+    track(node, "a message", node.sendReliable(randomMember(node), message)::done);
   }
 
   private void sync(SimNode node) {
-    remember(node, "a push/pull", node.sync(anybody(node))::done);
+    track(node, "a push/pull", node.sync(randomMember(node))::done);
   }
 
   private void update(SimNode node) {
     node.updateNode();
   }
 
-  private void joinAndGiveUp(SimNode node) {
+  private void joinAndMaybeInterrupt(SimNode node) {
     var seed = cluster.node(random.nextInt(cluster.size())).address().toString();
     var join = node.join(List.of(seed), NO_LIMIT);
-    remember(node, "a join", join::done);
+    track(node, "a join", join::done);
     if (random.nextBoolean()) {
       cluster.clock().after(Duration.ofNanos(random.between(0, 20_000_000)), join::interrupt);
     }
   }
 
   /** In a callback, which may take its time, or be the last one. */
-  private void called(SimNode node) {
-    if (over || !node.running() || node.state().hasLeft()) {
+  private void onCallback(SimNode node) {
+    if (ended || !node.running() || node.state().hasLeft()) {
       return;
     }
     if (random.chance(0.01)) {
-      var pushPull = node.sync(anybody(node));
-      remember(node, "a push/pull in a callback", pushPull::done);
-      node.await(pushPull::done, PATIENCE);
+      var pushPull = node.sync(randomMember(node));
+      track(node, "a push/pull in a callback", pushPull::done);
+      node.await(pushPull::done, WAIT_LIMIT);
     } else if (random.chance(0.002)) {
       node.kill();
       var pause = Duration.ofNanos(random.between(1_000_000_000L, 20_000_000_000L));
@@ -124,7 +125,7 @@ final class Users {
    * After the calm somebody leaves and comes back through another one: that takes no longer than
    * their answers, both applications are given the other's state, and all see it.
    */
-  void comeAndGo() {
+  void checkLeaveAndRejoin() {
     var running = cluster.running();
     if (running.size() < 2) {
       return;
@@ -133,18 +134,18 @@ final class Users {
     var node = running.get(number);
     var peer = running.get((number + 1) % running.size());
     var applications = applications(node, peer);
-    applications.forEach(Application::calmDown);
+    applications.forEach(Application::stopThrowing);
     var before = applications.stream().map(Application::joins).toList();
 
     await(node, "a goodbye", node.leave()::done, Duration.ofMinutes(1));
     var join = node.join(List.of(peer.address().toString()), NO_LIMIT);
-    await(node, "a join", join::done, AT_ONCE);
+    await(node, "a join", join::done, ROUND_TRIP_LIMIT);
 
     if (join.result().others() != 1) {
       throw cluster.failure(node + " could not come back through " + peer + ": " + join.result());
     }
     long pushPulls = node.count(Metric.TCP_CONNECT);
-    cluster.run(AT_ONCE);
+    cluster.run(ROUND_TRIP_LIMIT);
     for (int i = 0; i < applications.size(); i++) {
       if (applications.get(i).joins() == before.get(i)) {
         throw cluster.failure("the join of " + node + " and " + peer + " has lost a state");
@@ -152,12 +153,15 @@ final class Users {
     }
     if (node.config().join().resync()) {
       await(
-          node, "the second push/pull", () -> node.count(Metric.TCP_CONNECT) > pushPulls, PATIENCE);
+          node,
+          "the second push/pull",
+          () -> node.count(Metric.TCP_CONNECT) > pushPulls,
+          WAIT_LIMIT);
     }
   }
 
   /** Last of all a process stands still, and whoever has asked it something gives up in time. */
-  void giveUp() {
+  void checkTimeoutAgainstPausedPeer() {
     var running = cluster.running();
     if (running.size() < 2) {
       return;
@@ -185,8 +189,10 @@ final class Users {
 
   /** At the end. */
   void check() {
-    for (var each : begun) {
-      if (each.node.running() && each.node.lives() == each.life && !each.done.getAsBoolean()) {
+    for (var each : operations) {
+      if (each.node.running()
+          && each.node.lives() == each.startCount
+          && !each.done.getAsBoolean()) {
         throw cluster.failure(each.what + " of " + each.node + " has never ended");
       }
     }
