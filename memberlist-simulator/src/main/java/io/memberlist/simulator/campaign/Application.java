@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** An application that uses everything and now and then throws. */
+/** Implements the delegates of a simulated application, and throws from them at random. */
 final class Application implements Delegate, EventDelegate, PingDelegate {
 
   private record Payload(byte[] message) implements UniqueBroadcast {
@@ -47,32 +47,31 @@ final class Application implements Delegate, EventDelegate, PingDelegate {
     config.delegate(this).events(this).ping(this);
   }
 
-  /** Its process has begun. */
+  /** Forgets the members of the previous process. */
   void onStart() {
     members.clear();
   }
 
-  /** What it does when it is told something, besides taking note. */
+  /** Sets an action to run in each message, join and leave callback. */
   void callback(Runnable action) {
     callback = action;
   }
 
-  /** It throws nothing from now on. */
   void stopThrowing() {
     throwingDisabled = true;
   }
 
-  /** How often it was given the state of another application by a join, on either side. */
+  /** Returns how often a join, on either side, has delivered a peer's user state. */
   int joins() {
     return joins;
   }
 
-  /** The members that it was told of, sorted. */
+  /** Returns the members according to the events, sorted. */
   List<String> members() {
     return List.copyOf(members);
   }
 
-  /** An exception, or an error of its own, such as languages have for what is still to be done. */
+  /** Throws exceptions and errors in turn. Errors occur in practice, as with Kotlin's TODO(). */
   private void maybeThrow(String where) {
     if (random.chance(FAILURE_RATE) && !throwingDisabled) {
       failures++;

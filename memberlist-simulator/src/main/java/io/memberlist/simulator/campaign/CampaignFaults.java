@@ -10,10 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Chooses faults and lets them happen; every one of them ends by itself, at the latest with {@link
- * #end}.
- */
+/** Injects random faults. Each one ends by itself, or at the latest with {@link #end}. */
 final class CampaignFaults {
 
   private static final long MAX_DURATION_NANOS = Duration.ofSeconds(60).toNanos();
@@ -55,7 +52,7 @@ final class CampaignFaults {
             this::update);
   }
 
-  /** Lets something happen every now and then. */
+  /** Schedules the next fault. */
   void begin() {
     cluster.clock().after(Duration.ofNanos(random.between(0, 5_000_000_000L)), this::next);
   }
@@ -68,7 +65,7 @@ final class CampaignFaults {
     }
   }
 
-  /** The network is in order from now on; processes go on when their time has come. */
+  /** Repairs the network and stops injecting faults. Stalled processes resume on their schedule. */
   void end() {
     ended = true;
     cluster.network().heal();
@@ -76,7 +73,7 @@ final class CampaignFaults {
     cluster.network().conditions(LinkConditions.DEFAULT);
   }
 
-  /** Whether some cut may have lasted so long that nothing but rejoin heals it. */
+  /** Returns whether a fault may have lasted so long that only a rejoin heals the cluster. */
   boolean split() {
     return split;
   }
@@ -111,7 +108,7 @@ final class CampaignFaults {
     return Duration.ofNanos(random.between(100_000_000, MAX_DURATION_NANOS));
   }
 
-  /** Heals link by link, in random order, if chance wants it so. */
+  /** Splits the nodes into two random groups for a random time. */
   private void partition() {
     var one = new ArrayList<Integer>();
     var other = new ArrayList<Integer>();

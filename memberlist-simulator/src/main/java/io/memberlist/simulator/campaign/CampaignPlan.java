@@ -11,20 +11,19 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a seed means before the first event: size, configuration, machines, how long there are
- * faults.
+ * The parameters of a run that its seed decides before the first event.
  *
- * @param nodes size of the cluster
- * @param improved whether all additions to the protocol are on
- * @param encrypted with a key, so that altered packets are noticed
- * @param compressed compression on
- * @param pushPull {@code PushPullInterval}
- * @param remember {@code GossipToTheDeadTime}
- * @param reclaim {@code DeadNodeReclaimTime}
- * @param delegates with an application that broadcasts, is slow and throws
- * @param strangeClocks clocks that start anywhere and drift
- * @param slow packets take time to be processed
- * @param stormy how long there are faults
+ * @param nodes the size of the cluster
+ * @param improved whether all additions to the protocol are enabled
+ * @param encrypted whether the nodes have a key, so that they detect corrupted packets
+ * @param compressed whether compression is enabled
+ * @param pushPull the {@code pushPullInterval}
+ * @param remember the {@code gossipToTheDeadTime}
+ * @param reclaim the {@code deadNodeReclaimTime}
+ * @param delegates whether each node has an application that broadcasts, is slow and throws
+ * @param strangeClocks whether clocks start at arbitrary values and drift
+ * @param slow whether processing a packet takes time
+ * @param stormy how long faults are injected
  */
 record CampaignPlan(
     int nodes,
@@ -42,7 +41,7 @@ record CampaignPlan(
   private static final int MIN_NODES = 2;
 
   /**
-   * The plan of a seed.
+   * Derives the plan from a seed.
    *
    * @param variant null to let the seed decide
    */
@@ -108,32 +107,31 @@ record CampaignPlan(
         behaviour = behaviour.withHandler(Duration.ofMillis(random.between(0, 2000)));
       }
       behaviours[i] = behaviour;
-      random.nextBoolean(); // a seed goes on to mean the same run
+      random.nextBoolean(); // This unused draw keeps recorded seeds reproducible.
     }
     return builder.behaviour(number -> behaviours[number]);
   }
 
-  /** Minimum suspicion timeout for the whole cluster, {@code S(n)}. */
+  /** Returns the minimum suspicion timeout for the whole cluster. */
   Duration suspicion() {
     double scale = Math.max(1, Math.log10(nodes));
     return Duration.ofNanos((long) (4e9 * scale));
   }
 
-  /** How long a partition may last so that the specified behaviour heals it by itself (E7). */
+  /** Returns the longest partition that the protocol heals without its additions. */
   Duration selfHealingLimit() {
     return Duration.ofSeconds(1).plus(suspicion());
   }
 
-  /** How long a dead record may keep its name from being taken over by another address. */
+  /** Returns how long a dead record can keep another address from reclaiming its name. */
   Duration pruneTime() {
     return remember.plusSeconds(2L * nodes);
   }
 
   /**
-   * How long the views may take to agree once there are no faults any more: what was accused last
-   * dies or refutes, probes are stretched by bad health, streams time out, records at old addresses
-   * are dropped at the end of a round of probes, and the rest is found by push/pulls with random
-   * members, or by rejoin.
+   * Returns how long the views may take to agree after the last fault. The bound adds up the last
+   * suspicions, probes slowed by bad health, stream timeouts, the pruning of records with old
+   * addresses, push/pulls with random members, and rejoin.
    */
   Duration convergenceBound() {
     var dying = suspicion().multipliedBy(6).plusSeconds(9 + 10);

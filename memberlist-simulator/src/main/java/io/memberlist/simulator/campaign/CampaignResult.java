@@ -6,19 +6,18 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * One run of a campaign that held.
+ * The result of a campaign run that passed.
  *
- * @param seed that repeats it
- * @param nodes size of the cluster
- * @param hash over all packets and events
- * @param packets delivered
- * @param steps of nodes, all of them checked
- * @param time of the run, virtual
- * @param convergence from the end of the faults until all views agreed
- * @param bound that was computed for that
+ * @param seed the seed that reproduces the run
+ * @param nodes the size of the cluster
+ * @param hash the hash of all packets and events
+ * @param packets the number of delivered packets
+ * @param steps the number of node steps, all of which were checked
+ * @param time the virtual duration of the run
+ * @param convergence the time from the end of the faults until all views agreed
+ * @param bound the limit that was computed for the convergence
  * @param falseDeaths living members that were declared dead, once per member and fault, by rule
- * @param coverage what was met
- * @hidden
+ * @param coverage the situations that the run exercised
  */
 @Internal
 public record CampaignResult(

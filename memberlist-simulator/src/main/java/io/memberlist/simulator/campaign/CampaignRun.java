@@ -13,12 +13,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run: nodes start and join, faults, calm, and all views agree in time. All of it follows from
- * a seed and the greatest size.
+ * One run of a campaign: the nodes start and join, suffer random faults, and must then converge in
+ * time. The seed and the maximum cluster size determine the whole run.
  */
 public final class CampaignRun {
 
-  /** Greatest cluster if nothing else is said. */
+  /** The default maximum cluster size. */
   public static final int MOST_NODES = 64;
 
   private static final Duration STABLE_PERIOD = Duration.ofSeconds(15);
@@ -58,18 +58,18 @@ public final class CampaignRun {
     workload = new Workload(cluster, restarts, new SimRandom(seed, -4));
   }
 
-  /** Runs the variant that the seed chooses; see the other method. */
+  /** Runs a campaign with the protocol variant that the seed chooses. */
   public static CampaignResult run(long seed, int maxNodes, @Nullable Writer events) {
     return run(seed, maxNodes, null, events);
   }
 
   /**
-   * Runs.
+   * Runs a campaign.
    *
-   * @param maxNodes greatest cluster, at least 2
-   * @param variant null to let the seed decide
-   * @param events takes the event log; null for none
-   * @throws SimulationFailure if something does not hold; says how to repeat the run
+   * @param maxNodes the maximum cluster size, at least 2
+   * @param variant the protocol variant, or null to let the seed decide
+   * @param events receives the event log, or null for none
+   * @throws SimulationFailure if a check fails; its message says how to replay the run
    */
   public static CampaignResult run(
       long seed, int maxNodes, @Nullable Variant variant, @Nullable Writer events) {
@@ -134,9 +134,7 @@ public final class CampaignRun {
         coverage);
   }
 
-  /**
-   * Waits until all views agree and go on to do so: what was accused last may still be under way.
-   */
+  /** Waits until all views agree and stay so, because a late suspicion may still be spreading. */
   private Duration awaitStableConvergence(long faultsEndedAt) {
     long end = cluster.clock().now() + plan.convergenceBound().toNanos();
     while (true) {
@@ -166,7 +164,7 @@ public final class CampaignRun {
         .noneMatch(node -> node.running() && (node.stopped() || node.state().hasLeft()));
   }
 
-  /** What an operator does after a partition that the specified behaviour does not heal. */
+  /** Rejoins the nodes, as an operator would after a partition that does not heal by itself. */
   private void joinAgain() {
     var running = cluster.running();
     for (var node : running.subList(Math.min(1, running.size()), running.size())) {
@@ -174,7 +172,7 @@ public final class CampaignRun {
     }
   }
 
-  /** What he does when that did not help, because a dead record still held a name. */
+  /** Rejoins once more, in case a dead record still held a name the first time. */
   private void joinOnceMore() {
     if (!cluster.converged()) {
       joinAgain();

@@ -8,7 +8,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 
-/** Starts nodes as an application would: joins until somebody was reached. */
+/** Starts nodes as an application would, retrying the join until a peer is reached. */
 final class Restarts {
 
   private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(10);
@@ -34,12 +34,12 @@ final class Restarts {
     start(node, usesSavedPeers ? node.memory() : List.of());
   }
 
-  /** Whether a node was started again; it may have found only others that are lost themselves. */
+  /** Returns whether any node was restarted. It may have joined only peers that are cut off too. */
   boolean restarted() {
     return restarted;
   }
 
-  /** Starts a node, which joins through what it remembers and two others. */
+  /** Starts a node, which joins through its saved peers and two random nodes. */
   void start(SimNode node, Collection<String> savedPeers) {
     if (node.config().delegate() instanceof Application application) {
       application.onStart();
@@ -48,7 +48,7 @@ final class Restarts {
     joinUntilReached(node, node.lives(), savedPeers);
   }
 
-  /** Repeats the join after 1 s and a random part of another until another node was reached. */
+  /** Retries the join after 1 to 2 s until another node is reached. */
   void joinUntilReached(SimNode node, int startCount, Collection<String> savedPeers) {
     if (!node.running()
         || node.lives() != startCount

@@ -15,21 +15,21 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * What applications do with their nodes while there are faults: send, push/pull, join and give that
- * up, wait in a callback, end the process out of one. Whatever they have begun has to end, and in
- * the end they must have been told of exactly the members that there are.
+ * Uses the nodes as applications would during the faults: it sends, syncs, joins, interrupts joins,
+ * and blocks or exits inside callbacks. Every operation must end, and each application's events
+ * must add up to its node's member list.
  */
 final class Workload {
 
   private static final Duration WAIT_LIMIT = Duration.ofSeconds(2);
 
-  /** As for applications that name no limit: a join has to end by itself. */
+  /** A join without a deadline must still end by itself. */
   private static final Duration NO_LIMIT = Duration.ofDays(365);
 
-  /** Enough for an answer, and too little for anything that is only noticed by a timer. */
+  /** This limit allows for a response, but not for any timeout. */
   private static final Duration ROUND_TRIP_LIMIT = Duration.ofMillis(900);
 
-  /** Something under way in one life of a node. */
+  /** An operation that must end unless its node's process exits. */
   private record PendingOperation(
       SimNode node, int startCount, String what, BooleanSupplier done) {}
 
@@ -52,7 +52,7 @@ final class Workload {
     }
   }
 
-  /** Lets somebody do something every now and then. */
+  /** Schedules the next action. */
   void begin() {
     cluster.clock().after(Duration.ofNanos(random.between(0, 2_000_000_000L)), this::next);
   }
@@ -68,7 +68,7 @@ final class Workload {
     begin();
   }
 
-  /** The applications only listen from now on. */
+  /** Stops starting new operations. */
   void end() {
     ended = true;
   }
@@ -105,7 +105,7 @@ final class Workload {
     }
   }
 
-  /** In a callback, which may take its time, or be the last one. */
+  /** Occasionally blocks in a delegate's callback, or kills the process from it. */
   private void onCallback(SimNode node) {
     if (ended || !node.running() || node.state().hasLeft()) {
       return;
@@ -122,8 +122,8 @@ final class Workload {
   }
 
   /**
-   * After the calm somebody leaves and comes back through another one: that takes no longer than
-   * their answers, both applications are given the other's state, and all see it.
+   * Checks that a node can leave and rejoin without waiting for a timeout, and that both
+   * applications receive the other's state.
    */
   void checkLeaveAndRejoin() {
     var running = cluster.running();
@@ -160,7 +160,7 @@ final class Workload {
     }
   }
 
-  /** Last of all a process stands still, and whoever has asked it something gives up in time. */
+  /** Checks that a push/pull with a paused process times out. */
   void checkTimeoutAgainstPausedPeer() {
     var running = cluster.running();
     if (running.size() < 2) {
@@ -187,7 +187,7 @@ final class Workload {
     }
   }
 
-  /** At the end. */
+  /** Checks that all operations have ended and that each application knows the right members. */
   void check() {
     for (var each : operations) {
       if (each.node.running()

@@ -1,6 +1,6 @@
 /**
- * Random campaigns: clusters of any size under random faults, then calm, in which all views must
- * agree in time. A seed decides everything, so whatever is found can be repeated.
+ * Random campaigns: a cluster of random size suffers random faults, and must converge in time after
+ * they end. A seed determines everything, so any failure can be replayed.
  *
  * <p>Start at {@link io.memberlist.simulator.campaign.CampaignRun}.
  */

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
-/** Ordered pairs of endpoints between which nothing passes. */
+/** The set of directed links that drop all traffic. */
 final class CutLinks {
 
   private final List<BitSet> rows = new ArrayList<>();

@@ -4,7 +4,7 @@ import io.memberlist.internal.wire.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tells all observers, in the order in which they came. */
+/** Forwards each call to all observers, in the order of their registration. */
 final class Fanout implements NetworkObserver {
 
   private final List<NetworkObserver> all = new ArrayList<>();

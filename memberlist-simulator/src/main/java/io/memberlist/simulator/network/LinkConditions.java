@@ -4,21 +4,19 @@ import io.memberlist.Internal;
 import java.time.Duration;
 
 /**
- * How packets and streams fare from one endpoint to another. Probabilities are in [0, 1] and
- * independent.
+ * The delay and the faults of a directed link. Probabilities are in [0, 1] and independent.
  *
- * @param minDelayNanos shortest way of a packet; delays are uniform, so packets may overtake each
+ * @param minDelayNanos the shortest one-way delay; delays are uniform, so packets may overtake each
  *     other
- * @param maxDelayNanos longest way
- * @param loss a packet is lost; a stream cannot be connected if this happens three times in a row
- * @param duplication a packet arrives twice
- * @param reordering a packet is late by up to ten times the longest way
- * @param corruption a bit of a packet is flipped, or it is cut short
- * @param replay a packet arrives once more, up to 10 s later
- * @param streamRefusal a connection is refused, as by a firewall that says so
- * @param streamCut what one side writes breaks off somewhere
- * @param streamLoss a stream that is dialled this way is never connected
- * @hidden
+ * @param maxDelayNanos the longest one-way delay
+ * @param loss the probability that a packet is lost; a connect fails after three losses in a row
+ * @param duplication the probability that a packet arrives twice
+ * @param reordering the probability that a packet is late by up to ten times the longest delay
+ * @param corruption the probability that a packet has a bit flipped or is truncated
+ * @param replay the probability that a packet arrives again, up to 10 s later
+ * @param streamRefusal the probability that a connection is refused
+ * @param streamCut the probability that a request or response is truncated
+ * @param streamLoss the probability that a connect in this direction times out
  */
 @Internal
 public record LinkConditions(
@@ -33,7 +31,7 @@ public record LinkConditions(
     double streamCut,
     double streamLoss) {
 
-  /** 0.2 to 0.6 ms, and nothing goes wrong. */
+  /** A link with a delay of 0.2 to 0.6 ms and no faults. */
   public static final LinkConditions DEFAULT =
       new LinkConditions(200_000, 600_000, 0, 0, 0, 0, 0, 0, 0, 0);
 
@@ -53,7 +51,7 @@ public record LinkConditions(
     }
   }
 
-  /** A copy with other delays. */
+  /** Returns a copy with the given range of delays. */
   public LinkConditions withDelay(Duration min, Duration max) {
     return new LinkConditions(
         min.toNanos(),
@@ -68,7 +66,7 @@ public record LinkConditions(
         streamLoss);
   }
 
-  /** A copy with {@link #loss()} changed. */
+  /** Returns a copy with the given {@link #loss()}. */
   public LinkConditions withLoss(double value) {
     return new LinkConditions(
         minDelayNanos,
@@ -83,7 +81,7 @@ public record LinkConditions(
         streamLoss);
   }
 
-  /** A copy with packets that come twice, late or again. */
+  /** Returns a copy with the given probabilities of duplication, reordering and replay. */
   public LinkConditions withDisorder(double duplicated, double reordered, double replayed) {
     return new LinkConditions(
         minDelayNanos,
@@ -98,7 +96,7 @@ public record LinkConditions(
         streamLoss);
   }
 
-  /** A copy with {@link #corruption()} changed. */
+  /** Returns a copy with the given {@link #corruption()}. */
   public LinkConditions withCorruption(double value) {
     return new LinkConditions(
         minDelayNanos,
@@ -113,7 +111,7 @@ public record LinkConditions(
         streamLoss);
   }
 
-  /** A copy with streams that are refused or break off. */
+  /** Returns a copy with the given probabilities that a stream is refused or truncated. */
   public LinkConditions withStreams(double refused, double cut) {
     return new LinkConditions(
         minDelayNanos,
@@ -128,7 +126,7 @@ public record LinkConditions(
         streamLoss);
   }
 
-  /** A copy with {@link #streamLoss()} changed. */
+  /** Returns a copy with the given {@link #streamLoss()}. */
   public LinkConditions withStreamLoss(double value) {
     return new LinkConditions(
         minDelayNanos,

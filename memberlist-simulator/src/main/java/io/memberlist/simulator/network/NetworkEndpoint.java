@@ -3,29 +3,25 @@ package io.memberlist.simulator.network;
 import io.memberlist.Internal;
 import io.memberlist.internal.wire.NodeAddress;
 
-/**
- * Who is attached to the network.
- *
- * @hidden
- */
+/** A machine on the virtual network. */
 @Internal
 public interface NetworkEndpoint {
 
-  /** Its number, 0 up, which keeps through address changes. */
+  /** Returns the endpoint's number, which counts from 0 and survives a change of address. */
   int number();
 
-  /** Where it is reached now. */
+  /** Returns the current address. */
   NodeAddress address();
 
-  /** What a dialling peer meets now. */
+  /** Returns how the endpoint currently responds to a connect. */
   Reach reach();
 
-  /** A packet arrives; the array is the receiver's. Also called for one that is not listening. */
+  /** Receives a packet. The endpoint may keep the array. */
   void onPacket(byte[] packet, NodeAddress source);
 
   /**
-   * Somebody dialled and wrote; the answer goes to {@link SimStream#answer}, or {@link
-   * SimStream#close} without one.
+   * Receives a request on a stream. The endpoint must call {@link SimStream#answer} or {@link
+   * SimStream#close}.
    */
   void onStream(SimStream stream, byte[] request);
 }

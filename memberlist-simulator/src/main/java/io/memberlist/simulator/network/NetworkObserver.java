@@ -4,10 +4,8 @@ import io.memberlist.Internal;
 import io.memberlist.internal.wire.NodeAddress;
 
 /**
- * Is told of all traffic. Endpoints are given by number, times in nanoseconds of virtual time;
- * arrays are not to be kept or changed.
- *
- * @hidden
+ * Observes all network traffic. Endpoints are identified by number, and times are nanoseconds of
+ * virtual time. Observers must not keep or modify the arrays.
  */
 @Internal
 public interface NetworkObserver {
@@ -18,12 +16,12 @@ public interface NetworkObserver {
   /** The network lost a packet. */
   default void packetLost(long now, int from, NodeAddress to, int length) {}
 
-  /** A packet has come to an endpoint. */
+  /** A packet was delivered to an endpoint. */
   default void packetDelivered(long now, int from, int to, byte[] packet) {}
 
   /** Bytes were written to a stream. */
   default void streamWritten(long now, int from, int to, byte[] bytes) {}
 
-  /** A stream came to nothing. */
+  /** A stream failed. */
   default void streamFailed(long now, int from, NodeAddress to, StreamFailure why) {}
 }

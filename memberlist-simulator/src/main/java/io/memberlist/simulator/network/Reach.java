@@ -2,11 +2,7 @@ package io.memberlist.simulator.network;
 
 import io.memberlist.Internal;
 
-/**
- * What somebody meets who dials an endpoint.
- *
- * @hidden
- */
+/** How an endpoint responds to a connect. */
 @Internal
 public enum Reach {
   /** A process listens. */

@@ -15,8 +15,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries packets and streams between endpoints, by the conditions of each link and around cuts.
- * Endpoints are given by number.
+ * Carries packets and streams between endpoints, subject to link conditions, cuts, firewalls and
+ * proxies. Endpoints are identified by number.
  */
 public final class SimNetwork {
 
@@ -35,13 +35,13 @@ public final class SimNetwork {
   private LinkConditions conditions = LinkConditions.DEFAULT;
   private long delivered;
 
-  /** A network without endpoints. */
+  /** Creates a network without endpoints. */
   public SimNetwork(SimClock clock, SimRandom random) {
     this.clock = clock;
     this.random = random;
   }
 
-  /** Attaches an endpoint; their numbers are 0 up in this order. */
+  /** Attaches an endpoint. Endpoints must be attached in the order of their numbers, from 0. */
   public void attach(NetworkEndpoint endpoint) {
     if (endpoint.number() != endpoints.size()) {
       throw new IllegalArgumentException(
@@ -51,43 +51,43 @@ public final class SimNetwork {
     byAddress.put(endpoint.address(), endpoint);
   }
 
-  /** An endpoint has a new address; nobody is at the old one any more. */
+  /** Registers an endpoint's new address, and frees its old one. */
   public void moved(NetworkEndpoint endpoint, NodeAddress before) {
     byAddress.remove(before);
     byAddress.put(endpoint.address(), endpoint);
   }
 
-  /** Tells somebody of all traffic from now on. */
+  /** Registers an observer of all traffic. */
   public void observe(NetworkObserver observer) {
     observers.add(observer);
   }
 
-  /** Conditions of all links that have none of their own. */
+  /** Sets the conditions of all links that have none of their own. */
   public void conditions(LinkConditions all) {
     conditions = all;
   }
 
-  /** Conditions of all links that have none of their own. */
+  /** Returns the conditions of all links that have none of their own. */
   public LinkConditions conditions() {
     return conditions;
   }
 
-  /** Conditions from one endpoint to another, one way. */
+  /** Sets the conditions of one directed link. */
   public void link(int from, int to, LinkConditions link) {
     links.put(key(from, to), link);
   }
 
-  /** Forgets all conditions of single links. */
+  /** Removes the conditions of all individual links. */
   public void resetLinks() {
     links.clear();
   }
 
-  /** Cuts the way from one endpoint to another; the way back stays. */
+  /** Cuts the link from one endpoint to another, in that direction only. */
   public void cut(int from, int to) {
     cuts.add(from, to);
   }
 
-  /** Ends {@link #cut}. */
+  /** Reverses a {@link #cut}. */
   public void mend(int from, int to) {
     cuts.remove(from, to);
   }
@@ -112,12 +112,12 @@ public final class SimNetwork {
     }
   }
 
-  /** Ends all cuts. */
+  /** Reverses all cuts. */
   public void heal() {
     cuts.clear();
   }
 
-  /** Whether packets get from one endpoint to another. */
+  /** Returns whether the link from one endpoint to another is cut. */
   public boolean isCut(int from, int to) {
     return cuts.has(from, to);
   }
@@ -143,7 +143,7 @@ public final class SimNetwork {
     }
   }
 
-  /** Number of packets that came to an endpoint so far. */
+  /** Returns the number of packets delivered so far. */
   public long delivered() {
     return delivered;
   }
@@ -201,7 +201,7 @@ public final class SimNetwork {
         clock.now() + delay, new Delivery(from.number(), from.address(), to, receiver, packet));
   }
 
-  /** How long something takes on the way, drawn anew each time. */
+  /** Draws a one-way delay for a link. */
   long delay(int from, int to) {
     return delay(linkConditions(from, to));
   }
@@ -240,15 +240,15 @@ public final class SimNetwork {
   }
 
   /**
-   * Dials. The caller hears of the result, never inside this call.
+   * Opens a stream. The caller is notified later, never during this call.
    *
-   * @param deadline until when the connection must be there, in virtual time
+   * @param deadline the virtual time by which the connection must be established
    */
   public void dial(NetworkEndpoint from, NodeAddress to, long deadline, StreamCaller caller) {
     new SimStream(this, from, to, byAddress.get(to), caller).dial(deadline);
   }
 
-  /** A process has ended, and its machine goes on: it closes the streams that stay open. */
+  /** Closes the open streams of a process that has exited, as its operating system would. */
   public void ended(NetworkEndpoint endpoint) {
     for (var stream : List.copyOf(keptOpen)) {
       stream.ended(endpoint);
@@ -283,17 +283,17 @@ public final class SimNetwork {
     return firewalls.isEmpty() ? null : firewalls.get(key(from, to));
   }
 
-  /** The state of the proxy in front of an endpoint. */
+  /** Returns the state of the proxy in front of an endpoint. */
   public Proxy proxy(int endpoint) {
     return proxies.getOrDefault(endpoint, Proxy.NONE);
   }
 
-  /** Whether a stream between them would stand. */
+  /** Returns whether neither direction between two endpoints is cut. */
   boolean streamsPass(int one, int other) {
     return !cuts.has(one, other) && !cuts.has(other, one);
   }
 
-  /** Who is at an address. */
+  /** Returns the endpoint at an address, or null. */
   public @Nullable NetworkEndpoint at(NodeAddress address) {
     return byAddress.get(address);
   }

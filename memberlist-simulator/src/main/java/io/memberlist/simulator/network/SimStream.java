@@ -6,10 +6,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One stream: connect, one request, at most one answer. Connecting takes three ways, each direction
- * of data one more. Cuts are noticed as on real networks: by silence, until a deadline.
- *
- * @hidden
+ * A virtual TCP connection that carries one request and at most one response. Connecting takes
+ * three one-way trips, and each direction of data takes one more. As on a real network, a cut shows
+ * only as silence until the deadline.
  */
 @Internal
 public final class SimStream {
@@ -55,7 +54,7 @@ public final class SimStream {
     }
   }
 
-  /** What the caller meets first: a firewall, a proxy, or the target itself. */
+  /** Returns the response of the first thing in the path: a firewall, a proxy or the target. */
   private Reach reach(NetworkEndpoint target) {
     var rule = network.firewall(from.number(), target.number());
     if (rule != null && rule.refusesConnections()) {
@@ -103,7 +102,7 @@ public final class SimStream {
     caller.connected(this);
   }
 
-  /** Caller: until when something must have come, in virtual time. */
+  /** Sets the dialler's deadline, in virtual time. */
   public void deadline(long nanos) {
     deadline = nanos;
     network.clock().at(nanos, () -> expire(nanos));
@@ -137,12 +136,12 @@ public final class SimStream {
     }
   }
 
-  /** Accepting side: does not close after the answer. */
+  /** Makes the accepting side keep the stream open after its response. */
   public void stay() {
     keepOpen = true;
   }
 
-  /** The process of that endpoint has ended, and its system closes the stream. */
+  /** Closes the stream if the process that accepted it has exited. */
   void ended(NetworkEndpoint exited) {
     var answer = keptOpenResponse;
     if (exited == peer && answer != null) {
@@ -150,7 +149,7 @@ public final class SimStream {
     }
   }
 
-  /** Caller: writes its request. */
+  /** Writes the dialler's request. */
   public void write(byte[] request) {
     var target = peer;
     if (closed || !connected || target == null) {
@@ -181,7 +180,7 @@ public final class SimStream {
     }
   }
 
-  /** Accepting side: writes its answer and closes. */
+  /** Writes the accepting side's response, and closes unless {@link #stay} was called. */
   public void answer(byte[] answer) {
     var target = peer;
     if (target == null) {
@@ -192,7 +191,7 @@ public final class SimStream {
     transmit(target.number(), from.number(), () -> onResponse(received));
   }
 
-  /** Accepting side: closes without an answer. */
+  /** Closes the accepting side without a response. */
   public void close() {
     var target = peer;
     if (target != null) {
@@ -200,7 +199,7 @@ public final class SimStream {
     }
   }
 
-  /** Caller: has what it wanted; hears no more. */
+  /** Closes the dialler's side, which then receives no more callbacks. */
   public void finish() {
     network.keptOpen().remove(this);
     closed = true;
@@ -252,7 +251,7 @@ public final class SimStream {
     }
   }
 
-  /** Where the caller is. */
+  /** Returns the dialler's address. */
   public NodeAddress source() {
     return from.address();
   }

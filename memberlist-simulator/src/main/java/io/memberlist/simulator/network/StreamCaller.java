@@ -10,10 +10,10 @@ import io.memberlist.Internal;
 @Internal
 public interface StreamCaller {
 
-  /** The connection is there: time to {@link SimStream#write}. */
+  /** Called when the connection is established, so that the caller can {@link SimStream#write}. */
   void connected(SimStream stream);
 
-  /** Everything the peer wrote until it closed; may be nothing, or broken off. */
+  /** Called with all that the peer wrote before closing, which may be empty or truncated. */
   void answered(byte[] bytes);
 
   /** The peer wrote these bytes and left the stream open, which then timed out or was reset. */
@@ -21,6 +21,6 @@ public interface StreamCaller {
     answered(bytes);
   }
 
-  /** Nothing came of it. */
+  /** Called if the stream fails without a response. */
   void failed(StreamFailure why);
 }

@@ -2,16 +2,12 @@ package io.memberlist.simulator.network;
 
 import io.memberlist.Internal;
 
-/**
- * Why a stream came to nothing.
- *
- * @hidden
- */
+/** The reason why a stream failed. */
 @Internal
 public enum StreamFailure {
-  /** Nobody listens there. */
+  /** The connection was refused. */
   REFUSED,
   TIMED_OUT,
-  /** The peer's process ended in between. */
+  /** The connection was reset, for example because the peer's process exited. */
   RESET
 }

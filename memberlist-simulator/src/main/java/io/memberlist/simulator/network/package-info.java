@@ -1,9 +1,8 @@
 /**
- * The virtual network: packets and streams between endpoints, with everything that goes wrong on
- * real ones.
+ * The virtual network: packets and streams between endpoints, with the faults of real networks.
  *
- * <p>Start at {@link io.memberlist.simulator.network.SimNetwork}. Uses {@code time}; knows nothing
- * of nodes.
+ * <p>Start at {@link io.memberlist.simulator.network.SimNetwork}. This package uses {@code time}
+ * and knows nothing of nodes.
  */
 @NullMarked
 package io.memberlist.simulator.network;
