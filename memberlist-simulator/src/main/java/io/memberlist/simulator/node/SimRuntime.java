@@ -39,8 +39,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Virtual time and a virtual network for one life of a member. What would wait is an event of the
- * clock; what the process is not able to do while it is stopped waits in front of the node.
+ * Runs one node, from start to exit, in virtual time and on the virtual network. Whatever would
+ * block a thread is an event on the clock. While the process stalls, {@link ProcessGate} holds its
+ * inputs back.
  */
 final class SimRuntime implements NodeRuntime {
 
@@ -112,13 +113,13 @@ final class SimRuntime implements NodeRuntime {
     return state;
   }
 
-  /** The process begins; fails if the own node was refused. */
+  /** Starts the process. The future fails if the alive delegate refuses the local node. */
   CompletableFuture<Void> start() {
     running = true;
     return localNode.start();
   }
 
-  /** The process ends; nothing of it happens any more. */
+  /** Ends the process, after which none of its scheduled work runs. */
   void stop() {
     if (running) {
       running = false;
@@ -128,7 +129,7 @@ final class SimRuntime implements NodeRuntime {
     }
   }
 
-  /** The application is told what it does not know yet. */
+  /** Delivers the events and messages that are still queued for the application. */
   void deliverRest() {
     callbacks.drain();
     if (messages != null) {
@@ -140,12 +141,12 @@ final class SimRuntime implements NodeRuntime {
     return running;
   }
 
-  /** Whose turn comes first after a pause. */
+  /** Decides at random whether timers or inputs run first after a pause. */
   boolean timersFirst() {
     return random.nextBoolean();
   }
 
-  /** A moment of the node's own clock as virtual time. */
+  /** Converts a reading of the node's clock to virtual time. */
   long global(long local) {
     return clock.global(local);
   }
@@ -160,7 +161,7 @@ final class SimRuntime implements NodeRuntime {
     return Instant.ofEpochSecond(0, nanos);
   }
 
-  /** Something happens to the node in its turn; never inside a call of its core. */
+  /** Runs an action as an input of the node, which waits while the process stalls. */
   void input(Runnable action) {
     node.input(this, action);
   }
@@ -173,7 +174,7 @@ final class SimRuntime implements NodeRuntime {
         task.onDiscard();
       } else if (inCore) {
         more++;
-        inputs.add(task); // of somebody whom the core has called
+        inputs.add(task); // A delegate submitted it during a protocol step.
       } else {
         turn(task);
       }
@@ -217,7 +218,7 @@ final class SimRuntime implements NodeRuntime {
     return world.threaded();
   }
 
-  /** Fails the run, also if somebody in between catches everything. */
+  /** Fails the run, even if code further up the stack catches everything. */
   @Override
   public void onProtocolError(Throwable why) {
     world.clock().fail(why);
@@ -294,7 +295,7 @@ final class SimRuntime implements NodeRuntime {
     }
   }
 
-  /** Calls of the application in a lane, each of which takes its time. */
+  /** Drains one delivery queue, taking a fixed virtual time per callback. */
   private final class Delivery {
     private final DeliveryQueue queue;
     private final long each;
@@ -336,7 +337,7 @@ final class SimRuntime implements NodeRuntime {
       }
     }
 
-    /** The application may wait, and time passes meanwhile. */
+    /** Guards against reentry, because time advances while a callback blocks. */
     private boolean call() {
       if (busy) {
         return false;
@@ -373,12 +374,11 @@ final class SimRuntime implements NodeRuntime {
     return dialer.dial(Addresses.of(to.socketAddress()), deadline, exchange);
   }
 
-  /** A packet has come. */
   void packet(byte[] packet, NodeAddress source) {
     localNode.receive(packet, 0, packet.length, source, nanoTime());
   }
 
-  /** A peer has dialled and written. */
+  /** Serves a request on an incoming stream. */
   void serve(SimStream stream, byte[] request) {
     localNode.measurements().count(Metric.TCP_ACCEPT);
     var incoming = new SimIncomingStream(stream, request, world, behaviour.pushPullNanos());
@@ -395,7 +395,7 @@ final class SimRuntime implements NodeRuntime {
     return !running;
   }
 
-  /** Sets the alarm for the core's next deadline; one that is set too early does no harm. */
+  /** Schedules a wake-up for the protocol's next deadline. An early wake-up is harmless. */
   private void wakeLater() {
     long deadline = localNode.runner().protocol().nextDeadline();
     if (!running || deadline == Long.MAX_VALUE) {
@@ -418,7 +418,7 @@ final class SimRuntime implements NodeRuntime {
     }
   }
 
-  /** Fires what is due. */
+  /** Fires the protocol's due timers. */
   void onTime() {
     if (!running) {
       return;
