@@ -362,7 +362,7 @@ class NetTransportTest {
   }
 
   @Test
-  void startsOnce() {
+  void aSecondStartIsRefused() {
     var transport = started("127.0.0.1");
 
     assertThatThrownBy(() -> transport.start((b, o, l, f, n) -> {}, s -> {}))
@@ -399,7 +399,7 @@ class NetTransportTest {
   }
 
   @Test
-  void D31() {
+  void theAdvertisePortAppliesWithoutAnAdvertiseAddress() {
     var transport = bound("127.0.0.1", 0);
 
     assertThat(transport.finalAdvertiseAddress(null, 0))

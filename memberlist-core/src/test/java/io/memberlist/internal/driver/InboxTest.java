@@ -18,7 +18,7 @@ class InboxTest {
   private final List<String> ran = new ArrayList<>();
 
   @Test
-  void whoMustNotWaitGetsInAlsoWhenTheLaneIsFull() {
+  void aCallerThatMustNotWaitGetsIntoAFullQueue() {
     var inbox = new Inbox(10, MANY_BYTES);
     for (int i = 0; i < 1024; i++) {
       inbox.submit(task("ping"), TaskPriority.BLOCKING, 0);
@@ -80,7 +80,7 @@ class InboxTest {
   }
 
   @Test
-  void whoMeetsAFullUrgentLaneWaitsForRoom() {
+  void aCallerWaitsForRoomInAFullUrgentQueue() {
     var inbox = new Inbox(1, 1);
     for (int i = 0; i < 1024; i++) {
       inbox.submit(task("ping"), TaskPriority.BLOCKING, 0);
