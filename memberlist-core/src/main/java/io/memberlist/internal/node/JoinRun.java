@@ -205,7 +205,7 @@ final class JoinRun {
 
   private void failed(Item item, Throwable e) {
     if (e instanceof StreamFailedException failure) {
-      fail(item, failure.reason(), failure.typed());
+      fail(item, failure.reason(), failure.apiException());
       return;
     }
     var text = LogText.of(e);

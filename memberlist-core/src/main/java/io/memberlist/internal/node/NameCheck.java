@@ -92,7 +92,7 @@ final class NameCheck {
   private static boolean isRejection(Throwable e) {
     return e instanceof StreamFailedException failure
         && failure.connected()
-        && !(failure.typed().getCause() instanceof SocketTimeoutException);
+        && !(failure.apiException().getCause() instanceof SocketTimeoutException);
   }
 
   private StreamFailedException rejected(Address member) {

@@ -249,7 +249,7 @@ public final class Operations {
     try {
       return Async.mapFailure(
           Async.runOnWorker(runtime, operation),
-          e -> e instanceof StreamFailedException failure ? failure.typed() : e);
+          e -> e instanceof StreamFailedException failure ? failure.apiException() : e);
     } catch (RejectedExecutionException e) {
       throw runtime.isClosed()
           ? new IllegalStateException("the node was shut down", e)

@@ -95,7 +95,7 @@ final class ProtocolOutput implements Output {
         },
         e -> { // an unreachable peer is expected here, but a wrong response is an error
           var level = e.connected() ? Level.ERROR : Level.DEBUG;
-          var text = "Stream ping of " + to + " failed: " + e.typed().getMessage();
+          var text = "Stream ping of " + to + " failed: " + e.apiException().getMessage();
           logs.probe().log(level, text);
         });
   }

@@ -184,7 +184,7 @@ final class SeedSearch {
 
   private static boolean isRefusal(Throwable e) {
     return e instanceof StreamFailedException failure
-        && !(failure.typed() instanceof TransportException);
+        && !(failure.apiException() instanceof TransportException);
   }
 
   /** A member that has left still answers, and it may restart between two pings. */

@@ -27,13 +27,13 @@ public final class StreamFailedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final String reason;
-  private final MemberlistException typed;
+  private final MemberlistException apiException;
   private final boolean connected;
 
-  StreamFailedException(String reason, MemberlistException typed, boolean connected) {
-    super(reason, typed, false, false);
+  StreamFailedException(String reason, MemberlistException apiException, boolean connected) {
+    super(reason, apiException, false, false);
     this.reason = reason;
-    this.typed = typed;
+    this.apiException = apiException;
     this.connected = connected;
   }
 
@@ -51,12 +51,12 @@ public final class StreamFailedException extends RuntimeException {
   }
 
   /** Returns the exception that the application should see. */
-  public MemberlistException typed() {
-    return typed;
+  public MemberlistException apiException() {
+    return apiException;
   }
 
   StreamResult result() {
-    return !connected && typed.getCause() instanceof ConnectException
+    return !connected && apiException.getCause() instanceof ConnectException
         ? StreamResult.REFUSED
         : StreamResult.FAILURE;
   }
@@ -78,8 +78,8 @@ public final class StreamFailedException extends RuntimeException {
     if (e instanceof MalformedMessageException malformed) {
       return unreadable(to, malformed);
     }
-    if (e instanceof MemberlistException typed) {
-      return new StreamFailedException("failed: " + text, typed, true);
+    if (e instanceof MemberlistException apiException) {
+      return new StreamFailedException("failed: " + text, apiException, true);
     }
     if (e instanceof SocketTimeoutException) {
       var applied = e instanceof SystemTimeoutException system ? system.elapsed() : timeout;
@@ -140,8 +140,9 @@ public final class StreamFailedException extends RuntimeException {
   /** Creates the failure for an exception of the merge delegate. */
   static StreamFailedException vetoed(Throwable e) {
     var text = LogText.of(e);
-    var typed = e instanceof VetoException veto ? veto : new VetoException(text);
-    var by = typed.vetoedBy() == null ? "" : " " + typed.vetoedBy();
-    return new StreamFailedException("vetoed by MergeDelegate" + by + ": " + text, typed, true);
+    var apiException = e instanceof VetoException veto ? veto : new VetoException(text);
+    var by = apiException.vetoedBy() == null ? "" : " " + apiException.vetoedBy();
+    return new StreamFailedException(
+        "vetoed by MergeDelegate" + by + ": " + text, apiException, true);
   }
 }

@@ -147,7 +147,8 @@ final class StreamServer {
     } else if (e instanceof IOException) {
       log(logs.transport(), Level.ERROR, "Stream from ", stream, " failed: " + LogText.of(e));
     } else {
-      var reason = e instanceof StreamFailedException f ? f.typed().getMessage() : e.toString();
+      var reason =
+          e instanceof StreamFailedException f ? f.apiException().getMessage() : e.toString();
       log(logs.pushPull(), Level.ERROR, "Push/pull with ", stream, " failed: " + reason);
     }
   }

@@ -127,7 +127,7 @@ class AddressMonitorTest {
         .isInstanceOfSatisfying(
             StreamFailedException.class,
             e ->
-                assertThat(e.typed())
+                assertThat(e.apiException())
                     .hasMessageContaining("127.0.0.1")
                     .hasMessageContaining("memberlist.advertise-addr"));
   }

@@ -65,14 +65,14 @@ class StreamClientTest {
     runtime.peer = request -> codec.encodeAck(new Ack(24, null));
 
     assertThat(failure().result()).isEqualTo(StreamResult.FAILURE);
-    assertThat(failure().typed()).hasMessageContaining("sequence number 24 instead of 23");
+    assertThat(failure().apiException()).hasMessageContaining("sequence number 24 instead of 23");
   }
 
   @Test
   void anotherMessageIsNoAnswer() {
     runtime.peer = request -> new byte[] {1, (byte) 0x80};
 
-    assertThat(failure().typed()).hasMessageContaining("unexpected message type 1");
+    assertThat(failure().apiException()).hasMessageContaining("unexpected message type 1");
   }
 
   @Test
