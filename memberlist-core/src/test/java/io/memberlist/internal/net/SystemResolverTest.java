@@ -403,7 +403,10 @@ class SystemResolverTest {
       resolver.addresses("orders");
     }
 
-    assertThat(askedOfSystem).doesNotHaveDuplicates().allMatch("orders"::equalsIgnoreCase);
+    assertThat(askedOfSystem)
+        .hasSize(6)
+        .doesNotHaveDuplicates()
+        .allMatch("orders"::equalsIgnoreCase);
   }
 
   @Test
