@@ -88,7 +88,9 @@ public final class CampaignCommand implements Callable<Integer> {
       coverage.addAll(result.coverage());
       packets += result.packets();
       steps += result.steps();
-      result.falseDeaths().forEach((rule, deaths) -> falseDeaths.merge(rule, deaths, Long::sum));
+      result
+          .falseDeathsByRule()
+          .forEach((rule, deaths) -> falseDeaths.merge(rule, deaths, Long::sum));
       return true;
     } catch (SimulationFailure e) {
       out.println("seed " + seed + " failed: " + e.getMessage());

@@ -54,6 +54,7 @@ class InterruptTest {
     CALLS.put("members()", (a, b) -> a.members());
     CALLS.put("allNodes()", (a, b) -> a.allNodes());
     CALLS.put("numMembers()", (a, b) -> a.numMembers());
+    CALLS.put("membershipVersion()", (a, b) -> a.membershipVersion());
     CALLS.put("node(String)", (a, b) -> a.node("b"));
     CALLS.put("localNode()", (a, b) -> a.localNode());
     CALLS.put("advertisedAddress()", (a, b) -> a.advertisedAddress());

@@ -16,8 +16,10 @@ import java.util.Map;
  * @param time the virtual duration of the run
  * @param convergence the time from the end of the faults until all views agreed
  * @param bound the limit that was computed for the convergence
- * @param falseDeaths living members that were declared dead, once per member and fault, by rule
+ * @param falseDeathsByRule living members that were declared dead, once per member and fault, by
+ *     rule
  * @param coverage the situations that the run exercised
+ * @hidden
  */
 @Internal
 public record CampaignResult(
@@ -29,5 +31,11 @@ public record CampaignResult(
     Duration time,
     Duration convergence,
     Duration bound,
-    Map<String, Long> falseDeaths,
-    Coverage coverage) {}
+    Map<String, Long> falseDeathsByRule,
+    Coverage coverage) {
+
+  /** Returns the false deaths of all rules together. */
+  public long falseDeaths() {
+    return falseDeathsByRule.values().stream().mapToLong(Long::longValue).sum();
+  }
+}

@@ -3,7 +3,11 @@ package io.memberlist.simulator.network;
 import io.memberlist.Internal;
 import io.memberlist.internal.wire.NodeAddress;
 
-/** A machine on the virtual network. */
+/**
+ * A machine on the virtual network.
+ *
+ * @hidden
+ */
 @Internal
 public interface NetworkEndpoint {
 

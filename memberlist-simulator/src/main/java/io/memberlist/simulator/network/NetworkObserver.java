@@ -6,6 +6,8 @@ import io.memberlist.internal.wire.NodeAddress;
 /**
  * Observes all network traffic. Endpoints are identified by number, and times are nanoseconds of
  * virtual time. Observers must not keep or modify the arrays.
+ *
+ * @hidden
  */
 @Internal
 public interface NetworkObserver {

@@ -2,7 +2,11 @@ package io.memberlist.simulator.network;
 
 import io.memberlist.Internal;
 
-/** How an endpoint responds to a connect. */
+/**
+ * How an endpoint responds to a connect.
+ *
+ * @hidden
+ */
 @Internal
 public enum Reach {
   /** A process listens. */

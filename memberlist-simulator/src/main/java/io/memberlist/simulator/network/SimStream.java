@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
  * A virtual TCP connection that carries one request and at most one response. Connecting takes
  * three one-way trips, and each direction of data takes one more. As on a real network, a cut shows
  * only as silence until the deadline.
+ *
+ * @hidden
  */
 @Internal
 public final class SimStream {

@@ -2,7 +2,11 @@ package io.memberlist.simulator.network;
 
 import io.memberlist.Internal;
 
-/** The reason why a stream failed. */
+/**
+ * The reason why a stream failed.
+ *
+ * @hidden
+ */
 @Internal
 public enum StreamFailure {
   /** The connection was refused. */

@@ -61,7 +61,6 @@ class CampaignTest {
   void noRuleOfTheAdditionsKillsMembersThatThePlainProtocolKeeps() {
     var plain = falseDeaths(Variant.COMPAT);
     var ours = falseDeaths(Variant.IMPROVED);
-    System.out.println("CAMP " + plain + ours);
 
     assertThat(plain).containsOnlyKeys("suspicion");
     assertThat(ours.keySet()).isSubsetOf("suspicion", "crash of its proxy");
@@ -74,7 +73,7 @@ class CampaignTest {
     var total = new TreeMap<String, Long>();
     for (long seed = 1; seed <= 100; seed++) {
       CampaignRun.run(seed, 12, variant, null)
-          .falseDeaths()
+          .falseDeathsByRule()
           .forEach((rule, deaths) -> total.merge(rule, deaths, Long::sum));
     }
     return total;

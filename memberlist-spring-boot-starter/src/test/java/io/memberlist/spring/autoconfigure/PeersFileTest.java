@@ -94,8 +94,7 @@ class PeersFileTest {
     Files.writeString(folder.resolve("peers"), entry + "\n");
 
     application()
-        .withPropertyValues(
-            "memberlist.join.retry.max-retries=0", "memberlist.rejoin.interval=1s")
+        .withPropertyValues("memberlist.join.retry.max-retries=0", "memberlist.rejoin.interval=1s")
         .run(
             context -> {
               var board = context.getBean(JoinBoard.class);
