@@ -53,7 +53,7 @@ final class VirtualTime {
   }
 
   private void requireOutsideProtocol(String operation) {
-    if (simulation.world().inCore()) {
+    if (simulation.world().inProtocolStep()) {
       throw new IllegalStateException(
           operation
               + " waits for the protocol and cannot be called from AliveDelegate, getBroadcasts or"

@@ -43,7 +43,7 @@ public final class ForeignProtocol {
   }
 
   /** Wraps a stream so that {@link #of(InputStream)} can read its first bytes again. */
-  public static InputStream remembering(InputStream stream) {
+  public static InputStream rewindable(InputStream stream) {
     var marked = new BufferedInputStream(stream);
     marked.mark(PREFIX_LENGTH);
     return marked;

@@ -108,7 +108,7 @@ public final class StreamCodec {
   /**
    * Reads a request on an accepted stream, after checking and removing the label.
    *
-   * @throws MalformedMessageException if the request is invalid; see {@link #isAnswered}
+   * @throws MalformedMessageException if the request is invalid; see {@link #deservesErrorReply}
    * @throws IOException if the stream fails or times out
    */
   public InboundFrame accept(InputStream in) throws IOException {
@@ -123,7 +123,7 @@ public final class StreamCodec {
    * Returns whether a refused request gets an error reply. A peer that has closed the stream gets
    * none, nor does one with another label, which could not read it.
    */
-  public static boolean isAnswered(MalformedMessageException refused) {
+  public static boolean deservesErrorReply(MalformedMessageException refused) {
     return refused.refusal() != Refusal.END_OF_STREAM && refused.reason() != Reason.LABEL;
   }
 

@@ -114,7 +114,7 @@ class Broadcasts {
   }
 
   /** Sends exactly these messages, with nothing piggybacked. */
-  SendResult sendBare(NodeAddress to, String name, boolean crc, Message... messages) {
+  SendResult sendWithoutPiggyback(NodeAddress to, String name, boolean crc, Message... messages) {
     var encoded = new ArrayList<byte[]>();
     for (var message : messages) {
       encoded.add(writer.encode(message));
@@ -155,7 +155,7 @@ class Broadcasts {
           seqNo,
           now + context.config.probeTimeout().toNanos(),
           (payload, received, then) -> send(to, name, withheld, crc, Metric.MESSAGES_SENT_GOSSIP));
-      sendBare(to, name, crc, context.ping(seqNo, name));
+      sendWithoutPiggyback(to, name, crc, context.ping(seqNo, name));
     }
     return !accusations.isEmpty() || !withheld.isEmpty();
   }

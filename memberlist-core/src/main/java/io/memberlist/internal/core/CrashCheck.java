@@ -91,7 +91,7 @@ final class CrashCheck {
 
   private void pingDirectly() {
     prober.task.onSend();
-    prober.broadcasts.sendBare(target.address(), target.name(), false, ping);
+    prober.broadcasts.sendWithoutPiggyback(target.address(), target.name(), false, ping);
   }
 
   private void dial(long now) {
@@ -125,7 +125,8 @@ final class CrashCheck {
     int count = Math.max(MIN_HELPERS, context.config.indirectChecks());
     for (var helper : context.table.random(count, this::canHelp)) {
       var receipt = context.ping(helperSeqNo, helper.name());
-      prober.broadcasts.sendBare(helper.info().address(), helper.name(), false, request, receipt);
+      prober.broadcasts.sendWithoutPiggyback(
+          helper.info().address(), helper.name(), false, request, receipt);
     }
   }
 

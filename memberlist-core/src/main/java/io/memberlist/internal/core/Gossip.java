@@ -100,7 +100,7 @@ final class Gossip {
   private void announce(Message message, Predicate<MemberRecord> to) {
     for (var member : context.table.records()) {
       if (member.isMember() && !context.isLocal(member) && to.test(member)) {
-        broadcasts.sendBare(
+        broadcasts.sendWithoutPiggyback(
             member.info().address(), member.name(), member.info().readsCrc(), message);
       }
     }

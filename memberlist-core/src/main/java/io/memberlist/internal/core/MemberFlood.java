@@ -96,7 +96,7 @@ final class MemberFlood {
     for (var member : sample) {
       var ping = context.ping(context.acks.nextSeqNo(), member.name());
       context.acks.await(ping.seqNo(), deadline, (payload, received, at) -> endBurst());
-      broadcasts.sendBare(member.info().address(), member.name(), false, ping);
+      broadcasts.sendWithoutPiggyback(member.info().address(), member.name(), false, ping);
     }
     if (!sample.isEmpty() && context.mayPingByStream(sample.get(0).info())) {
       pingByStream(sample.get(0).info(), deadline); // a real cluster may have UDP blocked

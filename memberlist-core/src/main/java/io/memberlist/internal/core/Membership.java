@@ -32,7 +32,7 @@ final class Membership {
   /** An accusation with the highest unsigned incarnation could never be refuted. */
   private static final int LAST_INCARNATION = -1;
 
-  private static final long WITHOUT_PROBING_NANOS = 1_000_000_000;
+  private static final long INTERVAL_WITHOUT_PROBING_NANOS = 1_000_000_000;
 
   private final ProtocolContext context;
   private final MemberTable table;
@@ -43,7 +43,7 @@ final class Membership {
   private final AliveFilter filter;
   final Suspicions suspicions;
   final MemberFlood flood;
-  private final long repeatNanos;
+  private final long deathNoticeIntervalNanos;
   private boolean announced;
 
   /**
@@ -62,7 +62,7 @@ final class Membership {
     suspicions = new Suspicions(context, this::suspicionExpired);
     flood = new MemberFlood(context, this, broadcasts);
     long probeNanos = context.config.probeInterval().toNanos();
-    repeatNanos = probeNanos == 0 ? WITHOUT_PROBING_NANOS : probeNanos;
+    deathNoticeIntervalNanos = probeNanos == 0 ? INTERVAL_WITHOUT_PROBING_NANOS : probeNanos;
   }
 
   /**
@@ -151,7 +151,8 @@ final class Membership {
     boolean newer = record.isOlderThan(message.incarnation());
     if (record.state() == NodeState.LEFT && !newer) {
       if (fromPacket && mayRepeatDeathNotice(record, now)) { // the sender has missed its own leave
-        broadcasts.sendBare(message.address(), record.name(), false, deadMessage(record));
+        broadcasts.sendWithoutPiggyback(
+            message.address(), record.name(), false, deadMessage(record));
       }
       return;
     }
@@ -171,7 +172,7 @@ final class Membership {
 
   /** A member that counts as dead or left is told so at most once per probe interval. */
   private boolean mayRepeatDeathNotice(MemberRecord record, long now) {
-    boolean due = now - record.lastDeathNoticeAt >= repeatNanos;
+    boolean due = now - record.lastDeathNoticeAt >= deathNoticeIntervalNanos;
     if (due) {
       record.lastDeathNoticeAt = now;
     }

@@ -114,7 +114,7 @@ final class NameConflictCheck {
         int seqNo = context.acks.nextSeqNo();
         checksBySeqNo.put(seqNo, this);
         context.acks.await(seqNo, now + timeoutNanos, ackHandler(seqNo));
-        broadcasts.sendBare(
+        broadcasts.sendWithoutPiggyback(
             holder.address(), context.localName, false, context.ping(seqNo, context.localName));
       }
     }

@@ -131,7 +131,7 @@ final class NeighbourWatch {
     long id = context.acks.registerStream((result, end) -> onConnectionEnded(member, result, end));
     var ping = context.ping(Ping.KEEP_OPEN_SEQ_NO, member.name());
     long deadline = now + MAX_AGE_NANOS + SLACK_NANOS;
-    var close = context.output.openStandingStream(id, address, member.name(), ping, deadline);
+    var close = context.output.openStandingConnection(id, address, member.name(), ping, deadline);
     connections.put(member, new Connection(id, address, now, close));
   }
 

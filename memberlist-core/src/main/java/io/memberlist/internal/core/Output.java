@@ -65,7 +65,7 @@ public interface Output {
    *
    * @return an action that closes the stream before its deadline
    */
-  Runnable openStandingStream(
+  Runnable openStandingConnection(
       long streamId, NodeAddress peer, String peerName, Ping ping, long deadline);
 
   /** A probe got no direct ack in time. The cause may be that this node has lost its address. */

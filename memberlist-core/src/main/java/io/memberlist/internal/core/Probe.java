@@ -114,7 +114,8 @@ final class Probe implements AckHandlers.AckHandler {
     }
     var accusation = new Suspect(incarnation, target.name(), context.localName);
     boolean crc = target.readsCrc();
-    return prober.broadcasts.sendBare(target.address(), target.name(), crc, ping, accusation);
+    return prober.broadcasts.sendWithoutPiggyback(
+        target.address(), target.name(), crc, ping, accusation);
   }
 
   /**

@@ -125,7 +125,7 @@ final class Prober {
     task.onSend();
     var verdict = new Dead(incarnation, name, context.localName);
     for (var member : context.table.random(Gossip.MAX_DIRECT_NOTIFICATIONS, this::isAlivePeer)) {
-      broadcasts.sendBare(member.info().address(), member.name(), false, verdict);
+      broadcasts.sendWithoutPiggyback(member.info().address(), member.name(), false, verdict);
     }
     return true;
   }

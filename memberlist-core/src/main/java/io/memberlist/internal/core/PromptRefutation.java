@@ -19,7 +19,7 @@ final class PromptRefutation {
 
   private record Notice(String name, String about) {}
 
-  private static final long WITHOUT_PROBING_NANOS = 1_000_000_000;
+  private static final long INTERVAL_WITHOUT_PROBING_NANOS = 1_000_000_000;
 
   private final boolean enabled;
   private final long intervalNanos;
@@ -38,7 +38,7 @@ final class PromptRefutation {
     this.broadcasts = broadcasts;
     enabled = context.config.detection().promptRefutation();
     long probeNanos = context.config.probeInterval().toNanos();
-    intervalNanos = probeNanos == 0 ? WITHOUT_PROBING_NANOS : probeNanos;
+    intervalNanos = probeNanos == 0 ? INTERVAL_WITHOUT_PROBING_NANOS : probeNanos;
   }
 
   /** Tells a sender that counts as suspect or dead of the accusation, so that it refutes. */
@@ -56,7 +56,7 @@ final class PromptRefutation {
     var name = sender.name();
     if (mayNotify(name, name, now)) {
       // not Dead: another node may have the address by now, and would believe it
-      broadcasts.sendBare(
+      broadcasts.sendWithoutPiggyback(
           source, name, false, new Suspect(sender.incarnation(), name, context.localName));
     }
   }
@@ -75,7 +75,7 @@ final class PromptRefutation {
         && !context.isLocal(accuser)
         && mayNotify(accuser.name(), name, now)) {
       var refutation = accused.info().toAlive(accused.incarnation());
-      broadcasts.sendBare(source, accuser.name(), false, refutation);
+      broadcasts.sendWithoutPiggyback(source, accuser.name(), false, refutation);
     }
   }
 

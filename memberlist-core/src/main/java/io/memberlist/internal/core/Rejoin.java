@@ -241,7 +241,8 @@ final class Rejoin {
       var peer = entries.remove(context.random.nextInt(entries.size())).peer;
       int seqNo = context.acks.nextSeqNo();
       context.acks.await(seqNo, deadline, (ack, received, then) -> acked(sweep, peer, then));
-      broadcasts.sendBare(peer.address(), peer.name(), false, context.ping(seqNo, peer.name()));
+      broadcasts.sendWithoutPiggyback(
+          peer.address(), peer.name(), false, context.ping(seqNo, peer.name()));
     }
   }
 

@@ -129,7 +129,7 @@ final class Relay {
       var ping = context.ping(seqNo, request.node());
       var result =
           broadcasts.needsNameCheck(context.table.find(request.node()))
-              ? broadcasts.sendBare(target, request.node(), false, ping)
+              ? broadcasts.sendWithoutPiggyback(target, request.node(), false, ping)
               : broadcasts.send(target, request.node(), ping);
       if (result != SendResult.SENT) {
         log(Level.ERROR, "Could not ping " + target + " for " + requester);

@@ -101,7 +101,7 @@ final class ProtocolOutput implements Output {
   }
 
   @Override
-  public Runnable openStandingStream(
+  public Runnable openStandingConnection(
       long streamId, NodeAddress peer, String peerName, Ping ping, long deadline) {
     var to = Addresses.target(peer, peerName);
     var stop = new CompletableFuture<@Nullable Void>();
@@ -109,7 +109,7 @@ final class ProtocolOutput implements Output {
         streamId,
         () -> {
           localNode.sender.requireName(to);
-          return localNode.client.openStandingStream(to, ping, deadline, stop);
+          return localNode.client.openStandingConnection(to, ping, deadline, stop);
         },
         e -> logs.probe().log(Level.DEBUG, "Standing stream to " + to + " ended: " + e.reason()));
     return () -> stop.complete(null);

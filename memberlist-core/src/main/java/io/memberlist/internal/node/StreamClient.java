@@ -123,7 +123,7 @@ final class StreamClient {
    * @param deadline when this node closes the stream
    * @param stop closes it earlier when it completes
    */
-  CompletableFuture<StreamResult> openStandingStream(
+  CompletableFuture<StreamResult> openStandingConnection(
       Address to, Ping ping, long deadline, CompletableFuture<?> stop) {
     return new PingRequest<StreamResult>(to, ping, deadline) {
       @Override

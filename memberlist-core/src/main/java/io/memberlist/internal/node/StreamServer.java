@@ -58,7 +58,7 @@ final class StreamServer {
     InputStream input;
     InboundFrame frame;
     try {
-      input = ForeignProtocol.remembering(stream.input());
+      input = ForeignProtocol.rewindable(stream.input());
       try {
         frame = codec.accept(input);
       } catch (MalformedMessageException e) {
@@ -96,7 +96,7 @@ final class StreamServer {
       return;
     }
     logRejection(stream, e);
-    if (StreamCodec.isAnswered(e) && stream.remainingNanos() > 0) {
+    if (StreamCodec.deservesErrorReply(e) && stream.remainingNanos() > 0) {
       try {
         send(stream, codec.encodeError(String.valueOf(e.getMessage())));
         stream.discardInput();

@@ -27,7 +27,7 @@ class ForeignProtocolTest {
   void aNodeThatSpeaksAnotherProtocolIsRecognised(String escaped, String protocol)
       throws IOException {
     var start = escaped.translateEscapes();
-    var stream = ForeignProtocol.remembering(new ByteArrayInputStream(start.getBytes(ISO_8859_1)));
+    var stream = ForeignProtocol.rewindable(new ByteArrayInputStream(start.getBytes(ISO_8859_1)));
 
     assertThat(stream.read()).isEqualTo(start.charAt(0));
 
@@ -56,7 +56,7 @@ class ForeignProtocolTest {
   void readingGoesOnAsBefore() throws IOException {
     var bytes = "a stream that is longer than its beginning".getBytes(ISO_8859_1);
 
-    assertThat(ForeignProtocol.remembering(new ByteArrayInputStream(bytes)).readAllBytes())
+    assertThat(ForeignProtocol.rewindable(new ByteArrayInputStream(bytes)).readAllBytes())
         .isEqualTo(bytes);
   }
 }

@@ -76,11 +76,11 @@ class RejectedVectorsTest {
       refused = catchThrowableOfType(MalformedMessageException.class, () -> read(frame));
     } catch (MalformedMessageException e) {
       refused = e;
-      answered = StreamCodec.isAnswered(e);
+      answered = StreamCodec.deservesErrorReply(e);
     }
 
     assertThat(refused.refusal().id()).isEqualTo(RefusalClass.of(vector));
-    assertThat(answered).isEqualTo(isAnswered(vector));
+    assertThat(answered).isEqualTo(deservesErrorReply(vector));
   }
 
   /**
@@ -96,7 +96,7 @@ class RejectedVectorsTest {
   }
 
   /** An err message was the answer to whatever the frame was refused for. */
-  private static boolean isAnswered(JsonNode vector) {
+  private static boolean deservesErrorReply(JsonNode vector) {
     String refusal = RefusalClass.of(vector);
     JsonNode later = vector.path("reactionOfOtherVersions").path("v0.7.0");
     JsonNode reaction = later.isMissingNode() ? vector.get("reaction") : later;

@@ -388,7 +388,7 @@ class StreamCodecTest {
 
   private static void assertRefused(Action action, boolean answered, Refusal refusal) {
     assertRefused(action, refusal);
-    assertThat(StreamCodec.isAnswered(refusal.with(""))).isEqualTo(answered);
+    assertThat(StreamCodec.deservesErrorReply(refusal.with(""))).isEqualTo(answered);
   }
 
   private static void assertRefused(Action action, Refusal refusal) {

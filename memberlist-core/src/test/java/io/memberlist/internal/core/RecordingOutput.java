@@ -82,7 +82,7 @@ final class RecordingOutput implements Output {
   }
 
   @Override
-  public Runnable openStandingStream(
+  public Runnable openStandingConnection(
       long streamId, NodeAddress peer, String peerName, Ping ping, long deadline) {
     atEveryCall.run();
     standingStreams.add(new StreamPing(streamId, peer, peerName, ping, deadline));

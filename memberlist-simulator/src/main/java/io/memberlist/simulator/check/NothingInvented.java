@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class NothingInvented implements Invariant {
 
-  private record Announced(int life, NodeInfo info) {}
+  private record Announced(int session, NodeInfo info) {}
 
   private record Key(String name, int incarnation) {}
 
@@ -59,7 +59,7 @@ public final class NothingInvented implements Invariant {
         announced.computeIfAbsent(
             new Key(after.name(), self.incarnation()), key -> new ArrayList<>(1));
     for (var other : all) {
-      if (other.life == after.life()) {
+      if (other.session == after.life()) {
         return same(other.info, self.info())
             ? null
             : after.name()

@@ -170,7 +170,7 @@ public final class SimNode implements NetworkEndpoint {
   public boolean start() {
     var runtime = newRuntime();
     if (!startRuntime(runtime).isCompletedExceptionally()) {
-      runtime.deliverRest();
+      runtime.drainDeliveries();
       return true;
     }
     terminate(Reach.REFUSING);

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimRuntime implements NodeRuntime {
 
-  private static final int LONGEST_PACKET = 65_507;
+  private static final int MAX_PACKET_LENGTH = 65_507;
 
   private final SimNode node;
   private final World world;
@@ -63,8 +63,8 @@ final class SimRuntime implements NodeRuntime {
   private final @Nullable Delivery messages;
   private final ProtocolState state;
   private boolean running;
-  private boolean inCore;
-  private int more;
+  private boolean inProtocolStep;
+  private int queuedTasks;
   private long wakeAt = Long.MAX_VALUE;
 
   SimRuntime(
@@ -130,7 +130,7 @@ final class SimRuntime implements NodeRuntime {
   }
 
   /** Delivers the events and messages that are still queued for the application. */
-  void deliverRest() {
+  void drainDeliveries() {
     callbacks.drain();
     if (messages != null) {
       messages.drain();
@@ -147,7 +147,7 @@ final class SimRuntime implements NodeRuntime {
   }
 
   /** Converts a reading of the node's clock to virtual time. */
-  long global(long local) {
+  long toVirtualTime(long local) {
     return clock.global(local);
   }
 
@@ -172,11 +172,11 @@ final class SimRuntime implements NodeRuntime {
     try {
       if (!running) {
         task.onDiscard();
-      } else if (inCore) {
-        more++;
+      } else if (inProtocolStep) {
+        queuedTasks++;
         inputs.add(task); // A delegate submitted it during a protocol step.
       } else {
-        turn(task);
+        runProtocolStep(task);
       }
       return true;
     } finally {
@@ -184,33 +184,33 @@ final class SimRuntime implements NodeRuntime {
     }
   }
 
-  private void turn(ProtocolTask first) {
+  private void runProtocolStep(ProtocolTask first) {
     var runner = localNode.runner();
-    inCore = true;
+    inProtocolStep = true;
     world.enterProtocol();
     try {
       runner.runTask(first);
       runner.publish();
-      for (; more > 0; more--) {
+      for (; queuedTasks > 0; queuedTasks--) {
         runner.runTask(inputs.remove());
         runner.publish();
       }
     } finally {
-      inCore = false;
+      inProtocolStep = false;
       world.exitProtocol();
     }
-    wakeLater();
+    scheduleWakeUp();
     world.stepped(node);
   }
 
   @Override
   public int queuedTasks() {
-    return more;
+    return queuedTasks;
   }
 
   @Override
   public boolean inProtocolThread() {
-    return world.inCore();
+    return world.inProtocolStep();
   }
 
   @Override
@@ -254,7 +254,7 @@ final class SimRuntime implements NodeRuntime {
 
   @Override
   public <T> CompletableFuture<T> resumeOnWorker(CompletableFuture<T> answer, String what) {
-    if (answer.isDone() && !inCore) {
+    if (answer.isDone() && !inProtocolStep) {
       return answer;
     }
     var outside = new CompletableFuture<T>();
@@ -298,25 +298,25 @@ final class SimRuntime implements NodeRuntime {
   /** Drains one delivery queue, taking a fixed virtual time per callback. */
   private final class Delivery {
     private final DeliveryQueue queue;
-    private final long each;
+    private final long nanosPerCall;
     private boolean due;
     private boolean busy;
 
-    private Delivery(DeliveryQueue queue, long each) {
+    private Delivery(DeliveryQueue queue, long nanosPerCall) {
       this.queue = queue;
-      this.each = each;
+      this.nanosPerCall = nanosPerCall;
     }
 
     private void arrived() {
       if (!due && !busy) {
         due = true;
-        world.clock().at(world.clock().now() + each, () -> input(this::deliver));
+        world.clock().at(world.clock().now() + nanosPerCall, () -> input(this::deliver));
       }
     }
 
     private void deliver() {
       due = false;
-      if (each == 0) {
+      if (nanosPerCall == 0) {
         while (running && call()) {
           // the next one
         }
@@ -358,7 +358,7 @@ final class SimRuntime implements NodeRuntime {
 
   @Override
   public void send(byte[] packet, int length, NodeAddress to, String name) throws IOException {
-    if (length > LONGEST_PACKET) {
+    if (length > MAX_PACKET_LENGTH) {
       throw new PacketTooLargeException(length, new IOException("Message too long"));
     }
     world.lock();
@@ -396,7 +396,7 @@ final class SimRuntime implements NodeRuntime {
   }
 
   /** Schedules a wake-up for the protocol's next deadline. An early wake-up is harmless. */
-  private void wakeLater() {
+  private void scheduleWakeUp() {
     long deadline = localNode.runner().protocol().nextDeadline();
     if (!running || deadline == Long.MAX_VALUE) {
       return;
@@ -427,7 +427,7 @@ final class SimRuntime implements NodeRuntime {
     if (deadline != Long.MAX_VALUE && nanoTime() - deadline >= 0) {
       localNode.runner().submit(Protocol::onTime);
     } else {
-      wakeLater();
+      scheduleWakeUp();
     }
   }
 

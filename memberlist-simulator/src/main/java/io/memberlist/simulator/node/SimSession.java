@@ -51,7 +51,7 @@ final class SimSession implements Session {
     try {
       if (runtime.running()) {
         node.kill();
-        runtime.deliverRest();
+        runtime.drainDeliveries();
       }
     } finally {
       world.unlock();

@@ -35,7 +35,7 @@ final class StreamDialer {
   /** Opens a virtual stream, and completes with the result of the exchange on it. */
   <T> CompletableFuture<T> dial(NodeAddress to, long deadline, StreamExchange<T> exchange) {
     var call = new Call<>(exchange);
-    Runnable dial = () -> world.network().dial(node, to, runtime.global(deadline), call);
+    Runnable dial = () -> world.network().dial(node, to, runtime.toVirtualTime(deadline), call);
     if (open >= MAX_OPEN) {
       waiting.add(dial);
     } else {
@@ -77,7 +77,7 @@ final class StreamDialer {
         fail(e);
         return;
       }
-      stream.deadline(runtime.global(exchange.deadline()));
+      stream.deadline(runtime.toVirtualTime(exchange.deadline()));
       stream.write(request);
       if (!exchange.expectsResponse()) {
         stream.finish();

@@ -92,7 +92,7 @@ public final class World {
   }
 
   /** Returns whether the caller runs inside a node's protocol step, where time cannot advance. */
-  public boolean inCore() {
+  public boolean inProtocolStep() {
     return isLockedByCaller() && activeProtocols > 0;
   }
 
