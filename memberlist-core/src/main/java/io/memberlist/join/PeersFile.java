@@ -35,6 +35,7 @@ public final class PeersFile implements EventDelegate, AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.join");
 
+  private final Object writeLock = new Object();
   private final Path file;
   private final EventDelegate next;
   private final Map<String, String> lines = new TreeMap<>();
@@ -177,17 +178,31 @@ public final class PeersFile implements EventDelegate, AutoCloseable {
     }
   }
 
-  private synchronized void write() {
+  /** Syncing can be slow, so it holds another lock than the one that the events need. */
+  private void write() {
+    synchronized (writeLock) {
+      var text = takePendingText();
+      if (text != null) {
+        write(text);
+      }
+    }
+  }
+
+  private synchronized @Nullable String takePendingText() {
     if (!dirty) {
-      return;
+      return null;
     }
     dirty = false;
+    return String.join("\n", lines.values()) + "\n";
+  }
+
+  private void write(String text) {
     try {
       var folder = file.getParent();
       if (folder != null && !Files.isDirectory(folder)) {
         Files.createDirectories(folder);
       }
-      WholeFile.write(file, String.join("\n", lines.values()) + "\n");
+      WholeFile.write(file, text);
     } catch (IOException e) {
       log.warn(
           "{} could not be written, so it still lists the previous members: {}",
@@ -198,8 +213,10 @@ public final class PeersFile implements EventDelegate, AutoCloseable {
 
   /** Writes any pending change. Later changes are not written. */
   @Override
-  public synchronized void close() {
-    closed = true;
+  public void close() {
+    synchronized (this) {
+      closed = true;
+    }
     write();
   }
 }

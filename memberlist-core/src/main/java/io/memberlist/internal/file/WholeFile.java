@@ -14,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.EnumSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,7 +70,7 @@ public final class WholeFile {
       } else if (!copyWithAccessRights(target, copy)) {
         return false;
       }
-      writeAndSync(replacement, bytes);
+      writeEvenIfReadOnly(replacement, bytes);
       return rename(replacement, target);
     } finally {
       Files.deleteIfExists(replacement);
@@ -95,6 +97,21 @@ public final class WholeFile {
     } catch (IOException e) {
       return false;
     }
+  }
+
+  /** The copy of a read-only file is read-only too, which only root could ignore. */
+  private static void writeEvenIfReadOnly(Path copy, byte[] bytes) throws IOException {
+    var view = Files.getFileAttributeView(copy, PosixFileAttributeView.class);
+    if (view == null) {
+      writeAndSync(copy, bytes);
+      return;
+    }
+    var permissions = view.readAttributes().permissions();
+    var writable = EnumSet.of(PosixFilePermission.OWNER_WRITE);
+    writable.addAll(permissions);
+    view.setPermissions(writable);
+    writeAndSync(copy, bytes);
+    view.setPermissions(permissions);
   }
 
   private static boolean rename(Path replacement, Path target) {

@@ -38,7 +38,7 @@ class WholeFileTest {
     assertThat(Files.getPosixFilePermissions(file))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
 
-    var rights = PosixFilePermissions.fromString("rw-r-----");
+    var rights = PosixFilePermissions.fromString("r--r-----");
     Files.setPosixFilePermissions(file, rights);
     WholeFile.write(file, "two");
 
