@@ -80,7 +80,8 @@ public enum Metric {
   EVENTS_DROPPED("memberlist.events.dropped", COUNTER),
   MEMBERS_UNWATCHED_UNSUPPORTED("memberlist.members.unwatched", GAUGE, "reason", "unsupported"),
   MEMBERS_UNWATCHED_UNREACHABLE("memberlist.members.unwatched", GAUGE, "reason", "unreachable"),
-  MEMBERS_UNWATCHED_PROXIED("memberlist.members.unwatched", GAUGE, "reason", "proxied");
+  MEMBERS_UNWATCHED_PROXIED("memberlist.members.unwatched", GAUGE, "reason", "proxied"),
+  REJOIN_REJECTIONS("memberlist.rejoin.rejections", COUNTER);
 
   /** The type of a metric. */
   public enum Kind {
@@ -166,6 +167,7 @@ public enum Metric {
           NODE_CHANGES_SUSPECTED,
           NODE_CHANGES_RECOVERED ->
           "Changes of other members, by kind of change";
+      case REJOIN_REJECTIONS -> "Times that a former member's address did not answer to its name";
       case REFUTATIONS -> "Accusations that this node refuted";
       case JOINS_SUCCESS, JOINS_FAILURE -> "Attempts to join, by outcome";
       case PACKETS_DROPPED_LABEL,

@@ -4,6 +4,7 @@ import io.memberlist.TransportException;
 import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.internal.wire.Ping;
+import io.memberlist.metrics.Metric;
 import io.memberlist.transport.Address;
 import java.net.SocketTimeoutException;
 import java.util.LinkedHashMap;
@@ -15,17 +16,17 @@ import java.util.concurrent.CompletableFuture;
  * ping that names its target, which only a node of that name answers, in Go as well. It goes over a
  * stream, so it works wherever a push/pull does.
  *
- * <p>Every such ping costs a stranger a line in its log, so an address that keeps rejecting the
- * name is checked less and less often. It is never given up, because a proxy in front of a member
- * that is down rejects in the same way.
+ * <p>Every such ping makes an unrelated node log a line, so an address that keeps rejecting the
+ * name is checked only every eighth time. It is never given up, because a proxy in front of a
+ * member that is down rejects in the same way.
  */
 final class NameCheck {
 
   /** The number of rejections in a row after which checks are skipped. */
   private static final int REJECTIONS_BEFORE_BACKOFF = 3;
 
-  /** At most 2^12 - 1 checks are skipped in a row, which is 34 hours of default rejoin rounds. */
-  private static final int MAX_DOUBLINGS = 12;
+  /** At most seven checks are skipped in a row, because that also delays healing behind a proxy. */
+  private static final int MAX_DOUBLINGS = 3;
 
   /** Beyond this many addresses, the one checked longest ago starts over without backoff. */
   private static final int MAX_ADDRESSES = 4096;
@@ -96,9 +97,10 @@ final class NameCheck {
   }
 
   private StreamFailedException rejected(Address member) {
+    localNode.measurements.count(Metric.REJOIN_REJECTIONS);
     if (countRejection(member) == REJECTIONS_BEFORE_BACKOFF) {
       var text = "Another process seems to have the address of " + member;
-      runtime.logs().pushPull().log(Level.INFO, text + ", so it is tried less and less often");
+      runtime.logs().pushPull().log(Level.INFO, text + ", so it is tried less often");
     }
     return notThere(member);
   }

@@ -65,7 +65,7 @@ class ReusedAddressTest {
   }
 
   @Test
-  void theStrangerIsAskedLessAndLessOften() {
+  void theStrangerIsAskedOnlyInEveryEighthRound() {
     var cluster = SimCluster.of(1).nodes(2).improved().joined();
     cluster.node(1).kill();
     cluster.run(ofMinutes(1));
@@ -74,7 +74,9 @@ class ReusedAddressTest {
     cluster.run(ofHours(2));
 
     assertAlone(cluster, stranger);
-    assertThat(stranger.count(Metric.TCP_ACCEPT)).as("of 240 rounds").isBetween(3L, 10L);
+    assertThat(stranger.count(Metric.TCP_ACCEPT)).as("of 240 rounds").isBetween(30L, 36L);
+    assertThat(cluster.node(0).count(Metric.REJOIN_REJECTIONS))
+        .isEqualTo(stranger.count(Metric.TCP_ACCEPT));
   }
 
   @Test
