@@ -20,8 +20,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * SWIM's state machine (§9): what an alive, suspect or dead message does to the member table, how a
- * peer's state is merged, and when this node refutes.
+ * SWIM's state machine (§9 of {@code docs/dev/protocol.md}): what an alive, suspect or dead message
+ * does to the member table, how a peer's state is merged, and when this node refutes.
  *
  * <p>A message is news if its incarnation is higher than the record's, or equal and the state
  * worse. Only news changes the table, and only news is gossiped on. A node never believes an
@@ -67,7 +67,7 @@ final class Membership {
 
   /**
    * Announces this node with its next incarnation, and returns false if it was refused or has left.
-   * {@code done} runs when the rumour is finished.
+   * {@code done} runs when the rumour has been sent often enough or is replaced.
    */
   boolean announce(byte @Nullable [] meta, @Nullable Runnable done, long now) {
     if (context.left || !context.hooks.addressAllowed(context.localAddress)) {
@@ -445,8 +445,8 @@ final class Membership {
   }
 
   /**
-   * Declares a suspect dead by a rule of the additions. Returns false if the member is not
-   * suspected with that incarnation any more.
+   * Declares a suspect dead before its timeout, for {@link CrashCheck} or {@link PauseLimit}.
+   * Returns false if the member is not suspected with that incarnation any more.
    */
   boolean endSuspicion(String name, int incarnation, String rule, String text, long now) {
     var record = table.find(name);

@@ -30,7 +30,7 @@ public interface Output {
     FAILURE,
     /** The connection was refused, because nobody listens there or a firewall says so. */
     REFUSED,
-    /** The peer promised to keep a standing stream open, and then it was closed in order. */
+    /** The peer promised to keep a standing connection open, and then it was closed in order. */
     CLOSED
   }
 

@@ -22,8 +22,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One probe of one member (§10.7): a direct ping, then indirect pings and a stream ping, and a
- * suspicion if nothing is answered within the probe interval.
+ * One probe of one member (§10.7 of {@code docs/dev/protocol.md}): a direct ping, then indirect
+ * pings and a stream ping, and a suspicion if nothing is answered within the probe interval.
  */
 final class Probe implements AckHandlers.AckHandler {
 

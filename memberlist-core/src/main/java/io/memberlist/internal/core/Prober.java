@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whom to probe, and when. The regular probes run one at a time, and a tick that comes
- * during one is made up for once. The additions to failure detection may start further probes.
+ * during one is made up for once. {@link NeighbourWatch} and {@link PauseLimit} may start further
+ * probes.
  */
 final class Prober {
 

@@ -411,7 +411,7 @@ public final class Protocol {
 
   /**
    * Warm start of a simulation: makes other nodes known as Alive with incarnation 1, without
-   * events, rumours or questions.
+   * events, rumours or calls to delegates.
    */
   public void preload(List<NodeInfo> others, long now) {
     for (var info : others) {

@@ -12,7 +12,7 @@ import java.util.Map;
 /**
  * The neighbours that this node does not watch for a crash at present, and why. Each is tried again
  * after a delay, or as soon as its incarnation changes, since it may have been restarted. The log
- * says when an exception begins and ends, and a gauge counts them.
+ * says when watching stops and resumes, and a gauge counts these members.
  */
 final class UnwatchedMembers {
 
@@ -80,7 +80,7 @@ final class UnwatchedMembers {
     return !entries.isEmpty() && members.stream().anyMatch(entries::containsKey);
   }
 
-  /** Ends the exception, if there is one, because a new connection to the member stands. */
+  /** Marks the member as watched again, after a new connection to it has been opened. */
   void watchedAgain(MemberRecord member) {
     if (entries.remove(member) != null) {
       log("Watching " + member.name() + " for a crash again");

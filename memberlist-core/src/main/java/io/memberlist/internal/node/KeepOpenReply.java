@@ -4,8 +4,8 @@ import io.memberlist.internal.wire.Ack;
 import io.memberlist.internal.wire.Ping;
 
 /**
- * What the ack says to a stream ping that asks for a standing stream. Only a peer that has promised
- * to keep the stream open says anything by closing it.
+ * What the ack says to a stream ping that asks for a standing connection. Only a peer that has
+ * promised to keep the stream open says anything by closing it.
  */
 enum KeepOpenReply {
   /** The ack has no payload: the peer does not know the request, or has the rule switched off. */

@@ -111,7 +111,9 @@ final class ProtocolOutput implements Output {
           localNode.sender.requireName(to);
           return localNode.client.openStandingConnection(to, ping, deadline, stop);
         },
-        e -> logs.probe().log(Level.DEBUG, "Standing stream to " + to + " ended: " + e.reason()));
+        e ->
+            logs.probe()
+                .log(Level.DEBUG, "Standing connection to " + to + " ended: " + e.reason()));
     return () -> stop.complete(null);
   }
 

@@ -120,7 +120,7 @@ public final class SimStream {
     }
   }
 
-  /** A firewall resets this standing stream if the first endpoint has dialled the second. */
+  /** A firewall resets this standing connection if the first endpoint has dialled the second. */
   void resetIfDialled(int dialler, int target) {
     if (from.number() == dialler
         && peer != null
