@@ -12,9 +12,12 @@ import io.memberlist.transport.Address;
 import java.io.ByteArrayInputStream;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The asking side of a stream ping. */
 class StreamClientTest {
@@ -58,6 +61,17 @@ class StreamClientTest {
         };
 
     assertThat(client.ping(MONGO, PING, 1)).isCompleted();
+  }
+
+  @ParameterizedTest
+  @CsvSource({", SUCCESS", "'', SUCCESS", "00, FAILURE", "01, CLOSED"})
+  void theEndOfAStandingConnectionCountsOnlyAfterAPromise(String payload, StreamResult expected) {
+    var ping = new Ping(Ping.KEEP_OPEN_SEQ_NO, "mongo", PING.source(), "me");
+    var ack = new Ack(ping.seqNo(), payload == null ? null : HexFormat.of().parseHex(payload));
+    runtime.peer = request -> codec.encodeAck(ack);
+
+    assertThat(client.openStandingConnection(MONGO, ping, 1, new CompletableFuture<>()))
+        .isCompletedWithValue(expected);
   }
 
   @Test
