@@ -30,7 +30,7 @@ class ManualCommandsTest {
 
   @RegisterExtension final Shell shell = new Shell();
   @TempDir private Path folder;
-  private final String host = Cluster.freshAddress();
+  private String host = Cluster.freshAddress();
 
   private Config.Builder member(String name) {
     return Config.lan().name(name).bindAddr(host);
@@ -63,6 +63,7 @@ class ManualCommandsTest {
     shell.export("GOSSIP_KEY", key);
 
     for (var command : Readme.manual().commands("memberlist members")) {
+      host = Cluster.freshAddress(); // a process that is being spawned may still hold the last port
       var config = member("orders-1");
       if (command.contains("--key")) {
         config.label("prod").secretKey(Keyring.parseKey(key));
