@@ -73,9 +73,9 @@ class CostTest {
         .sum();
   }
 
-  /** For one member and one second. */
+  /** Returns the growth per member and second, over two renewals of the standing connections. */
   private double idle(LongSupplier counter) {
-    return growth(counter, () -> cluster.advance(ofSeconds(120))) / 120 / MEMBERS;
+    return growth(counter, () -> cluster.advance(ofSeconds(360))) / 360 / MEMBERS;
   }
 
   private double allocated(Runnable operation) {

@@ -59,10 +59,12 @@ final class NeighbourWatch {
     if (!enabled) {
       return;
     }
-    if (tableVersion != context.table.version()) {
-      tableVersion = context.table.version();
+    if (tableVersion != context.table.membershipVersion()) {
+      tableVersion = context.table.membershipVersion();
       findCandidates();
       unwatched.retainAll(candidates);
+    } else if (unwatched.isEmpty() && connections.size() == wanted.size()) {
+      return; // nothing has changed, as on almost every tick
     }
     wanted.clear();
     for (var member : candidates) {
@@ -144,6 +146,7 @@ final class NeighbourWatch {
       return;
     }
     if (now - connection.openedAt >= MAX_AGE_NANOS) {
+      tableVersion = -1; // disableTcpPingsForNode may answer differently by now
       update(now);
     } else if (result == StreamResult.CLOSED) {
       check(member, now);

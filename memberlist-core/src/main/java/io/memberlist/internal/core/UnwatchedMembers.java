@@ -76,8 +76,12 @@ final class UnwatchedMembers {
     return entry != null && entry.incarnation == member.incarnation() && entry.retryAt - now > 0;
   }
 
+  boolean isEmpty() {
+    return entries.isEmpty();
+  }
+
   boolean containsAny(Collection<MemberRecord> members) {
-    return !entries.isEmpty() && members.stream().anyMatch(entries::containsKey);
+    return members.stream().anyMatch(entries::containsKey);
   }
 
   /** Marks the member as watched again, after a new connection to it has been opened. */

@@ -263,7 +263,7 @@ public final class MemberTable {
   }
 
   /** Returns the number of changes, not counting the results of probes. */
-  long membershipVersion() {
+  public long membershipVersion() {
     return membershipVersion;
   }
 
