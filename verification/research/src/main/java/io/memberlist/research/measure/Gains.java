@@ -122,7 +122,10 @@ public record Gains(boolean improved) {
 
   /** As {@link #crash}, the second of a cluster of four: two are left that may notice it. */
   public Duration secondCrash(long seed) {
-    var cluster = cluster(seed, 4).warm();
+    return secondCrash(cluster(seed, 4).warm());
+  }
+
+  static Duration secondCrash(SimCluster cluster) {
     var first = victim(cluster);
     first.powerOff();
     await(cluster, () -> dead(cluster, first));

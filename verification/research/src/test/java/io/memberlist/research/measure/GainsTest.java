@@ -7,7 +7,9 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Config;
+import io.memberlist.simulator.SimCluster;
 import java.time.Duration;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +23,14 @@ class GainsTest {
   private static final Gains COMPAT = new Gains(false);
   private static final Gains IMPROVED = new Gains(true);
 
+  private static SimCluster cluster(long seed, int nodes, UnaryOperator<Config.Builder> option) {
+    return SimCluster.of(seed)
+        .nodes(nodes)
+        .config(c -> option.apply(c.withImprovements()))
+        .withoutHash()
+        .warm();
+  }
+
   @Test
   void hundredsOfNodesBootstrapThroughOneSeedInTenSeconds() {
     assertThat(IMPROVED.bootstrap(1, 256, Config::lan, ofSeconds(1))).isLessThan(ofSeconds(10));
@@ -28,7 +38,7 @@ class GainsTest {
 
   @ParameterizedTest
   @CsvSource({"8, 40", "32, 10", "128, 1"})
-  void whoStartsAtOnceWithTheLocalPresetConvergesInThreeSeconds(int nodes, int runs) {
+  void nodesThatStartAtOnceWithTheLocalPresetConvergeInThreeSeconds(int nodes, int runs) {
     var times =
         SortedTimes.of(runs, seed -> IMPROVED.bootstrap(seed, nodes, Config::local, ofMillis(200)));
 
@@ -70,8 +80,11 @@ class GainsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {8, 32})
-  void aMachineThatVanishesIsNoticedByAllInFiveSeconds(int nodes) {
-    var times = SortedTimes.of(100, seed -> IMPROVED.powerOff(seed, nodes));
+  void withAMaxPauseOfFourSecondsAVanishedMachineIsNoticedInFive(int nodes) {
+    var times =
+        SortedTimes.of(
+            100,
+            seed -> Gains.powerOff(cluster(seed, nodes, c -> c.detectionMaxPause(ofSeconds(4)))));
 
     assertThat(times.median()).isLessThanOrEqualTo(ofSeconds(5));
     assertThat(times.sorted().get(0)).as("the pause that is survived").isGreaterThan(ofSeconds(4));
@@ -84,8 +97,13 @@ class GainsTest {
   }
 
   @Test
-  void twoSurvivorsNoticeASecondFailureInEightSeconds() {
-    var improved = SortedTimes.of(40, IMPROVED::secondCrash);
+  void withLivingAccusersTwoSurvivorsNoticeASecondFailureInEightSeconds() {
+    var improved =
+        SortedTimes.of(
+            40,
+            seed ->
+                Gains.secondCrash(
+                    cluster(seed, 4, c -> c.detection(d -> d.withLivingAccusers(true)))));
 
     assertThat(improved.max()).isLessThanOrEqualTo(ofSeconds(8));
     assertThat(SortedTimes.of(40, COMPAT::secondCrash).median()).isGreaterThan(ofSeconds(12));

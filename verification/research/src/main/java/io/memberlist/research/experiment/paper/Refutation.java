@@ -71,7 +71,7 @@ final class Refutation implements Experiment {
   public List<Point> grid(Profile profile, Variant variant) {
     boolean quick = profile == Profile.QUICK;
     var grid = new ArrayList<Point>();
-    if (variant == Variant.COMPAT) { // living accusers change the arithmetic
+    if (variant == Variant.COMPAT) { // the formula is that of the plain protocol
       grid.addAll(ExpiryTimes.grid());
     }
     for (int n : quick ? List.of(100, 1000) : List.of(3, 10, 100, 1000)) {
