@@ -188,6 +188,77 @@ class NeighbourWatchTest {
   }
 
   @Test
+  void aMemberThatAnswersOverANewConnectionIsAlive() {
+    closeAndThen(watching("m2"), StreamResult.SUCCESS);
+
+    node.passMillis(400);
+
+    assertThat(node.state("m2")).isEqualTo(NodeState.ALIVE);
+    assertThat(node.output.gauge(Metric.MEMBERS_UNWATCHED_PROXIED)).isEqualTo(1);
+  }
+
+  @Test
+  void aMemberThatAnnouncesItselfDuringTheCheckIsAlive() {
+    closeAndThen(watching("m2"), StreamResult.REFUSED);
+
+    node.hears(MembershipFixture.alive("m2", 2));
+    node.passMillis(400);
+
+    assertThat(node.state("m2")).isEqualTo(NodeState.ALIVE);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"REFUSED", "FAILURE"})
+  void aMemberWhoseLeaveArrivesDuringTheCheckHasLeft(StreamResult dialled) {
+    var stream = watching("m2");
+    end(stream, StreamResult.CLOSED);
+    node.passMillis(50);
+
+    node.hears(new Dead(1, "m2", "m2"));
+    node.streamEnds(dialled);
+    node.passMillis(1500);
+
+    assertThat(node.state("m2")).isEqualTo(NodeState.LEFT);
+    assertThat(node.output.streamPings).as("it is not probed either").hasSize(1);
+  }
+
+  @Test
+  void aMemberThatHasLeftIsNotCheckedWhenItsConnectionCloses() {
+    var stream = watching("m2");
+    node.hears(new Dead(1, "m2", "m2"));
+
+    end(stream, StreamResult.CLOSED);
+    node.passMillis(400);
+
+    assertThat(node.output.streamPings).isEmpty();
+  }
+
+  @Test
+  void aNodeThatHasLeftChecksNobodyAndClosesItsConnections() {
+    var stream = watching("m2", "m3");
+    node.protocol.leave(() -> {}, node.now);
+
+    end(stream, StreamResult.CLOSED);
+    pass(ofSeconds(1), name -> true);
+
+    assertThat(node.output.streamPings).isEmpty();
+    assertThat(node.output.closedStreams).hasSize(1);
+  }
+
+  @Test
+  void aMemberThatMustNotBePingedOverTcpIsNotWatched() {
+    var choosy =
+        ProtocolFixture.probing(
+            c ->
+                c.detection(set -> set.withCrashEvidence(true))
+                    .disableTcpPingsForNode("m2"::equals));
+
+    choosy.knowing("m2", "m3").passMillis(200);
+
+    assertThat(choosy.output.standingStreams).extracting(StreamPing::peerName).containsOnly("m3");
+  }
+
+  @Test
   void aPauseOfThisNodeEndsTheCheck() {
     closeAndThen(watching("m2"), StreamResult.REFUSED);
 
