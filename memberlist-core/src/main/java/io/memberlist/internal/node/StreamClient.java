@@ -146,6 +146,7 @@ final class StreamClient {
     private final Address target;
     private final Ping ping;
     private final long deadline;
+    private final long start = runtime.nanoTime();
 
     private PingRequest(Address to, Ping ping, long deadline) {
       super(to, Kind.PING, Metric.MESSAGES_SENT_PROBE);
@@ -162,6 +163,13 @@ final class StreamClient {
     @Override
     public long deadline() {
       return deadline;
+    }
+
+    /** The time is rounded up to 10 ms, so that the log recognises repeated lines. */
+    @Override
+    Duration appliedTimeout(long dialDeadline, boolean connected) {
+      long nanos = (connected ? deadline : dialDeadline) - start;
+      return Duration.ofMillis(10 * (long) Math.ceil(Math.max(0, nanos) / 1e7));
     }
 
     final Ack readAck(InputStream in) throws IOException {
@@ -229,10 +237,15 @@ final class StreamClient {
       return response;
     }
 
+    /** Returns the time that a request had before it timed out, for the failure's text. */
+    Duration appliedTimeout(long dialDeadline, boolean connected) {
+      return timeout;
+    }
+
     final CompletableFuture<T> send(long dialDeadline) {
       return Async.mapFailure(
           runtime.dial(to, dialDeadline, this),
-          e -> StreamFailedException.of(to, e, connected, timeout));
+          e -> StreamFailedException.of(to, e, connected, appliedTimeout(dialDeadline, connected)));
     }
   }
 }

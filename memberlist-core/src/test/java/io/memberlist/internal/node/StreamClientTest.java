@@ -12,6 +12,7 @@ import io.memberlist.transport.Address;
 import java.io.ByteArrayInputStream;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
 import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -72,6 +73,19 @@ class StreamClientTest {
 
     assertThat(client.openStandingConnection(MONGO, ping, 1, new CompletableFuture<>()))
         .isCompletedWithValue(expected);
+  }
+
+  @Test
+  void aTimeOutNamesTheTimeThatThePingHad() {
+    runtime.peer =
+        request -> {
+          throw new SocketTimeoutException();
+        };
+
+    var end = client.ping(MONGO, PING, runtime.nanoTime() + 499_700_000);
+
+    assertThat(end.handle((done, e) -> Async.unwrap(e).getMessage()))
+        .isCompletedWithValue("timed out after 500 ms");
   }
 
   @Test
