@@ -35,6 +35,7 @@
     <module>memberlist-core</module>
     <module>memberlist-simulator</module>
     <module>memberlist-test</module>
+    <module>memberlist-cluster</module>
     <module>memberlist-spring-boot-ui</module>
     <module>memberlist-spring-boot-starter</module>
     <module>memberlist-spring-boot-starter-test</module>
@@ -114,6 +115,11 @@
       <dependency>
         <groupId>io.memberlist</groupId>
         <artifactId>memberlist-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.memberlist</groupId>
+        <artifactId>memberlist-cluster</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -22,6 +22,11 @@
       </dependency>
       <dependency>
         <groupId>io.memberlist</groupId>
+        <artifactId>memberlist-cluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.memberlist</groupId>
         <artifactId>memberlist-simulator</artifactId>
         <version>${project.version}</version>
       </dependency>

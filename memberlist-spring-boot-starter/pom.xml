@@ -24,6 +24,10 @@
     </dependency>
     <dependency>
       <groupId>io.memberlist</groupId>
+      <artifactId>memberlist-cluster</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.memberlist</groupId>
       <artifactId>memberlist-spring-boot-ui</artifactId>
     </dependency>
     <dependency>

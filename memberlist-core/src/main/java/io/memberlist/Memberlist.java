@@ -1,5 +1,7 @@
 package io.memberlist;
 
+import io.memberlist.channel.Channel;
+import io.memberlist.channel.ChannelHandler;
 import io.memberlist.internal.driver.MemberlistFactory;
 import io.memberlist.metrics.Statistics;
 import io.memberlist.transport.Address;
@@ -181,6 +183,19 @@ public interface Memberlist extends AutoCloseable {
 
   /** Returns the keyring; empty if there is none. */
   Optional<Keyring> keyring();
+
+  /**
+   * Opens a channel, whose messages arrive once and in order. Open it before {@link #start()}, so
+   * that it misses nothing.
+   *
+   * @param name 1 to 128 bytes of UTF-8; names that begin with {@code memberlist.} are the
+   *     library's
+   * @throws IllegalStateException if a channel of that name is open
+   */
+  default Channel channel(String name, ChannelHandler handler) {
+    throw new UnsupportedOperationException(
+        getClass().getName() + " must forward channel(name, handler) to the Memberlist it wraps");
+  }
 
   /** Sends an application message as a single datagram, which may be lost. */
   void sendBestEffort(Node to, byte[] message);

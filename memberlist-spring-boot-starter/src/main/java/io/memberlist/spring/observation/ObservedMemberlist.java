@@ -10,6 +10,8 @@ import io.memberlist.NodeDetails;
 import io.memberlist.Problem;
 import io.memberlist.QueueSizes;
 import io.memberlist.TrafficObserver;
+import io.memberlist.channel.Channel;
+import io.memberlist.channel.ChannelHandler;
 import io.memberlist.metrics.Statistics;
 import io.memberlist.transport.Address;
 import io.memberlist.transport.AdvertisedAddress;
@@ -207,6 +209,11 @@ public final class ObservedMemberlist implements Memberlist {
   @Override
   public Optional<Keyring> keyring() {
     return target.keyring();
+  }
+
+  @Override
+  public Channel channel(String name, ChannelHandler handler) {
+    return target.channel(name, handler);
   }
 
   @Override

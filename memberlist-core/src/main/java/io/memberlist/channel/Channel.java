@@ -1,0 +1,121 @@
+package io.memberlist.channel;
+
+import io.memberlist.Node;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+
+/**
+ * Sends messages to the channel of the same name on other members.
+ *
+ * <p><b>A member that stays in the cluster gets each sender's messages once and in order, or is
+ * told of a {@link Gap}.</b> So is one that was declared dead and returns. There is no order
+ * between senders or between channels, nothing is stored on disk, and a member gets nothing that
+ * was sent before it started.
+ *
+ * <p>Sending never blocks, and copies the message. The message waits in the node's backlog until
+ * its receivers have confirmed it. If the backlog is full, or the message too old, the oldest
+ * messages are dropped and the members that lack them are told. {@code leave} and {@code shutdown}
+ * wait for the backlog; a node that has left can still send.
+ *
+ * <p>The handler, the watcher and the tasks of one channel are called one at a time, in order, on a
+ * worker of the node. They may block, which holds up only this channel. A channel stays open across
+ * restarts of its node. All methods may be called from any thread.
+ */
+public interface Channel extends Executor, AutoCloseable {
+
+  /** The size of the largest message, unless the node's backlog is smaller. */
+  int MAX_MESSAGE_BYTES = 20 * 1024 * 1024;
+
+  /** A task that {@link #schedule} has accepted. */
+  @FunctionalInterface
+  interface Timer {
+    /** Keeps the task from running, unless it has already begun. */
+    void cancel();
+  }
+
+  /** Returns the name that the channel was opened with. */
+  String name();
+
+  /**
+   * Sends a message to all other members.
+   *
+   * @throws IllegalArgumentException if the message is too large
+   * @throws IllegalStateException if the node is stopped or the channel is closed
+   */
+  void send(byte[] message);
+
+  /**
+   * Sends a message to the member of that name, which may be the local node. For a name that is not
+   * a member, the message waits in the backlog in case it becomes one. Throws like {@link
+   * #send(byte[])}.
+   */
+  void send(String member, byte[] message);
+
+  /** Sends a message to each of the named members, like {@link #send(String, byte[])}. */
+  void send(Collection<String> members, byte[] message);
+
+  /**
+   * Returns the members that match a filter, as an audience to keep and send to. It includes the
+   * local node if that matches. Unlike a list of names, it also covers members that this node has
+   * not yet heard of, or has wrongly declared dead.
+   *
+   * @param filter must be quick, and depend only on the name and metadata of the node
+   */
+  Audience to(Predicate<Node> filter);
+
+  /**
+   * Returns how many bytes of this channel the slowest member has yet to confirm. A sender that can
+   * wait avoids gaps by pausing while this is large.
+   */
+  long backlog();
+
+  /**
+   * Waits until all members have confirmed what was sent on this channel so far.
+   *
+   * @return false if the time ran out or the node stopped first
+   */
+  boolean flush(Duration timeout);
+
+  /** Runs a task in turn with the handler. The task is dropped if the node is stopped. */
+  @Override
+  void execute(Runnable task);
+
+  /**
+   * Runs a task in turn with the handler, after a delay on the node's clock. The task is dropped if
+   * the node is stopped now or stops before then.
+   */
+  Timer schedule(Duration delay, Runnable task);
+
+  /**
+   * Sets the watcher, replacing any previous one. If the node is running, {@link
+   * NodeWatcher#started} is its first call.
+   */
+  void watch(NodeWatcher watcher);
+
+  /** Returns whether the channel is open and its node is started, so that it can send. */
+  boolean isRunning();
+
+  /**
+   * Returns the node's monotonic time, which is virtual in a simulation. Only differences within
+   * one start of the node are meaningful. It is 0 while the node is stopped.
+   */
+  long nanoTime();
+
+  /** Returns {@link #nanoTime} as wall-clock time, or the epoch while the node is stopped. */
+  Instant now();
+
+  /**
+   * Returns the node's random generator, which is seeded in a simulation and not fit for secrets.
+   *
+   * @throws IllegalStateException if the node is stopped
+   */
+  RandomGenerator random();
+
+  /** Stops receiving, and frees the name. Messages that were already sent are still delivered. */
+  @Override
+  void close();
+}

@@ -1,0 +1,23 @@
+package io.memberlist.channel;
+
+/**
+ * Follows a node in turn with the handler of a {@link Channel}, so that code which needs both
+ * messages and the member list can do without locks.
+ */
+public interface NodeWatcher {
+
+  /** Says that the node has started. Timers from an earlier start are gone. */
+  default void started() {}
+
+  /**
+   * Says that a member has joined, left, failed, been suspected, recovered or changed its metadata.
+   * That includes the local node. One call may stand for several changes.
+   */
+  default void membersChanged() {}
+
+  /**
+   * Says that the node is about to shut down. What is sent now is still delivered. A node that
+   * fails or is killed does not call this.
+   */
+  default void stopping() {}
+}
