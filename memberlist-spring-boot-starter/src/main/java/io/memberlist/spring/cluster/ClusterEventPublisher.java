@@ -1,5 +1,7 @@
 package io.memberlist.spring.cluster;
 
+import io.memberlist.Node;
+
 /** Publishes application events on all members of the cluster. */
 public interface ClusterEventPublisher {
 
@@ -17,4 +19,25 @@ public interface ClusterEventPublisher {
    * @throws IllegalStateException if the node is not running, or a Delegate bean owns the messages
    */
   String publish(Object event);
+
+  /**
+   * Returns a publisher whose events go only to the instances of one application, including this
+   * instance if it is one of them.
+   *
+   * @param application its {@code spring.application.name}
+   * @throws UnsupportedOperationException if this publisher cannot address its events
+   */
+  default ClusterEventPublisher to(String application) {
+    throw new UnsupportedOperationException(
+        getClass().getName() + " does not implement to(String)");
+  }
+
+  /**
+   * Returns a publisher whose events go only to one member, which may be the local node.
+   *
+   * @throws UnsupportedOperationException if this publisher cannot address its events
+   */
+  default ClusterEventPublisher to(Node member) {
+    throw new UnsupportedOperationException(getClass().getName() + " does not implement to(Node)");
+  }
 }

@@ -8,6 +8,7 @@ import io.memberlist.broadcast.ClusterBroadcastOptions;
 import io.memberlist.broadcast.TransmitLimitedQueue;
 import io.memberlist.spring.autoconfigure.NodeMessages;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
+import io.memberlist.spring.discovery.ServiceTags;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -137,8 +138,37 @@ public final class ClusterEvents implements ClusterEventPublisher, NodeMessages,
               .formatted(name, message.length, options.maxBytes()));
     }
     var whole = message;
-    AfterCommit.run(() -> send(event, envelope, whole));
+    Runnable send = () -> send(event, envelope, whole);
+    if (event instanceof CacheEviction) {
+      AfterCommit.unlessRolledBack(send);
+    } else {
+      AfterCommit.run(send);
+    }
     return envelope.id();
+  }
+
+  /**
+   * Sends an event at once, outside any transaction, to a member that has no channels. It never
+   * blocks, and does nothing unless the member is a Spring application.
+   *
+   * @hidden
+   */
+  public void sendToOldMember(Node member, Object event) {
+    var node = memberlist.get();
+    var codec = codec(event.getClass());
+    var message =
+        new Envelope(
+                UUID.randomUUID().toString(),
+                node.config().name(),
+                System.currentTimeMillis(),
+                ClusterEventTypes.nameOf(event.getClass()),
+                codec.name(),
+                codec.write(event),
+                null)
+            .encode();
+    if (member.tags().containsKey(ServiceTags.APP)) {
+      inBackground(() -> new Members().send(node, member, message));
+    }
   }
 
   private void send(Object event, Envelope envelope, byte[] message) {

@@ -1,0 +1,40 @@
+package io.memberlist.spring.cluster;
+
+import io.memberlist.channel.Gap;
+import org.springframework.context.ApplicationEvent;
+
+/**
+ * Published when this instance may have missed cluster events of another member. It comes in turn
+ * with that member's events, so a listener can reload whatever those events keep up to date.
+ */
+public final class ClusterEventsMissedEvent extends ApplicationEvent {
+  private static final long serialVersionUID = 1L;
+
+  private final String sender;
+  private final Gap.Cause cause;
+
+  /** Creates an event. Applications need this only to test their listeners. */
+  public ClusterEventsMissedEvent(Object source, String sender, Gap.Cause cause) {
+    super(source);
+    this.sender = sender;
+    this.cause = cause;
+  }
+
+  /**
+   * Returns the name of the node whose events may be missing. After {@link Gap.Cause#RESTARTED},
+   * which concerns all senders, it is the name of the local node.
+   */
+  public String getSender() {
+    return sender;
+  }
+
+  /** Returns why they may be missing. */
+  public Gap.Cause getCause() {
+    return cause;
+  }
+
+  @Override
+  public String toString() {
+    return "ClusterEventsMissedEvent[sender=" + sender + ", cause=" + cause + "]";
+  }
+}
