@@ -67,6 +67,22 @@ record CampaignPlan(
     return variant == null ? chosen : variant == Variant.IMPROVED;
   }
 
+  /** Returns this plan without delegates, which leaves their place to another application. */
+  CampaignPlan forApplication(boolean allowStrangeClocks) {
+    return new CampaignPlan(
+        nodes,
+        improved,
+        encrypted,
+        compressed,
+        pushPull,
+        remember,
+        reclaim,
+        false,
+        strangeClocks && allowStrangeClocks,
+        slow,
+        stormy);
+  }
+
   SimCluster cluster(long seed) {
     var random = new SimRandom(seed, -2);
     var builder =

@@ -47,13 +47,18 @@ final class Middleboxes {
       return;
     }
     falseDeaths.faultBegins();
+    add();
+    begin();
+  }
+
+  /** Puts a firewall or a restarting proxy in front of a random node. */
+  void add() {
     int node = random.nextInt(cluster.size());
     if (random.chance(0.7)) {
       addFirewall(node);
     } else {
       restartProxy(node);
     }
-    begin();
   }
 
   private void addFirewall(int node) {
