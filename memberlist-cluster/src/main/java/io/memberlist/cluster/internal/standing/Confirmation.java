@@ -1,0 +1,84 @@
+package io.memberlist.cluster.internal.standing;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.memberlist.NodeState;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Waits until every other instance has said that it knows this one. */
+final class Confirmation {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.cluster");
+
+  /** A node that wakes up suspects whomever it was probing, so suspects get time to answer too. */
+  private static final long SUSPECT_NANOS = SECONDS.toNanos(2);
+
+  private static final long PATIENCE_NANOS = SECONDS.toNanos(10);
+
+  private final RollCall rollCall;
+
+  private boolean waiting;
+  private long since;
+  private long calledAt;
+  private boolean warned;
+
+  Confirmation(RollCall rollCall) {
+    this.rollCall = rollCall;
+  }
+
+  void reset() {
+    waiting = false;
+  }
+
+  void begin(long now) {
+    waiting = true;
+    warned = false;
+    since = now;
+    call(now);
+  }
+
+  void tick(long now) {
+    if (waiting && now != calledAt) {
+      call(now);
+    }
+  }
+
+  private void call(long now) {
+    calledAt = now;
+    rollCall.call(unconfirmed(), now);
+  }
+
+  private List<String> unconfirmed() {
+    return rollCall.callable().stream().filter(n -> !rollCall.hasConfirmed(n, since)).toList();
+  }
+
+  boolean isComplete(long now) {
+    if (!waiting) {
+      return true;
+    }
+    long waited = now - since;
+    var awaited =
+        unconfirmed().stream()
+            .filter(name -> waited < SUSPECT_NANOS || !rollCall.is(name, NodeState.SUSPECT))
+            .toList();
+    waiting = !awaited.isEmpty() && (waited < PATIENCE_NANOS || isDenied(awaited, now));
+    return !waiting;
+  }
+
+  /** Silence is not waited for without end, but an instance that denies this one has its work. */
+  private boolean isDenied(List<String> awaited, long now) {
+    boolean denied = awaited.stream().anyMatch(n -> rollCall.hasAnswered(n, now - PATIENCE_NANOS));
+    if (!warned) {
+      warned = true;
+      log.warn(
+          denied
+              ? "{} have not listed {} as a member for 10 s; it takes on no work until they do"
+              : "{} seem alive but have not answered {} for 10 s; it goes on without them",
+          awaited,
+          rollCall.localName());
+    }
+    return denied;
+  }
+}
