@@ -58,6 +58,11 @@
       <artifactId>micrometer-registry-prometheus</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- last, because its jar contains copies of libraries and a logger of its own -->
     <dependency>
       <groupId>io.memberlist</groupId>

@@ -73,7 +73,7 @@ class SnippetsTest {
 
   @Test
   void noSnippetIsOfAKindThatNobodyTests() {
-    var known = List.of("java", "yaml", "properties", "shell", "json", "xml", "text", "");
+    var known = List.of("java", "yaml", "properties", "shell", "json", "xml", "sql", "text", "");
 
     assertThat(Pages.blocks())
         .hasSizeGreaterThan(50)
@@ -107,7 +107,7 @@ class SnippetsTest {
     return section.substring(0, section.indexOf("```"));
   }
 
-  private static String source(String name, String text) {
+  static String source(String name, String text) {
     var lines = text.lines().collect(Collectors.partitioningBy(line -> line.startsWith("import ")));
     return IMPORTS
         + String.join("\n", lines.get(true))

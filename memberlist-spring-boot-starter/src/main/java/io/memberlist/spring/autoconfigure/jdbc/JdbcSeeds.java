@@ -1,0 +1,219 @@
+package io.memberlist.spring.autoconfigure.jdbc;
+
+import static io.memberlist.spring.autoconfigure.jdbc.MemberlistJdbcProperties.PREFIX;
+
+import io.memberlist.Memberlist;
+import io.memberlist.internal.net.FormerMember;
+import io.memberlist.spring.autoconfigure.SeedProvider;
+import io.memberlist.spring.autoconfigure.jdbc.SeedTable.Row;
+import io.memberlist.spring.internal.config.Durations;
+import io.memberlist.spring.internal.lifecycle.Phases;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.core.NestedExceptionUtils;
+
+/**
+ * Keeps the running node's row in the {@link SeedTable}, and offers the other rows as seeds. Only
+ * its own thread talks to the database, so a slow database holds up nobody for long, and the rows
+ * that were read last remain in use while it is down.
+ */
+final class JdbcSeeds implements SeedProvider, SmartLifecycle {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.join");
+
+  private static final int RENEWALS_PER_EXPIRY = 3;
+
+  /** How long the first attempt to join, and the shutdown, wait for the database. */
+  static final Duration PATIENCE = Duration.ofSeconds(3);
+
+  private final SeedTable table;
+  private final Supplier<Memberlist> memberlist;
+  private final MemberlistJdbcProperties properties;
+  private final ThreadFactory threads;
+  private final Duration patience;
+
+  private @Nullable ScheduledExecutorService worker;
+
+  /** The row for which a caller of {@link #seeds()} has last waited. */
+  private @Nullable Row awaited;
+
+  private volatile @Nullable Row written;
+  private volatile List<Row> others = List.of();
+  private volatile long renewedNanos = System.nanoTime();
+  private volatile @Nullable Class<?> lastFailure;
+
+  JdbcSeeds(
+      SeedTable table,
+      Supplier<Memberlist> memberlist,
+      MemberlistJdbcProperties properties,
+      ThreadFactory threads,
+      Duration patience) {
+    this.table = table;
+    this.memberlist = memberlist;
+    this.properties = properties;
+    this.threads = threads;
+    this.patience = patience;
+  }
+
+  /**
+   * Returns the rows as former members, which have to answer to their names, because a row can
+   * outlive its instance and the address may have been reused. An instance that finds no other row
+   * is its own seed, which makes it the first member.
+   */
+  @Override
+  public List<String> seeds() {
+    var own = ownRow();
+    if (own == null) {
+      return List.of();
+    }
+    var renewal = renewIfNew(own);
+    if (renewal != null && !completesInTime(renewal)) {
+      log.warn(
+          "The database has not returned the seeds within {}; this node joins when it does",
+          Durations.format(patience));
+    }
+    var rows = own.equals(written) && others.isEmpty() ? List.of(own) : others;
+    return rows.stream().map(row -> FormerMember.mark(row.name() + "/" + row.address())).toList();
+  }
+
+  /** A node that has just started or moved does not wait for the next regular renewal. */
+  private synchronized @Nullable Future<?> renewIfNew(Row own) {
+    if (worker == null || own.equals(awaited) || own.equals(written)) {
+      return null;
+    }
+    awaited = own;
+    return worker.submit(this::renew);
+  }
+
+  private @Nullable Row ownRow() {
+    var node = memberlist.get();
+    if (node.status() != Memberlist.Status.RUNNING) {
+      return null;
+    }
+    var local = node.localNode();
+    return new Row(node.config().label(), local.addressText(), local.name());
+  }
+
+  private void renew() {
+    try {
+      var own = ownRow();
+      if (own == null || !own.equals(written)) {
+        deleteRow();
+      }
+      if (own != null) {
+        others = table.renew(own);
+        written = own;
+      }
+      renewedNanos = System.nanoTime();
+      if (lastFailure != null) {
+        log.info("The table of seeds {} is available again", properties.getTableName());
+        lastFailure = null;
+      }
+    } catch (SQLException | RuntimeException | Error e) { // Any of them would end the schedule.
+      report(e);
+    }
+  }
+
+  private void deleteRow() throws SQLException {
+    var row = written;
+    if (row != null) {
+      table.delete(row);
+      written = null;
+    }
+  }
+
+  /** An outage is reported once, and again if it turns into another kind of failure. */
+  private void report(Throwable failure) {
+    log.debug("Renewing the row in the table of seeds failed", failure);
+    if (failure.getClass().equals(lastFailure) || !isRunning()) {
+      return;
+    }
+    lastFailure = failure.getClass();
+    var reason = NestedExceptionUtils.getMostSpecificCause(failure).toString();
+    log.warn(
+        "Cannot use the table of seeds {}, so new instances may not find this one: {}. {}",
+        properties.getTableName(),
+        reason.replaceAll("\\s+", " "),
+        failure instanceof SeedTable.UnreadableTableException
+            ? "If the table is missing, create it with classpath:%s, or set '%s.initialize-schema' to 'always' for a user who may create tables."
+                .formatted(SeedTable.SCHEMA, PREFIX)
+            : "The cluster keeps running, and this node keeps trying.");
+  }
+
+  /** Returns the seconds since the table was last brought up to date. */
+  double ageSeconds() {
+    return (System.nanoTime() - renewedNanos) / 1e9;
+  }
+
+  @Override
+  public synchronized void start() {
+    if (memberlist.get().config() == null) {
+      return; // The node is a mock.
+    }
+    long period = properties.getExpiry().toMillis() / RENEWALS_PER_EXPIRY;
+    awaited = null;
+    worker = Executors.newSingleThreadScheduledExecutor(threads);
+    worker.scheduleWithFixedDelay(this::renew, period, period, TimeUnit.MILLISECONDS);
+  }
+
+  @Override
+  public void stop() {
+    ScheduledExecutorService stopping;
+    synchronized (this) {
+      stopping = worker;
+      worker = null;
+    }
+    if (stopping == null) {
+      return;
+    }
+    var deletion =
+        stopping.submit(
+            () -> {
+              deleteRow();
+              return true;
+            });
+    stopping.shutdown();
+    if (!completesInTime(deletion)) {
+      log.info(
+          "This node's row in {} could not be deleted, and will expire", properties.getTableName());
+    }
+    stopping.shutdownNow();
+    written = null;
+  }
+
+  private boolean completesInTime(Future<?> work) {
+    try {
+      work.get(patience.toNanos(), TimeUnit.NANOSECONDS);
+      return true;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    } catch (ExecutionException | TimeoutException e) {
+      return false;
+    }
+  }
+
+  @Override
+  public synchronized boolean isRunning() {
+    return worker != null;
+  }
+
+  /** The worker starts before the node joins, and stops after the node has left. */
+  @Override
+  public int getPhase() {
+    return Phases.SHUTDOWN;
+  }
+}

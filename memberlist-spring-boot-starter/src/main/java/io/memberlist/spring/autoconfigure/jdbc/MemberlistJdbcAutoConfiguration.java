@@ -1,0 +1,108 @@
+package io.memberlist.spring.autoconfigure.jdbc;
+
+import static io.memberlist.spring.autoconfigure.jdbc.MemberlistJdbcProperties.PREFIX;
+
+import io.memberlist.Memberlist;
+import io.memberlist.spring.autoconfigure.ConditionalOnSwitch;
+import io.memberlist.spring.autoconfigure.InvalidMemberlistPropertyException;
+import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.autoconfigure.MemberlistProperties;
+import io.memberlist.spring.autoconfigure.PropertyViolations;
+import io.memberlist.spring.internal.lifecycle.WorkerThreads;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.core.env.Environment;
+
+/** Auto-configuration for seeds from a table in the application's database. */
+@AutoConfiguration(after = MemberlistAutoConfiguration.class)
+@ConditionalOnSwitch(PREFIX + ".enabled")
+@ConditionalOnBean(MemberlistAutoConfiguration.class)
+@EnableConfigurationProperties(MemberlistJdbcProperties.class)
+@ImportRuntimeHints(MemberlistJdbcAutoConfiguration.Hints.class)
+public final class MemberlistJdbcAutoConfiguration {
+
+  MemberlistJdbcAutoConfiguration() {}
+
+  /**
+   * Unlike Boot's schema initializers, this bean leaves the database alone while it is created, so
+   * that the application starts without it. Migrations come first, even if beans are lazy.
+   */
+  @Bean
+  @DependsOnDatabaseInitialization
+  @Nullable JdbcSeeds memberlistJdbcSeeds(
+      @MemberlistDataSource ObjectProvider<DataSource> marked,
+      ObjectProvider<DataSource> all,
+      ObjectProvider<Memberlist> memberlist,
+      MemberlistProperties node,
+      MemberlistJdbcProperties properties,
+      Environment environment) {
+    if (node.isStandalone()) {
+      return null; // A row would invite others to join this node.
+    }
+    return new JdbcSeeds(
+        new SeedTable(choose(marked, all), properties),
+        memberlist::getObject,
+        properties,
+        task ->
+            WorkerThreads.of(environment, memberlist.getObject().config().name(), "seeds")
+                .newThread(task),
+        JdbcSeeds.PATIENCE);
+  }
+
+  private static DataSource choose(
+      ObjectProvider<DataSource> marked, ObjectProvider<DataSource> all) {
+    var chosen = marked.getIfUnique();
+    chosen = chosen == null ? all.getIfUnique() : chosen;
+    if (chosen != null) {
+      return chosen;
+    }
+    var reason =
+        all.stream().findAny().isEmpty()
+            ? "needs a DataSource: add spring-boot-starter-jdbc and set 'spring.datasource.url'"
+            : "needs one DataSource, but there are several: mark one with @MemberlistDataSource";
+    throw new InvalidMemberlistPropertyException(
+        new PropertyViolations(PREFIX + ".").refuse("enabled", true, reason).all());
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(MeterBinder.class)
+  static final class Meters {
+
+    /** The seeds are looked up late, because a data source may itself need the registry. */
+    @Bean
+    MeterBinder memberlistJdbcMetrics(ObjectProvider<JdbcSeeds> seeds, MemberlistProperties node) {
+      return registry -> {
+        if (node.isStandalone()) {
+          return;
+        }
+        var gauge =
+            Gauge.builder("memberlist.join.jdbc.age", () -> seeds.getObject().ageSeconds())
+                .description("Time since the table of seeds was last written and read")
+                .baseUnit("seconds")
+                .tag("name", "memberlist");
+        node.getMetricLabels().forEach(gauge::tag);
+        gauge.register(registry);
+      };
+    }
+  }
+
+  static final class Hints implements RuntimeHintsRegistrar {
+    @Override
+    public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
+      hints.resources().registerPattern(SeedTable.SCHEMA);
+    }
+  }
+}
