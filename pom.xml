@@ -36,6 +36,7 @@
     <module>memberlist-simulator</module>
     <module>memberlist-test</module>
     <module>memberlist-cluster</module>
+    <module>memberlist-spring-boot3</module>
     <module>memberlist-spring-boot-ui</module>
     <module>memberlist-spring-boot-starter</module>
     <module>memberlist-spring-boot-starter-test</module>
@@ -77,6 +78,7 @@
     <spring-boot.version>4.2.0</spring-boot.version>
     <!-- the release train for that Spring Boot -->
     <spring-cloud.version>2026.0.0</spring-cloud.version>
+    <spring-boot3.version>3.5.16</spring-boot3.version>
     <msgpack.version>0.9.12</msgpack.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <picocli.version>4.7.7</picocli.version>
@@ -120,6 +122,11 @@
       <dependency>
         <groupId>io.memberlist</groupId>
         <artifactId>memberlist-cluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.memberlist</groupId>
+        <artifactId>memberlist-spring-boot3</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -37,6 +37,11 @@
       </dependency>
       <dependency>
         <groupId>io.memberlist</groupId>
+        <artifactId>memberlist-spring-boot3</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.memberlist</groupId>
         <artifactId>memberlist-spring-boot-ui</artifactId>
         <version>${project.version}</version>
       </dependency>

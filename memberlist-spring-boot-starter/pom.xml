@@ -28,6 +28,10 @@
     </dependency>
     <dependency>
       <groupId>io.memberlist</groupId>
+      <artifactId>memberlist-spring-boot3</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.memberlist</groupId>
       <artifactId>memberlist-spring-boot-ui</artifactId>
     </dependency>
     <dependency>

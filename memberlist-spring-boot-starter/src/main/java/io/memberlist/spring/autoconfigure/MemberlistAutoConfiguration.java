@@ -23,7 +23,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnNotWebAppli
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.thread.Threading;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
@@ -135,7 +134,7 @@ public final class MemberlistAutoConfiguration {
         MemberlistLifecycle.restartOnFailure(beans.getBeanProvider(MemberlistLifecycle.class)));
     transport.ifAvailable(builder::transportFactory);
     builder.rejoinSeeds(seeds::forJoin);
-    if (Threading.VIRTUAL.isActive(environment)) {
+    if (WorkerThreads.areVirtual(environment)) {
       builder.streamThreads(WorkerThreads.of(environment, factory.name(), "stream"));
     }
     customizers.orderedStream().forEach(customizer -> customizer.customize(builder));

@@ -127,7 +127,7 @@ public final class ClusterEvents implements ClusterEventPublisher, NodeMessages,
             name,
             codec.name(),
             body,
-            codec instanceof JacksonClusterEventCodec json ? json.common(event, body) : null);
+            codec instanceof JsonClusterEventCodec json ? json.common(event, body) : null);
     var message = envelope.encode();
     if (message.length > options.maxBytes()) {
       message = envelope.shortened().encode();
@@ -267,7 +267,7 @@ public final class ClusterEvents implements ClusterEventPublisher, NodeMessages,
                     new IllegalArgumentException(
                         "codec '" + printable(envelope.codec()) + "' is not available"));
     var common = envelope.common();
-    return common != null && codec instanceof JacksonClusterEventCodec json
+    return common != null && codec instanceof JsonClusterEventCodec json
         ? json.readCommon(common, envelope.body(), type)
         : codec.read(envelope.body(), type);
   }

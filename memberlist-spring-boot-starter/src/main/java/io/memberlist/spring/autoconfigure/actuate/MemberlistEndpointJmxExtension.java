@@ -1,17 +1,18 @@
 package io.memberlist.spring.autoconfigure.actuate;
 
 import java.time.Duration;
-import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.jmx.annotation.EndpointJmxExtension;
 import org.springframework.boot.convert.DurationStyle;
+import org.springframework.lang.Nullable;
 
 /**
  * JMX extension of {@link MemberlistEndpoint}. Operations are selected by name and take arguments
  * that can be typed into a console.
  */
+@SuppressWarnings("deprecation") // Spring Boot 3.5 takes only Spring's own @Nullable as optional
 @EndpointJmxExtension(endpoint = MemberlistEndpoint.class)
 public class MemberlistEndpointJmxExtension {
 

@@ -4,7 +4,6 @@ import io.memberlist.Memberlist;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
@@ -12,6 +11,7 @@ import org.springframework.boot.actuate.endpoint.annotation.Selector.Match;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
+import org.springframework.lang.Nullable;
 
 /**
  * Web extension of {@link MemberlistEndpoint} that maps paths and HTTP status codes.
@@ -19,6 +19,7 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
  * <p>Each operation takes the whole path as one selector. With a second one in front of it, Spring
  * Boot puts both into the array on WebFlux, and since 4.2 on Web MVC, too.
  */
+@SuppressWarnings("deprecation") // Spring Boot 3.5 takes only Spring's own @Nullable as optional
 @EndpointWebExtension(endpoint = MemberlistEndpoint.class)
 public class MemberlistEndpointWebExtension {
 
@@ -104,7 +105,8 @@ public class MemberlistEndpointWebExtension {
     return respond(() -> delegate.remove(section, name));
   }
 
-  private WebEndpointResponse<Object> respond(Supplier<@Nullable Object> operation) {
+  private WebEndpointResponse<Object> respond(
+      Supplier<@org.jspecify.annotations.Nullable Object> operation) {
     try {
       return success(operation.get());
     } catch (EndpointException e) {

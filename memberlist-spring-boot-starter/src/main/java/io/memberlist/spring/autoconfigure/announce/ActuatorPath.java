@@ -3,9 +3,9 @@ package io.memberlist.spring.autoconfigure.announce;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.web.server.reactive.context.ReactiveWebServerApplicationContext;
 import org.springframework.context.ApplicationContext;
 import org.springframework.util.ClassUtils;
+import org.springframework.web.context.WebApplicationContext;
 
 /** Determines the actuator's path, for clients that would otherwise assume {@code /actuator}. */
 final class ActuatorPath {
@@ -29,9 +29,9 @@ final class ActuatorPath {
     var parts =
         separatePort
             ? Stream.of("management.server.base-path")
-            : context instanceof ReactiveWebServerApplicationContext
-                ? Stream.of("spring.webflux.base-path")
-                : Stream.of("server.servlet.context-path", "spring.mvc.servlet.path");
+            : context instanceof WebApplicationContext
+                ? Stream.of("server.servlet.context-path", "spring.mvc.servlet.path")
+                : Stream.of("spring.webflux.base-path");
     var environment = context.getEnvironment();
     var path =
         parts

@@ -1,17 +1,9 @@
 package io.memberlist.spring.autoconfigure.health;
 
-import io.memberlist.Memberlist;
-import io.memberlist.Problem;
-import io.memberlist.spring.autoconfigure.JoinBoard;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
-import io.memberlist.spring.autoconfigure.MemberlistEventPublisher;
-import io.memberlist.spring.autoconfigure.MemberlistProperties;
-import java.time.InstantSource;
+import io.memberlist.spring.internal.health.NodeHealth;
 import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.function.Supplier;
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -34,26 +26,11 @@ public final class MemberlistHealthContributorAutoConfiguration {
 
   @Bean
   @ConditionalOnMissingBean(name = {"memberlistHealthIndicator", "memberlistHealthContributor"})
-  HealthContributor memberlistHealthContributor(
-      ListableBeanFactory beans,
-      ObjectProvider<MemberlistProperties> properties,
-      ObjectProvider<JoinBoard> board,
-      ObjectProvider<MemberlistEventPublisher> publisher) {
-    Supplier<List<Problem>> listenerProblems =
-        () -> publisher.stream().flatMap(each -> each.problems().stream()).toList();
+  HealthContributor memberlistHealthContributor(ListableBeanFactory beans) {
     var indicators = new LinkedHashMap<String, HealthContributor>();
-    var join = board.getIfAvailable();
-    if (join != null) {
-      var settings = properties.getObject().getHealth();
-      beans
-          .getBeansOfType(Memberlist.class)
-          .forEach(
-              (name, node) ->
-                  indicators.put(
-                      name,
-                      new MemberlistHealthIndicator(
-                          node, settings, join, listenerProblems, InstantSource.system())));
-    }
+    NodeHealth.ofAll(beans)
+        .byNode()
+        .forEach((name, check) -> indicators.put(name, new MemberlistHealthIndicator(check)));
     return switch (indicators.size()) {
       case 0 -> (HealthIndicator) () -> Health.unknown().build();
       case 1 -> indicators.values().iterator().next();

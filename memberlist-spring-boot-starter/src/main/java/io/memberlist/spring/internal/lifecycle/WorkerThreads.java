@@ -1,7 +1,6 @@
 package io.memberlist.spring.internal.lifecycle;
 
 import java.util.concurrent.ThreadFactory;
-import org.springframework.boot.thread.Threading;
 import org.springframework.core.env.Environment;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
 
@@ -21,8 +20,14 @@ public final class WorkerThreads {
     };
   }
 
+  /** Returns whether the application has enabled virtual threads, and its Java has them. */
+  public static boolean areVirtual(Environment environment) {
+    return environment.getProperty("spring.threads.virtual.enabled", boolean.class, false)
+        && Runtime.version().feature() >= 21;
+  }
+
   private static ThreadFactory factory(Environment environment, String name) {
-    if (Threading.VIRTUAL.isActive(environment)) {
+    if (areVirtual(environment)) {
       return new VirtualThreadTaskExecutor(name).getVirtualThreadFactory();
     }
     return task -> {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.memberlist.Config;
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.autoconfigure.boot3.MemberlistBoot3AutoConfiguration;
 import io.memberlist.spring.test.Peers;
 import io.memberlist.spring.test.TestApplication;
 import java.time.Duration;
@@ -37,7 +38,8 @@ class HealthTest {
           .withConfiguration(
               AutoConfigurations.of(
                   MemberlistAutoConfiguration.class,
-                  MemberlistHealthContributorAutoConfiguration.class))
+                  MemberlistHealthContributorAutoConfiguration.class,
+                  MemberlistBoot3AutoConfiguration.class))
           .withPropertyValues(
               "memberlist.bind-addr=127.0.0.1",
               "memberlist.bind-port=0",
@@ -60,7 +62,7 @@ class HealthTest {
       var health = application.get(HEALTH);
 
       assertThat(health.status()).isEqualTo(200);
-      assertThat(health.fields("")).containsExactly("details", "status");
+      assertThat(health.fields("")).containsExactlyInAnyOrder("details", "status");
       assertThat(health.fields("/details"))
           .containsExactlyInAnyOrder(
               "name", "address", "members", "suspects", "minMembers", "joined", "healthScore");
@@ -229,8 +231,7 @@ class HealthTest {
             context -> {
               var health =
                   (CompositeHealthContributor) context.getBean("memberlistHealthContributor");
-              assertThat(health.stream().map(CompositeHealthContributor.Entry::name))
-                  .containsExactlyInAnyOrder("east", "west");
+              assertThat(health).extracting("name").containsExactlyInAnyOrder("east", "west");
               var east = (HealthIndicator) health.getContributor("east");
               assertThat(east.health().getStatus()).isEqualTo(Status.UP);
               assertThat(east.health().getDetails()).containsEntry("name", "e");

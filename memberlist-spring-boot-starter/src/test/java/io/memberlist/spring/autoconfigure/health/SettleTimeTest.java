@@ -6,6 +6,7 @@ import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.JoinBoard;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
+import io.memberlist.spring.internal.health.NodeHealth;
 import io.memberlist.spring.test.Peers;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,7 +14,6 @@ import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 /** Waiting for a quiet membership (8.1). */
@@ -34,7 +34,7 @@ class SettleTimeTest {
             context -> {
               var node = context.getBean(Memberlist.class);
               var indicator =
-                  new MemberlistHealthIndicator(
+                  new NodeHealth(
                       node,
                       context.getBean(MemberlistProperties.class).getHealth(),
                       context.getBean(JoinBoard.class),
@@ -43,16 +43,16 @@ class SettleTimeTest {
               var started = node.localNode().stateChange();
 
               now = started.plusSeconds(9);
-              assertThat(indicator.health().getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
+              assertThat(indicator.get().status()).isEqualTo("OUT_OF_SERVICE");
 
               now = started.plusSeconds(11);
-              assertThat(indicator.health().getStatus()).isEqualTo(Status.UP);
+              assertThat(indicator.get().status()).isEqualTo("UP");
 
               try (var peers = new Peers()) {
                 peers.join("peer", node.localNode().addressText());
                 Awaitility.await().until(() -> node.numMembers() == 2);
                 now = node.node("peer").orElseThrow().stateChange();
-                assertThat(indicator.health().getStatus()).isEqualTo(Status.UP);
+                assertThat(indicator.get().status()).isEqualTo("UP");
               }
 
               node.shutdown();
@@ -61,7 +61,7 @@ class SettleTimeTest {
                   .until(() -> Instant.now().isAfter(started.plusMillis(1)));
               node.start();
               now = node.localNode().stateChange().plusSeconds(1);
-              assertThat(indicator.health().getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
+              assertThat(indicator.get().status()).isEqualTo("OUT_OF_SERVICE");
             });
   }
 }

@@ -32,6 +32,11 @@ final class SecuredResponse implements ServerResponse {
     return response.statusCode();
   }
 
+  /** Spring 6 requires this method, which Spring 7 has removed. */
+  public int rawStatusCode() {
+    return statusCode().value();
+  }
+
   @Override
   public HttpHeaders headers() {
     return response.headers();

@@ -1,0 +1,124 @@
+package io.memberlist.spring.cluster;
+
+import io.memberlist.Internal;
+import io.memberlist.spring.internal.spi.JsonMapping;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * A {@link ClusterEventCodec} that reads and writes JSON, with either major version of Jackson.
+ *
+ * @hidden
+ */
+@Internal
+public sealed class JsonClusterEventCodec implements ClusterEventCodec
+    permits JacksonClusterEventCodec {
+
+  private static final byte[] THE_SAME = {};
+
+  private final Supplier<JsonMapping> mapper;
+  private final @Nullable Supplier<JsonMapping> standard;
+
+  JsonClusterEventCodec(JsonMapping mapper) {
+    this.mapper = () -> mapper;
+    this.standard = null;
+  }
+
+  /**
+   * Creates a codec that asks for each mapper once, on the first event.
+   *
+   * @param application returns the application's mapper, or else the standard one that it is given
+   * @param standard creates a mapper that is alike in all applications
+   */
+  public JsonClusterEventCodec(
+      Function<Supplier<JsonMapping>, JsonMapping> application, Supplier<JsonMapping> standard) {
+    Supplier<JsonMapping> once = SingletonSupplier.of(standard);
+    this.mapper = SingletonSupplier.of(() -> application.apply(once));
+    this.standard = once;
+  }
+
+  @Override
+  public String name() {
+    return "json";
+  }
+
+  @Override
+  public boolean supports(Class<?> type) {
+    return true;
+  }
+
+  @Override
+  public byte[] write(Object event) {
+    try {
+      return mapper.get().write(event);
+    } catch (RuntimeException e) {
+      if (standard == null) {
+        throw e;
+      }
+      return standard.get().write(event);
+    }
+  }
+
+  /**
+   * The event in a form that every application reads.
+   *
+   * @param body the event as its application is set up
+   * @return empty if that is the common form already, null if something would be lost in it
+   */
+  public byte @Nullable [] common(Object event, byte[] body) {
+    if (standard == null) {
+      return null;
+    }
+    try {
+      var common = standard.get().write(event);
+      var back = read(standard.get(), common, event.getClass(), false);
+      boolean whole = event.equals(back) || Arrays.equals(write(back), body);
+      return whole ? Arrays.equals(common, body) ? THE_SAME : common : null;
+    } catch (RuntimeException e) {
+      return null;
+    }
+  }
+
+  /**
+   * Reads what {@link #common} has written.
+   *
+   * @throws RuntimeException if neither form is such an event
+   */
+  public <T> T readCommon(byte[] common, byte[] body, Class<T> type) {
+    if (standard == null) {
+      return read(body, type);
+    }
+    try {
+      return read(standard.get(), common.length == 0 ? body : common, type, false);
+    } catch (RuntimeException e) {
+      return read(body, type);
+    }
+  }
+
+  /** Reads an event with the application's or the standard mapper, whichever fits its fields. */
+  @Override
+  public <T> T read(byte[] body, Class<T> type) {
+    if (standard != null) {
+      for (var each : List.of(mapper.get(), standard.get())) {
+        try {
+          return read(each, body, type, true);
+        } catch (RuntimeException e) {
+          // the next one may know the fields
+        }
+      }
+    }
+    return read(mapper.get(), body, type, false);
+  }
+
+  private static <T> T read(JsonMapping mapper, byte[] body, Class<T> type, boolean allFields) {
+    T event = mapper.read(body, type, allFields);
+    if (event == null) {
+      throw new IllegalArgumentException("null is not an event");
+    }
+    return event;
+  }
+}

@@ -1,0 +1,145 @@
+package io.memberlist.spring.internal.health;
+
+import io.memberlist.Memberlist;
+import io.memberlist.Node;
+import io.memberlist.NodeState;
+import io.memberlist.Problem;
+import io.memberlist.spring.autoconfigure.JoinBoard;
+import io.memberlist.spring.autoconfigure.MemberlistEventPublisher;
+import io.memberlist.spring.autoconfigure.MemberlistProperties;
+import io.memberlist.spring.internal.spi.HealthChecks;
+import io.memberlist.spring.internal.spi.HealthReport;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ListableBeanFactory;
+
+/**
+ * Reports whether the node is a member of a large enough cluster. It reads a snapshot and never
+ * blocks.
+ */
+public final class NodeHealth implements Supplier<HealthReport> {
+
+  private static final String DOWN = "DOWN";
+  private static final String OUT_OF_SERVICE = "OUT_OF_SERVICE";
+
+  private final Memberlist memberlist;
+  private final MemberlistProperties.Health settings;
+  private final JoinBoard board;
+  private final Supplier<List<Problem>> listenerProblems;
+  private final InstantSource clock;
+
+  /** The start time of the node for which the membership has settled, or null if it never has. */
+  private volatile @Nullable Instant settledStart;
+
+  public NodeHealth(
+      Memberlist memberlist,
+      MemberlistProperties.Health settings,
+      JoinBoard board,
+      Supplier<List<Problem>> listenerProblems,
+      InstantSource clock) {
+    this.memberlist = memberlist;
+    this.settings = settings;
+    this.board = board;
+    this.listenerProblems = listenerProblems;
+    this.clock = clock;
+  }
+
+  /** Returns a check for each node of the application, and none if the starter is disabled. */
+  public static HealthChecks ofAll(ListableBeanFactory beans) {
+    var checks = new LinkedHashMap<String, Supplier<HealthReport>>();
+    var board = beans.getBeanProvider(JoinBoard.class).getIfAvailable();
+    if (board != null) {
+      var settings = beans.getBean(MemberlistProperties.class).getHealth();
+      var publishers = beans.getBeanProvider(MemberlistEventPublisher.class);
+      Supplier<List<Problem>> problems =
+          () -> publishers.stream().flatMap(each -> each.problems().stream()).toList();
+      beans
+          .getBeansOfType(Memberlist.class)
+          .forEach(
+              (name, node) ->
+                  checks.put(
+                      name,
+                      new NodeHealth(node, settings, board, problems, InstantSource.system())));
+    }
+    return new HealthChecks(checks);
+  }
+
+  @Override
+  public HealthReport get() {
+    var details = new LinkedHashMap<String, Object>();
+    if (memberlist.config() == null) {
+      return new HealthReport("UNKNOWN", details); // the node is a mock
+    }
+    var status = memberlist.status();
+    var members = memberlist.members();
+    var local = memberlist.node(memberlist.config().name()).orElse(null);
+    var problems = new ArrayList<>(memberlist.problems());
+    problems.addAll(listenerProblems.get());
+    if (!problems.isEmpty()) {
+      details.put("problems", problems.stream().map(Problem::text).toList());
+    }
+    details.put("name", memberlist.config().name());
+    if (has(problems, Problem.Code.ENDED)) {
+      return new HealthReport(DOWN, details);
+    }
+    if (status == Memberlist.Status.STOPPED || local == null) {
+      return new HealthReport(OUT_OF_SERVICE, details);
+    }
+    addDetails(details, local, members);
+    if (status == Memberlist.Status.LEFT) {
+      return new HealthReport(OUT_OF_SERVICE, details);
+    }
+    if (members.size() < settings.getMinMembers() || has(problems, Problem.Code.PROTOCOL_STALLED)) {
+      return new HealthReport(DOWN, details);
+    }
+    return new HealthReport(isSettled(local) ? "UP" : OUT_OF_SERVICE, details);
+  }
+
+  private static boolean has(List<Problem> problems, Problem.Code code) {
+    return problems.stream().anyMatch(problem -> problem.code() == code);
+  }
+
+  private void addDetails(Map<String, Object> details, Node local, List<Node> members) {
+    boolean joined = board.status().joined() || members.size() > 1;
+    details.put("address", local.addressText());
+    details.put("members", members.size());
+    details.put(
+        "suspects", members.stream().filter(node -> node.state() == NodeState.SUSPECT).count());
+    details.put("minMembers", settings.getMinMembers());
+    details.put("joined", joined);
+    details.put("healthScore", memberlist.healthScore());
+    var missing = memberlist.missing();
+    if (!missing.isEmpty()) {
+      var since = new LinkedHashMap<String, String>();
+      missing.forEach(node -> since.put(node.name(), node.stateChange().toString()));
+      details.put("missing", since);
+    }
+    var failures = board.status().failures();
+    if (!joined && !failures.isEmpty()) {
+      details.put("failures", failures);
+    }
+  }
+
+  /**
+   * Returns true once no member has changed for {@code settle-time}, and until the node restarts.
+   */
+  private boolean isSettled(Node local) {
+    var time = settings.getSettleTime();
+    if (time.isZero() || local.stateChange().equals(settledStart)) {
+      return true;
+    }
+    var quietSince = clock.instant().minus(time);
+    boolean quiet =
+        memberlist.allNodes().stream().noneMatch(node -> node.stateChange().isAfter(quietSince));
+    if (quiet) {
+      settledStart = local.stateChange();
+    }
+    return quiet;
+  }
+}

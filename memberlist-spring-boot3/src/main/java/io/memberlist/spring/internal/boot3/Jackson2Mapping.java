@@ -1,0 +1,67 @@
+package io.memberlist.spring.internal.boot3;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.memberlist.spring.internal.spi.JsonMapping;
+import java.io.IOException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+
+/** Reads and writes JSON with Jackson 2. */
+public final class Jackson2Mapping implements JsonMapping {
+
+  private final ObjectMapper mapper;
+
+  private Jackson2Mapping(ObjectMapper mapper) {
+    this.mapper = mapper;
+  }
+
+  /** Returns a mapping that writes and accepts what the standard mapping of Jackson 3 does. */
+  public static JsonMapping standard() {
+    return new Jackson2Mapping(
+        JsonMapper.builder()
+            .findAndAddModules()
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .enable(DeserializationFeature.READ_ENUMS_USING_TO_STRING)
+            .enable(SerializationFeature.WRITE_ENUMS_USING_TO_STRING)
+            .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
+            .disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
+            .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
+            .build());
+  }
+
+  /** Returns the application's mapper, or the fallback unless it has exactly one for JSON. */
+  public static JsonMapping ofApplication(BeanFactory beans, Supplier<JsonMapping> fallback) {
+    var mapper = beans.getBeanProvider(ObjectMapper.class).getIfUnique();
+    return mapper != null && "JSON".equals(mapper.getFactory().getFormatName())
+        ? new Jackson2Mapping(mapper)
+        : fallback.get();
+  }
+
+  @Override
+  public byte[] write(Object value) {
+    try {
+      return mapper.writeValueAsBytes(value);
+    } catch (JsonProcessingException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public <T> @Nullable T read(byte[] json, Class<T> type, boolean allFields) {
+    var reader = mapper.readerFor(type);
+    try {
+      return (allFields ? reader.with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES) : reader)
+          .readValue(json);
+    } catch (IOException e) {
+      var path = e instanceof JsonMappingException mapping ? mapping.getPathReference() : "";
+      throw new IllegalArgumentException(e.getClass().getSimpleName() + " at " + path, e);
+    }
+  }
+}
