@@ -9,12 +9,20 @@ import io.memberlist.broadcast.TransmitLimitedQueue;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/** Flags that all instances of an application share: whichever was set last counts. */
+/**
+ * Flags that all instances of an application share. The last change wins; of two concurrent ones,
+ * every instance picks the same.
+ */
 final class FeatureFlags implements Delegate {
 
   private record Flag(String name, boolean on, long version) {
     byte[] bytes() {
       return (name + "=" + on + "@" + version).getBytes(UTF_8);
+    }
+
+    /** Concurrent changes have equal versions, and without a tie-break each would stay. */
+    boolean replaces(Flag other) {
+      return version > other.version || (version == other.version && on && !other.on);
     }
 
     static Flag of(String text) {
@@ -55,15 +63,15 @@ final class FeatureFlags implements Delegate {
     return flag != null && flag.on();
   }
 
-  void set(String name, boolean on) {
+  synchronized void set(String name, boolean on) {
     var before = flags.get(name);
     take(new Flag(name, on, before == null ? 1 : before.version() + 1));
   }
 
   /** Takes what is newer, and passes it on. */
-  private void take(Flag flag) {
+  private synchronized void take(Flag flag) {
     var before = flags.get(flag.name());
-    if (before == null || before.version() < flag.version()) {
+    if (before == null || flag.replaces(before)) {
       flags.put(flag.name(), flag);
       changes.queueBroadcast(new Change(flag));
     }

@@ -41,6 +41,16 @@ class FeatureFlagsTest implements NodeConfigurer {
   }
 
   @Test
+  void concurrentChangesEndAlikeEverywhere(VirtualCluster cluster) {
+    flags.get("node-1").set("dark-mode", true);
+    flags.get("node-2").set("dark-mode", false);
+
+    cluster.advance(ofSeconds(60));
+
+    assertThat(flags.values()).allMatch(each -> each.isOn("dark-mode"));
+  }
+
+  @Test
   void whoWasCutOffLearnsOfItWhenItComesBack(VirtualCluster cluster) {
     cluster.partition("node-5");
     cluster.advance(ofSeconds(20));
