@@ -3,36 +3,46 @@ package io.memberlist.spring.cluster;
 import io.memberlist.Internal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.msgpack.core.MessagePack;
 import org.msgpack.core.MessagePacker;
 import org.msgpack.core.MessageUnpacker;
+import org.msgpack.value.ValueType;
 import org.springframework.beans.BeanUtils;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.NumberUtils;
+import org.springframework.util.ObjectUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * A MessagePack codec for applications without Jackson. Supports records of strings, numbers,
- * booleans, enums, bytes, other records, lists and maps with string keys. Deserialization uses only
- * the declared types.
+ * A MessagePack codec for applications without Jackson. Supports records of primitives, the JDK's
+ * usual value types, enums, other records, optionals, arrays, lists, sets and maps. Deserialization
+ * uses only the declared types.
  *
  * @hidden
  */
 @Internal
 public final class RecordClusterEventCodec implements ClusterEventCodec {
+
+  /** The default buffer of 8 KB would be most of what an event allocates. */
+  private static final MessagePack.PackerConfig PACKERS =
+      new MessagePack.PackerConfig().withBufferSize(512);
 
   private final Map<Class<?>, Shape> shapes = new ConcurrentHashMap<>();
 
@@ -50,23 +60,29 @@ public final class RecordClusterEventCodec implements ClusterEventCodec {
     return type.isRecord() && supports(ResolvableType.forClass(type), new HashSet<>());
   }
 
+  /** Returns whether a field of this type is supported. */
+  boolean supportsValue(ResolvableType type) {
+    return supports(type, new HashSet<>());
+  }
+
   private boolean supports(ResolvableType type, Set<Class<?>> outer) {
-    var raw = type.toClass();
-    if (raw == List.class) {
+    var raw = ClassUtils.resolvePrimitiveIfNecessary(type.toClass());
+    if (raw.isArray()) {
+      return supports(type.getComponentType(), outer);
+    }
+    if (raw == List.class || raw == Set.class || raw == Collection.class || raw == Optional.class) {
       return supports(type.getGeneric(0), outer);
     }
     if (raw == Map.class) {
-      return type.getGeneric(0).toClass() == String.class && supports(type.getGeneric(1), outer);
+      return TextValues.supports(type.getGeneric(0).toClass())
+          && supports(type.getGeneric(1), outer);
     }
     if (raw.isRecord() && outer.add(raw)) {
       boolean all = shape(raw).types.stream().allMatch(each -> supports(each, outer));
       outer.remove(raw);
       return all;
     }
-    return raw == String.class
-        || raw == byte[].class
-        || raw.isEnum()
-        || ClassUtils.isPrimitiveOrWrapper(raw) && raw != char.class && raw != Character.class;
+    return raw == Float.class || raw == Double.class || TextValues.supports(raw);
   }
 
   private Shape shape(Class<?> type) {
@@ -75,7 +91,7 @@ public final class RecordClusterEventCodec implements ClusterEventCodec {
 
   @Override
   public byte[] write(Object event) {
-    try (var packer = MessagePack.newDefaultBufferPacker()) {
+    try (var packer = PACKERS.newBufferPacker()) {
       write(packer, event);
       return packer.toByteArray();
     } catch (IOException e) {
@@ -92,24 +108,28 @@ public final class RecordClusterEventCodec implements ClusterEventCodec {
       packer.packBoolean(flag);
     } else if (value instanceof Float || value instanceof Double) {
       packer.packDouble(((Number) value).doubleValue());
-    } else if (value instanceof Number number) {
+    } else if (value instanceof Number number && ClassUtils.isPrimitiveWrapper(value.getClass())) {
       packer.packLong(number.longValue());
-    } else if (value instanceof Enum<?> constant) {
-      packer.packString(constant.name());
     } else if (value instanceof byte[] bytes) {
       packer.packBinaryHeader(bytes.length).writePayload(bytes);
-    } else if (value instanceof List<?> list) {
-      packer.packArrayHeader(list.size());
-      for (var element : list) {
+    } else if (value instanceof Optional<?> optional) {
+      write(packer, optional.orElse(null));
+    } else if (value instanceof Collection<?> elements) {
+      packer.packArrayHeader(elements.size());
+      for (var element : elements) {
         write(packer, element);
       }
-    } else {
+    } else if (value.getClass().isArray()) {
+      write(packer, Arrays.asList(ObjectUtils.toObjectArray(value)));
+    } else if (value instanceof Map<?, ?> || value instanceof Record) {
       var fields = value instanceof Map<?, ?> map ? map : components(value);
       packer.packMapHeader(fields.size());
       for (var field : fields.entrySet()) {
-        packer.packString(String.valueOf(field.getKey()));
+        packer.packString(field.getKey() == null ? "null" : TextValues.write(field.getKey()));
         write(packer, field.getValue());
       }
+    } else {
+      packer.packString(TextValues.write(value));
     }
   }
 
@@ -141,26 +161,15 @@ public final class RecordClusterEventCodec implements ClusterEventCodec {
 
   private @Nullable Object read(MessageUnpacker unpacker, ResolvableType type, int limit)
       throws IOException {
+    var raw = ClassUtils.resolvePrimitiveIfNecessary(type.toClass());
+    if (raw == Optional.class) {
+      return Optional.ofNullable(read(unpacker, type.getGeneric(0), limit));
+    }
     if (unpacker.tryUnpackNil()) {
       return null;
     }
-    var raw = ClassUtils.resolvePrimitiveIfNecessary(type.toClass());
-    if (raw.isRecord()) {
-      return readRecord(unpacker, raw, limit);
-    }
-    if (raw == List.class) {
-      var list = new ArrayList<@Nullable Object>();
-      for (int left = unpacker.unpackArrayHeader(); left > 0; left--) {
-        list.add(read(unpacker, type.getGeneric(0), limit));
-      }
-      return list;
-    }
-    if (raw == Map.class) {
-      var map = new LinkedHashMap<String, @Nullable Object>();
-      for (int left = unpacker.unpackMapHeader(); left > 0; left--) {
-        map.put(unpacker.unpackString(), read(unpacker, type.getGeneric(1), limit));
-      }
-      return map;
+    if (raw == String.class && unpacker.getNextFormat().getValueType() == ValueType.STRING) {
+      return unpacker.unpackString();
     }
     if (raw == byte[].class) {
       int length = unpacker.unpackBinaryHeader();
@@ -169,28 +178,64 @@ public final class RecordClusterEventCodec implements ClusterEventCodec {
       }
       return unpacker.readPayload(length);
     }
-    if (raw.isEnum()) {
-      var name = unpacker.unpackString();
-      return Arrays.stream(raw.getEnumConstants())
-          .filter(constant -> ((Enum<?>) constant).name().equals(name))
-          .findFirst()
-          .orElseThrow(() -> new IllegalArgumentException("unknown enum constant"));
+    if (raw.isArray()) {
+      var elements = readList(unpacker, type.getComponentType(), limit);
+      var array = Array.newInstance(raw.getComponentType(), elements.size());
+      for (int i = 0; i < elements.size(); i++) {
+        Array.set(array, i, elements.get(i));
+      }
+      return array;
     }
-    if (raw == String.class) {
-      return unpacker.unpackString();
+    if (raw == List.class || raw == Collection.class || raw == Set.class) {
+      var elements = readList(unpacker, type.getGeneric(0), limit);
+      return raw == Set.class ? new LinkedHashSet<>(elements) : elements;
     }
-    if (raw == Boolean.class) {
-      return unpacker.unpackBoolean();
+    if (raw == Map.class) {
+      var map = new LinkedHashMap<Object, @Nullable Object>();
+      for (int left = unpacker.unpackMapHeader(); left > 0; left--) {
+        var key = TextValues.read(unpacker.unpackString(), type.getGeneric(0).toClass());
+        map.put(key, read(unpacker, type.getGeneric(1), limit));
+      }
+      return map;
     }
-    boolean fraction = raw == Float.class || raw == Double.class;
-    Number number = fraction ? (Number) unpacker.unpackDouble() : (Number) unpacker.unpackLong();
-    return NumberUtils.convertNumberToTargetClass(number, raw.asSubclass(Number.class));
+    return raw.isRecord() ? readRecord(unpacker, raw, limit) : readScalar(unpacker, raw);
   }
 
-  /** Fields that the type does not have are skipped; those that are missing are null or 0. */
+  private List<@Nullable Object> readList(
+      MessageUnpacker unpacker, ResolvableType element, int limit) throws IOException {
+    var list = new ArrayList<@Nullable Object>();
+    for (int left = unpacker.unpackArrayHeader(); left > 0; left--) {
+      list.add(read(unpacker, element, limit));
+    }
+    return list;
+  }
+
+  /** A whole number also fits a field that a later version has widened to a fraction or to text. */
+  private static Object readScalar(MessageUnpacker unpacker, Class<?> type) throws IOException {
+    if (type == Boolean.class) {
+      return unpacker.unpackBoolean();
+    }
+    boolean whole = unpacker.getNextFormat().getValueType() == ValueType.INTEGER;
+    if (whole && type == String.class) {
+      return Long.toString(unpacker.unpackLong());
+    }
+    if ((whole && Number.class.isAssignableFrom(type))
+        || type == Float.class
+        || type == Double.class) {
+      Number number = whole ? (Number) unpacker.unpackLong() : (Number) unpacker.unpackDouble();
+      return NumberUtils.convertNumberToTargetClass(number, type.asSubclass(Number.class));
+    }
+    return TextValues.read(unpacker.unpackString(), type);
+  }
+
+  /**
+   * Fields that the type does not have are skipped; those that are missing are null, 0 or empty.
+   */
   private Object readRecord(MessageUnpacker unpacker, Class<?> type, int limit) throws IOException {
     var shape = shape(type);
     var values = new @Nullable Object[shape.names.size()];
+    Arrays.setAll(
+        values, i -> shape.types.get(i).toClass() == Optional.class ? Optional.empty() : null);
     for (int left = unpacker.unpackMapHeader(); left > 0; left--) {
       int position = shape.names.indexOf(unpacker.unpackString());
       if (position < 0) {

@@ -4,8 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.Currency;
+import java.util.Date;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class RecordCodecTest {
@@ -32,7 +45,36 @@ class RecordCodecTest {
 
   record Recursive(List<Recursive> children) {}
 
+  record Anything(Object value) {}
+
   record Amount(BigDecimal value) {}
+
+  record Count(int value) {}
+
+  record Fraction(double value) {}
+
+  record Label(String value) {}
+
+  record Rows(int[] numbers, String[] texts) {}
+
+  record Values(
+      BigDecimal price,
+      BigInteger large,
+      char letter,
+      UUID id,
+      URI link,
+      Locale locale,
+      Currency currency,
+      Date date,
+      Instant instant,
+      Duration duration,
+      LocalDate day,
+      ZonedDateTime zoned,
+      ZoneId zone,
+      Set<Colour> set,
+      Map<UUID, Optional<Long>> byId,
+      Map<Long, Colour> byNumber,
+      Optional<String> absent) {}
 
   private static final Everything EVENT =
       new Everything(
@@ -51,6 +93,59 @@ class RecordCodecTest {
   }
 
   @Test
+  void theUsualValueTypesComeBackAsTheyWere() {
+    var id = new UUID(1, 2);
+    var values =
+        new Values(
+            new BigDecimal("9.950"),
+            BigInteger.TEN.pow(30),
+            'ü',
+            id,
+            URI.create("urn:sku:1"),
+            Locale.CANADA_FRENCH,
+            Currency.getInstance("EUR"),
+            Date.from(Instant.ofEpochMilli(1)),
+            Instant.ofEpochSecond(1, 2),
+            Duration.ofNanos(-3),
+            LocalDate.of(2024, 2, 29),
+            ZonedDateTime.parse("2024-10-27T02:30+01:00[Europe/Berlin]"),
+            ZoneId.of("Europe/Berlin"),
+            Set.of(Colour.RED),
+            Map.of(id, Optional.of(5L)),
+            Map.of(7L, Colour.BLUE),
+            Optional.empty());
+    var rows = new Rows(new int[] {1, 2}, new String[] {"a", null});
+
+    assertThat(List.of(Values.class, Rows.class)).allMatch(codec::supports);
+    assertThat(codec.read(codec.write(values), Values.class)).isEqualTo(values);
+    assertThat(codec.read(codec.write(rows), Rows.class))
+        .usingRecursiveComparison()
+        .isEqualTo(rows);
+    assertThat(codec.read(codec.write(new Count(1)), Values.class).absent()).isEmpty();
+  }
+
+  @Test
+  void aFieldMayBeWidenedButNeverLosesItsFraction() {
+    var five = codec.write(new Count(5));
+
+    assertThat(codec.read(five, Fraction.class).value()).isEqualTo(5.0);
+    assertThat(codec.read(five, Amount.class).value()).isEqualTo("5");
+    assertThat(codec.read(five, Label.class).value()).isEqualTo("5");
+    assertThatThrownBy(() -> codec.read(codec.write(new Fraction(5.75)), Count.class))
+        .isInstanceOf(RuntimeException.class);
+  }
+
+  @Test
+  void aNumberThatWouldTakeLongToParseIsRefusedOnBothSides() {
+    var digits = "7".repeat(1001);
+
+    assertThatThrownBy(() -> codec.write(new Amount(new BigDecimal(digits))))
+        .hasMessageContaining("at most 1000");
+    assertThatThrownBy(() -> codec.read(codec.write(new Label(digits)), Amount.class))
+        .hasMessage("a value is not a valid BigDecimal");
+  }
+
+  @Test
   void fieldsMayBeAddedLater() {
     assertThat(codec.read(codec.write(EVENT), Older.class))
         .isEqualTo(new Older("grüße", Colour.BLUE));
@@ -61,7 +156,7 @@ class RecordCodecTest {
   @Test
   void otherTypesAreLeftToOtherCodecs() {
     assertThat(codec.supports(Recursive.class)).isFalse();
-    assertThat(codec.supports(Amount.class)).isFalse();
+    assertThat(codec.supports(Anything.class)).isFalse();
     assertThat(codec.supports(String.class)).isFalse();
   }
 
