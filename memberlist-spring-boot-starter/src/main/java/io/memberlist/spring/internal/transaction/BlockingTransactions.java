@@ -1,0 +1,123 @@
+package io.memberlist.spring.internal.transaction;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.Ordered;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** Finds the transaction that is bound to the calling thread. */
+final class BlockingTransactions {
+
+  /** The thread's transactions that have no synchronization, innermost first. */
+  private static final ThreadLocal<@Nullable Deque<HeldTasks>> UNSYNCHRONIZED = new ThreadLocal<>();
+
+  private static final TransactionExecutionListener LISTENER = new Unsynchronized();
+
+  private BlockingTransactions() {}
+
+  static @Nullable HeldTasks current() {
+    if (!TransactionSynchronizationManager.isActualTransactionActive()
+        || !TransactionSynchronizationManager.isSynchronizationActive()) {
+      var open = UNSYNCHRONIZED.get();
+      return open == null ? null : open.peek();
+    }
+    for (var each : TransactionSynchronizationManager.getSynchronizations()) {
+      if (each instanceof Synchronization own) {
+        return own.tasks;
+      }
+    }
+    var tasks = new HeldTasks();
+    TransactionSynchronizationManager.registerSynchronization(new Synchronization(tasks));
+    return tasks;
+  }
+
+  /** The managers of JMS, Kafka and RabbitMQ switch synchronization off, but call listeners. */
+  static void watch(AbstractPlatformTransactionManager manager) {
+    if (manager.getTransactionSynchronization()
+            == AbstractPlatformTransactionManager.SYNCHRONIZATION_NEVER
+        && !manager.getTransactionExecutionListeners().contains(LISTENER)) {
+      manager.addListener(LISTENER);
+    }
+  }
+
+  /** Uses {@code afterCompletion}, which also runs if it is registered in {@code afterCommit}. */
+  private record Synchronization(HeldTasks tasks) implements TransactionSynchronization {
+
+    /** What a transaction has published precedes what its after-commit listeners publish. */
+    @Override
+    public int getOrder() {
+      return Ordered.HIGHEST_PRECEDENCE;
+    }
+
+    @Override
+    public void savepoint(Object savepoint) {
+      tasks.savepoint(savepoint);
+    }
+
+    @Override
+    public void savepointRollback(Object savepoint) {
+      tasks.rollBackTo(savepoint);
+    }
+
+    @Override
+    public void afterCompletion(int status) {
+      tasks.complete(status);
+    }
+  }
+
+  private static final class Unsynchronized implements TransactionExecutionListener {
+
+    @Override
+    public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
+      if (failure != null) {
+        return;
+      }
+      var open = UNSYNCHRONIZED.get();
+      if (open == null) {
+        open = new ArrayDeque<>();
+        UNSYNCHRONIZED.set(open);
+      }
+      if (transaction.isNested() && !open.isEmpty()) {
+        open.push(open.element());
+        open.element().savepoint(transaction);
+      } else {
+        open.push(new HeldTasks());
+      }
+    }
+
+    @Override
+    public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {
+      end(
+          transaction,
+          failure == null
+              ? TransactionSynchronization.STATUS_COMMITTED
+              : TransactionSynchronization.STATUS_UNKNOWN);
+    }
+
+    @Override
+    public void afterRollback(TransactionExecution transaction, @Nullable Throwable failure) {
+      end(transaction, TransactionSynchronization.STATUS_ROLLED_BACK);
+    }
+
+    private static void end(TransactionExecution transaction, int status) {
+      var open = UNSYNCHRONIZED.get();
+      if (open == null) {
+        return;
+      }
+      var tasks = open.pop();
+      if (open.isEmpty()) {
+        UNSYNCHRONIZED.remove();
+      }
+      if (open.peek() != tasks) {
+        tasks.complete(status);
+      } else if (status != TransactionSynchronization.STATUS_COMMITTED) {
+        tasks.rollBackTo(transaction);
+      }
+    }
+  }
+}

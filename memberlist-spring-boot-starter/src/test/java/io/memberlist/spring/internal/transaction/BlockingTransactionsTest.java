@@ -1,0 +1,161 @@
+package io.memberlist.spring.internal.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.springframework.transaction.TransactionDefinition.PROPAGATION_NESTED;
+import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRED;
+import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRES_NEW;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.transaction.SavepointManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionSystemException;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Runs with a manager like JDBC's, and with one that has no synchronization, like Kafka's. */
+@ParameterizedClass
+@ValueSource(
+    ints = {
+      AbstractPlatformTransactionManager.SYNCHRONIZATION_ALWAYS,
+      AbstractPlatformTransactionManager.SYNCHRONIZATION_NEVER
+    })
+class BlockingTransactionsTest {
+
+  private final List<String> sent = new ArrayList<>();
+  private final Manager manager = new Manager();
+
+  BlockingTransactionsTest(int synchronization) {
+    manager.setTransactionSynchronization(synchronization);
+    manager.setNestedTransactionAllowed(true);
+  }
+
+  @BeforeEach
+  void watch() {
+    var beans = new DefaultListableBeanFactory();
+    beans.registerSingleton("manager", manager);
+    new Transactions().watch(beans, () -> true);
+  }
+
+  private void send(String name) {
+    Transactions.afterCommit(() -> sent.add(name), () -> sent.add("doubt about " + name));
+  }
+
+  private void transaction(int propagation, boolean commit, Runnable body) {
+    var template = new TransactionTemplate(manager);
+    template.setPropagationBehavior(propagation);
+    template.executeWithoutResult(
+        status -> {
+          body.run();
+          if (!commit) {
+            status.setRollbackOnly();
+          }
+        });
+  }
+
+  @Test
+  void onlyWhatANestedTransactionDidIsUndoneWithIt() {
+    transaction(
+        PROPAGATION_REQUIRED,
+        true,
+        () -> {
+          transaction(PROPAGATION_NESTED, false, () -> send("undone first"));
+          send("before");
+          transaction(PROPAGATION_NESTED, false, () -> send("undone"));
+          transaction(PROPAGATION_NESTED, true, () -> send("kept"));
+          transaction(PROPAGATION_REQUIRED, true, () -> send("joined"));
+          assertThat(sent).isEmpty();
+        });
+    send("outside");
+
+    assertThat(sent).containsExactly("before", "kept", "joined", "outside");
+  }
+
+  @Test
+  void onlyATransactionOfItsOwnSurvivesTheOuterRollback() {
+    transaction(
+        PROPAGATION_REQUIRED,
+        false,
+        () -> {
+          send("outer");
+          transaction(PROPAGATION_NESTED, true, () -> send("nested"));
+          transaction(PROPAGATION_REQUIRES_NEW, true, () -> send("own"));
+        });
+
+    assertThat(sent).containsExactly("own");
+  }
+
+  @Test
+  void aConnectionThatIsLostDuringTheCommitLeavesDoubt() {
+    manager.connected = false;
+
+    assertThatThrownBy(() -> transaction(PROPAGATION_REQUIRED, true, () -> send("it")))
+        .isInstanceOf(TransactionSystemException.class);
+
+    assertThat(sent).containsExactly("doubt about it");
+  }
+
+  private static final class Manager extends AbstractPlatformTransactionManager
+      implements SavepointManager {
+    private static final long serialVersionUID = 1L;
+
+    boolean connected = true;
+    private boolean open;
+
+    @Override
+    protected Object doGetTransaction() {
+      return this;
+    }
+
+    @Override
+    protected boolean isExistingTransaction(Object transaction) {
+      return open;
+    }
+
+    @Override
+    protected void doBegin(Object transaction, TransactionDefinition definition) {
+      open = true;
+    }
+
+    @Override
+    protected Object doSuspend(Object transaction) {
+      return this;
+    }
+
+    @Override
+    protected void doResume(Object transaction, Object suspended) {
+      open = true;
+    }
+
+    @Override
+    protected void doCommit(DefaultTransactionStatus status) {
+      open = false;
+      if (!connected) {
+        throw new TransactionSystemException("connection lost");
+      }
+    }
+
+    @Override
+    protected void doRollback(DefaultTransactionStatus status) {
+      open = false;
+    }
+
+    @Override
+    public Object createSavepoint() {
+      return new Object();
+    }
+
+    @Override
+    public void rollbackToSavepoint(Object savepoint) {}
+
+    @Override
+    public void releaseSavepoint(Object savepoint) {}
+  }
+}
