@@ -1,6 +1,8 @@
 package io.memberlist.spring.autoconfigure;
 
 import io.memberlist.ConfigException.Violation;
+import io.memberlist.spring.internal.config.Durations;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -18,6 +20,9 @@ public class MemberlistDiscoveryProperties implements CheckedProperties {
     /** Never. */
     EXCLUDE
   }
+
+  private static final Duration MAX_LAST_RESORT = Duration.ofSeconds(60);
+  private static final Duration MIN_READINESS_INTERVAL = Duration.ofMillis(10);
 
   /** Whether to enable service registration and discovery. */
   private boolean enabled = true;
@@ -55,11 +60,42 @@ public class MemberlistDiscoveryProperties implements CheckedProperties {
   /** Whether load balancing prefers the instances with the shortest round-trip times. */
   private boolean nearestFirst = false;
 
-  /** Order among several discovery clients. */
+  /**
+   * Order among several discovery clients, which the load balancer follows too. Eureka's is 0, so 1
+   * asks Eureka first.
+   */
   private int order = 0;
 
-  /** Whether others are told when this application refuses traffic. */
+  /**
+   * Whether others are told when this application refuses traffic or its readiness group is down.
+   */
   private boolean followReadiness = true;
+
+  /** Pause between two checks of the readiness group, if it includes health indicators. */
+  private Duration readinessInterval = Duration.ofSeconds(1);
+
+  /**
+   * How long the load balancer tries an instance last after a call to it has failed; 0 for never.
+   */
+  private Duration avoidAfterFailure = Duration.ofSeconds(5);
+
+  /**
+   * How long the load balancer calls the last addresses of instances that fell silent, if no other
+   * remains; at most 60s, 0 for never.
+   */
+  private Duration lastResort = Duration.ofSeconds(60);
+
+  /**
+   * How long the start waits for the first attempt to join, if the application has Spring Cloud's
+   * discovery; 0 for not at all.
+   */
+  private Duration joinWait = Duration.ofSeconds(2);
+
+  /**
+   * Whether the discovery clients also list instances that are suspected, not ready or recently
+   * failed. Default: true in a Spring Boot Admin server.
+   */
+  private @Nullable Boolean listUnavailable;
 
   public boolean isEnabled() {
     return enabled;
@@ -157,6 +193,46 @@ public class MemberlistDiscoveryProperties implements CheckedProperties {
     this.order = order;
   }
 
+  public Duration getReadinessInterval() {
+    return readinessInterval;
+  }
+
+  public void setReadinessInterval(Duration readinessInterval) {
+    this.readinessInterval = readinessInterval;
+  }
+
+  public Duration getAvoidAfterFailure() {
+    return avoidAfterFailure;
+  }
+
+  public void setAvoidAfterFailure(Duration avoidAfterFailure) {
+    this.avoidAfterFailure = avoidAfterFailure;
+  }
+
+  public Duration getLastResort() {
+    return lastResort;
+  }
+
+  public void setLastResort(Duration lastResort) {
+    this.lastResort = lastResort;
+  }
+
+  public Duration getJoinWait() {
+    return joinWait;
+  }
+
+  public void setJoinWait(Duration joinWait) {
+    this.joinWait = joinWait;
+  }
+
+  public @Nullable Boolean getListUnavailable() {
+    return listUnavailable;
+  }
+
+  public void setListUnavailable(@Nullable Boolean listUnavailable) {
+    this.listUnavailable = listUnavailable;
+  }
+
   @Override
   public List<Violation> violations() {
     var violations = new PropertyViolations("memberlist.discovery.");
@@ -165,6 +241,17 @@ public class MemberlistDiscoveryProperties implements CheckedProperties {
     }
     if (managementPort != null) {
       violations.port("management-port", managementPort);
+    }
+    violations
+        .atLeast("readiness-interval", readinessInterval, MIN_READINESS_INTERVAL)
+        .notNegative("avoid-after-failure", avoidAfterFailure)
+        .notNegative("last-resort", lastResort)
+        .notNegative("join-wait", joinWait);
+    if (lastResort.compareTo(MAX_LAST_RESORT) > 0) {
+      violations.refuse(
+          "last-resort",
+          Durations.format(lastResort),
+          "must be at most 60s, because addresses get reused");
     }
     return violations.all();
   }

@@ -18,6 +18,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.context.SmartLifecycle;
@@ -28,7 +30,7 @@ import org.springframework.core.env.Environment;
  * refuses requests. The node is shut down later, by {@link MemberlistShutdownLifecycle}. A node
  * stopped by a fatal error is restarted.
  */
-public class MemberlistLifecycle implements SmartLifecycle {
+public class MemberlistLifecycle implements SmartLifecycle, BeanFactoryAware {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.lifecycle");
 
@@ -41,6 +43,7 @@ public class MemberlistLifecycle implements SmartLifecycle {
   private final @Nullable KeepAlive keepAlive;
   private final NodeRestarter restarter;
   private volatile @Nullable JoinTask join;
+  private volatile @Nullable BeanFactory beans;
   private volatile boolean running;
   private volatile boolean left;
 
@@ -90,13 +93,20 @@ public class MemberlistLifecycle implements SmartLifecycle {
   }
 
   @Override
+  public void setBeanFactory(BeanFactory beanFactory) {
+    beans = beanFactory;
+  }
+
+  @Override
   public boolean isAutoStartup() {
     return properties.isAutoStartup();
   }
 
   /**
    * Starts the node, restarting it if it has left, and joins the cluster. The join runs in the
-   * background, or completes before this method returns if {@code fail-fast} is set.
+   * background, or completes before this method returns if {@code fail-fast} is set. An application
+   * with discovery waits briefly for the first attempt, so that it can call others when it is
+   * ready.
    *
    * @throws io.memberlist.MemberlistException if the node cannot start, or with {@code fail-fast}
    *     cannot join; the node is left stopped
@@ -104,6 +114,11 @@ public class MemberlistLifecycle implements SmartLifecycle {
   @Override
   public void start() {
     start(properties.getJoin().isFailFast());
+    var task = join;
+    var factory = beans;
+    if (task != null && factory != null && factory.containsBean("memberlistInstances")) {
+      task.awaitFirstAttempt(factory.getBean(MemberlistDiscoveryProperties.class).getJoinWait());
+    }
   }
 
   /**

@@ -2,13 +2,18 @@ package io.memberlist.spring.autoconfigure;
 
 import io.memberlist.NodeMetadataException;
 import io.memberlist.Tags;
+import io.memberlist.spring.discovery.ServiceTags;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * The tags this node announces: application tags, which may change while the node runs, and those
@@ -27,12 +32,16 @@ public final class NodeTags {
 
   private final Map<String, String> application = new LinkedHashMap<>();
   private final Map<String, String> starter = new LinkedHashMap<>();
+  private final Map<String, String> optional = new LinkedHashMap<>();
+  private final Set<String> omitted = new HashSet<>();
+  private Map<String, String> configured;
   private final List<Runnable> callbacks = new CopyOnWriteArrayList<>();
   private volatile boolean replaced;
 
   /** Creates an instance with the given initial application tags. */
   NodeTags(Map<String, String> tags) {
     application.putAll(tags);
+    configured = new LinkedHashMap<>(tags);
   }
 
   /**
@@ -76,6 +85,54 @@ public final class NodeTags {
     return value == null ? before != null : !value.equals(before);
   }
 
+  /** Like {@link #announce}, for a tag that is left out while the others leave no room for it. */
+  public synchronized boolean announceIfRoom(String name, @Nullable String value) {
+    var before = value == null ? optional.remove(name) : optional.put(name, value);
+    return !Objects.equals(before, value);
+  }
+
+  /**
+   * Applies what has changed in {@code memberlist.tags}, and keeps the application's other changes.
+   *
+   * @return whether anything changed
+   * @throws NodeMetadataException if a name is reserved or the tags do not fit; nothing changes
+   */
+  public synchronized boolean reconfigure(Map<String, String> tags) {
+    if (tags.equals(configured)) {
+      return false;
+    }
+    tags.keySet().forEach(NodeTags::requireNotReserved);
+    var before = application();
+    application.keySet().removeIf(name -> configured.containsKey(name) && !tags.containsKey(name));
+    tags.forEach(
+        (name, value) -> {
+          if (!value.equals(configured.get(name))) {
+            application.put(name, value);
+          }
+        });
+    try {
+      requireRoom();
+    } catch (NodeMetadataException e) {
+      application.clear();
+      application.putAll(before);
+      throw e;
+    }
+    configured = new LinkedHashMap<>(tags);
+    return !application.equals(before);
+  }
+
+  /**
+   * Checks that the tags fit, also when the application has to announce that it refuses traffic.
+   *
+   * @throws NodeMetadataException if they do not
+   */
+  public synchronized void requireRoom() {
+    var tags = new LinkedHashMap<>(starter);
+    tags.putAll(application);
+    tags.put(ServiceTags.UP, "0");
+    encode(tags, MAX_BYTES);
+  }
+
   /** Returns a copy of the application tags. */
   public synchronized Map<String, String> application() {
     return new LinkedHashMap<>(application);
@@ -85,6 +142,16 @@ public final class NodeTags {
   public synchronized Map<String, String> all() {
     var all = new LinkedHashMap<>(starter);
     all.putAll(application);
+    optional.forEach(
+        (name, value) -> {
+          if (all.putIfAbsent(name, value) == null && Tags.encode(all).length > MAX_BYTES) {
+            all.remove(name);
+            if (omitted.add(name)) {
+              LoggerFactory.getLogger("io.memberlist.spring.discovery")
+                  .warn("Tag '{}' is not announced: shorten 'memberlist.tags' to make room", name);
+            }
+          }
+        });
     return all;
   }
 
@@ -116,7 +183,10 @@ public final class NodeTags {
    * @throws NodeMetadataException if they exceed {@code limit} bytes; it names the largest tags
    */
   public byte[] encode(int limit) {
-    var tags = all();
+    return encode(all(), limit);
+  }
+
+  private static byte[] encode(Map<String, String> tags, int limit) {
     var meta = Tags.encode(tags);
     if (meta.length > limit) {
       throw new NodeMetadataException(

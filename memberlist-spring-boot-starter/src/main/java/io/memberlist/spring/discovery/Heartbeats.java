@@ -4,6 +4,8 @@ import io.memberlist.Internal;
 import io.memberlist.spring.event.MemberlistEvent;
 import io.memberlist.spring.event.MemberlistStartedEvent;
 import io.memberlist.spring.event.NodeEvent;
+import io.memberlist.spring.event.NodeLeftEvent;
+import io.memberlist.spring.event.NodeSuspectedEvent;
 import io.memberlist.spring.internal.Listeners;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +23,9 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
  * Notifies Spring Cloud when the discovered instances change. Publishes at most one event per 100
- * ms and never drops the last change. Stays idle until {@link HeartbeatEvent} has a listener.
+ * ms and never drops the last change. Stays idle until {@link HeartbeatEvent} has a listener. It
+ * also passes suspicions and departures on to {@link Instances}, which would miss those that happen
+ * between two lookups.
  *
  * @hidden
  */
@@ -30,15 +34,22 @@ public final class Heartbeats implements ApplicationListener<MemberlistEvent>, A
 
   private static final long MIN_INTERVAL_MILLIS = 100;
 
+  /** A failed instance drops out of the list for monitors by time alone, without an event. */
+  private static final long EXPIRY_CHECK_SECONDS = 10;
+
   private final Instances instances;
   private final ApplicationEventPublisher publisher;
   private final ScheduledExecutorService timer;
   private final AtomicBoolean checkScheduled = new AtomicBoolean();
+  private final AtomicBoolean expiryScheduled = new AtomicBoolean();
   private volatile long sequence;
   private volatile boolean hasListener;
 
   /** The instances at the last heartbeat. Confined to the timer's thread. */
   private Map<String, List<MemberlistServiceInstance>> lastPublished = Map.of();
+
+  /** The value of the last heartbeat, which must differ from the next. Confined likewise. */
+  private long lastValue = -1;
 
   /**
    * Creates a listener that watches the given instances.
@@ -59,7 +70,11 @@ public final class Heartbeats implements ApplicationListener<MemberlistEvent>, A
   @Override
   public void onApplicationEvent(MemberlistEvent event) {
     if (event instanceof MemberlistStartedEvent) {
+      instances.nodeStarted();
       publisher.publishEvent(new LazyRegisteredEvent<>(this, event.getMemberlist()::config));
+    }
+    if (event instanceof NodeSuspectedEvent || event instanceof NodeLeftEvent) {
+      instances.departures().note(((NodeEvent) event).getNode());
     }
     if (event instanceof NodeEvent
         && (hasListener || Listeners.exist(publisher, HeartbeatEvent.class))) {
@@ -68,15 +83,23 @@ public final class Heartbeats implements ApplicationListener<MemberlistEvent>, A
       if (checkScheduled.compareAndSet(false, true)) {
         timer.schedule(this::publishIfChanged, MIN_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
       }
+      if (instances.listsUnavailable() && expiryScheduled.compareAndSet(false, true)) {
+        timer.scheduleWithFixedDelay(
+            () -> timer.execute(this::publishIfChanged), // an exception would end the repetition
+            EXPIRY_CHECK_SECONDS,
+            EXPIRY_CHECK_SECONDS,
+            TimeUnit.SECONDS);
+      }
     }
   }
 
   private void publishIfChanged() {
     checkScheduled.set(false);
-    var current = instances.all();
+    var current = instances.listed();
     if (!current.equals(lastPublished)) {
       lastPublished = current;
-      publisher.publishEvent(new HeartbeatEvent(this, sequence));
+      lastValue = Math.max(sequence, lastValue + 1);
+      publisher.publishEvent(new HeartbeatEvent(this, lastValue));
     }
   }
 

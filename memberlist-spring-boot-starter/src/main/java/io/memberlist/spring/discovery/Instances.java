@@ -11,7 +11,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The service instances among the current members. Queries read a snapshot and never block.
@@ -35,7 +39,14 @@ public final class Instances {
     EXCLUDE
   }
 
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.discovery");
+
   private final Memberlist memberlist;
+  private final Departures departures;
+  private final @Nullable Watched watched;
+  private final LongAdder lastResortCalls = new LongAdder();
+  private volatile boolean startedOrWarned;
+  private volatile @Nullable Standings standings;
   private final Suspects suspects;
   private volatile Index index = new Index(0, List.of(), Map.of(), Map.of());
 
@@ -46,8 +57,19 @@ public final class Instances {
    * @param suspects when suspected members count as instances
    */
   public Instances(Memberlist memberlist, Suspects suspects) {
+    this(memberlist, suspects, false);
+  }
+
+  /** Like the other constructor; the discovery clients may list unavailable instances too. */
+  public Instances(Memberlist memberlist, Suspects suspects, boolean listUnavailable) {
+    this(memberlist, suspects, listUnavailable, System::nanoTime);
+  }
+
+  Instances(Memberlist memberlist, Suspects suspects, boolean listUnavailable, LongSupplier nanos) {
     this.memberlist = memberlist;
     this.suspects = suspects;
+    departures = new Departures(memberlist, nanos);
+    watched = listUnavailable ? new Watched(memberlist, departures) : null;
   }
 
   /** Returns the instances of a service, ignoring case, sorted by node name. */
@@ -57,7 +79,11 @@ public final class Instances {
 
   /** Returns the sorted names of the services that have instances. */
   public List<String> services() {
-    return index().byService.values().stream()
+    return names(index().byService);
+  }
+
+  private static List<String> names(Map<String, List<MemberlistServiceInstance>> byService) {
+    return byService.values().stream()
         .flatMap(List::stream)
         .map(MemberlistServiceInstance::getServiceId)
         .distinct()
@@ -68,6 +94,67 @@ public final class Instances {
   /** Returns all instances, keyed by the service name in lower case. */
   public Map<String, List<MemberlistServiceInstance>> all() {
     return new TreeMap<>(index().byService);
+  }
+
+  /** Returns what the discovery clients list, keyed by the service name in lower case. */
+  Map<String, List<MemberlistServiceInstance>> listed() {
+    return watched == null ? index().byService : watched.all();
+  }
+
+  List<MemberlistServiceInstance> listed(String serviceId) {
+    var found = listed().getOrDefault(serviceId.toLowerCase(Locale.ROOT), List.of());
+    warnIfTooEarly(serviceId, found);
+    return found;
+  }
+
+  List<String> listedServices() {
+    var found = names(listed());
+    warnIfTooEarly("all services", found);
+    return found;
+  }
+
+  boolean listsUnavailable() {
+    return watched != null;
+  }
+
+  /** Explains once why a lookup before the node's first start has found nothing. */
+  void warnIfTooEarly(String subject, List<?> found) {
+    if (!startedOrWarned && found.isEmpty() && !available()) {
+      startedOrWarned = true;
+      log.warn(
+          "A lookup of {} came before the memberlist node has started, and found no member. The node"
+              + " starts after all beans have been created: call other services from an"
+              + " ApplicationRunner or on ApplicationReadyEvent, not from a constructor or"
+              + " @PostConstruct.",
+          subject);
+    }
+  }
+
+  void nodeStarted() {
+    startedOrWarned = true;
+  }
+
+  Departures departures() {
+    return departures;
+  }
+
+  Standings standings() {
+    var gone = departures.all();
+    var last = standings;
+    if (last == null || !last.isBasedOn(gone)) {
+      last = new Standings(memberlist.members(), gone, suspects);
+      standings = last;
+    }
+    return last;
+  }
+
+  void countLastResort() {
+    lastResortCalls.increment();
+  }
+
+  /** Returns how many calls were given the last address of an instance that fell silent. */
+  public long lastResortCalls() {
+    return lastResortCalls.sum();
   }
 
   /**
@@ -100,6 +187,9 @@ public final class Instances {
     for (int position = 0; position < members.size(); position++) {
       var node = members.get(position);
       var known = last.byNode.get(node);
+      if (known == null && node.state() == NodeState.SUSPECT) {
+        departures.note(node);
+      }
       var instance = known == null ? toInstance(node) : known.instance;
       byNode.put(node, new Entry(position, instance));
       if (instance != null) {
@@ -139,7 +229,7 @@ public final class Instances {
 
   private @Nullable MemberlistServiceInstance toInstance(Node node) {
     var tags = node.tags();
-    return "0".equals(tags.get(ServiceTags.UP))
+    return !MemberlistServiceInstance.isUp(node)
         ? null
         : MemberlistServiceInstance.of(node, tags)
             .map(found -> found.withRttSource(this::withLatestRtt))

@@ -28,12 +28,12 @@ public final class MemberlistDiscoveryClient implements DiscoveryClient {
 
   @Override
   public List<ServiceInstance> getInstances(String serviceId) {
-    return List.copyOf(instances.of(serviceId));
+    return List.copyOf(instances.listed(serviceId));
   }
 
   @Override
   public List<String> getServices() {
-    return instances.services();
+    return instances.listedServices();
   }
 
   /**

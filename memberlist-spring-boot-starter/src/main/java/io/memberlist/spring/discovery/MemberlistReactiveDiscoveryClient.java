@@ -29,12 +29,12 @@ public final class MemberlistReactiveDiscoveryClient implements ReactiveDiscover
 
   @Override
   public Flux<ServiceInstance> getInstances(String serviceId) {
-    return Flux.defer(() -> Flux.fromIterable(instances.of(serviceId)));
+    return Flux.defer(() -> Flux.fromIterable(instances.listed(serviceId)));
   }
 
   @Override
   public Flux<String> getServices() {
-    return Flux.defer(() -> Flux.fromIterable(instances.services()));
+    return Flux.defer(() -> Flux.fromIterable(instances.listedServices()));
   }
 
   /** Fails if the node is not running. */

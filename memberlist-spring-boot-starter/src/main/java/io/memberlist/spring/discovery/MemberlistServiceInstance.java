@@ -19,6 +19,7 @@ public final class MemberlistServiceInstance implements ServiceInstance {
   private static final Map<String, String> MANAGEMENT_METADATA =
       Map.of(
           ServiceTags.MANAGEMENT_PORT, "management.port",
+          ServiceTags.MANAGEMENT_SCHEME, "management.scheme",
           ServiceTags.MANAGEMENT_PATH, "management.context-path");
 
   private final Node node;
@@ -61,6 +62,11 @@ public final class MemberlistServiceInstance implements ServiceInstance {
     } catch (NumberFormatException | URISyntaxException e) {
       return Optional.empty(); // a member with a malformed host or port cannot be called
     }
+  }
+
+  /** Returns whether the member accepts traffic. */
+  static boolean isUp(Node node) {
+    return !"0".equals(node.tags().get(ServiceTags.UP));
   }
 
   /** Returns a copy that takes current round-trip times from the given source. */
@@ -126,8 +132,9 @@ public final class MemberlistServiceInstance implements ServiceInstance {
   }
 
   /**
-   * Returns the member's tags, plus {@code management.port} if the actuator uses a separate port
-   * and {@code management.context-path} if its path is not {@code /actuator}.
+   * Returns the member's tags, plus {@code management.port} if the actuator uses a separate port,
+   * {@code management.scheme} if that has another scheme, and {@code management.context-path} if
+   * its path is not {@code /actuator}.
    */
   @Override
   public Map<String, String> getMetadata() {

@@ -4,6 +4,7 @@ import io.memberlist.Internal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
@@ -11,7 +12,7 @@ import reactor.core.publisher.Flux;
 
 /**
  * Supplies the members that currently offer a service, so a member is never chosen after it has
- * left. If no member offers the service, other discovery clients are asked.
+ * left. Among them it prefers those whose calls succeed, then the local zone, then the nearest.
  *
  * @hidden
  */
@@ -22,10 +23,11 @@ public final class MemberlistServiceInstanceListSupplier implements ServiceInsta
 
   private final String serviceId;
   private final Instances instances;
-  private final @Nullable String zone;
+  private final RecentFailures failures;
+  private final Supplier<@Nullable String> zone;
   private final @Nullable String local;
   private final @Nullable ServiceInstanceListSupplier others;
-  private volatile Selection selection = new Selection(List.of(), null, List.of());
+  private volatile Selection selection = new Selection(List.of(), null, null, List.of());
 
   /**
    * Supplies instances of one service.
@@ -42,6 +44,27 @@ public final class MemberlistServiceInstanceListSupplier implements ServiceInsta
       @Nullable String zone,
       @Nullable String local,
       @Nullable ServiceInstanceListSupplier others) {
+    this(serviceId, instances, new RecentFailures(Duration.ZERO), () -> zone, local, others);
+  }
+
+  /** Supplies members only, and avoids those whose calls have just failed. */
+  public MemberlistServiceInstanceListSupplier(
+      String serviceId,
+      Instances instances,
+      RecentFailures failures,
+      Supplier<@Nullable String> zone,
+      @Nullable String local) {
+    this(serviceId, instances, failures, zone, local, null);
+  }
+
+  private MemberlistServiceInstanceListSupplier(
+      String serviceId,
+      Instances instances,
+      RecentFailures failures,
+      Supplier<@Nullable String> zone,
+      @Nullable String local,
+      @Nullable ServiceInstanceListSupplier others) {
+    this.failures = failures;
     this.serviceId = serviceId;
     this.instances = instances;
     this.zone = zone;
@@ -58,44 +81,60 @@ public final class MemberlistServiceInstanceListSupplier implements ServiceInsta
   public Flux<List<ServiceInstance>> get() {
     return Flux.defer(
         () -> {
-          var offered = instances.of(serviceId);
+          var offered = offered();
           if (offered.isEmpty() && others != null) {
             return others.get().map(MemberlistServiceInstanceListSupplier::withoutMembers);
           }
-          return Flux.just(preferred(offered));
+          return Flux.just(offered);
         });
   }
 
-  private List<ServiceInstance> preferred(List<MemberlistServiceInstance> offered) {
+  /** Returns the preferred members. */
+  List<ServiceInstance> offered() {
+    var offered = failures.avoid(instances.of(serviceId));
     var last = selection;
+    var ownZone = zone.get();
     var rttToken = local == null ? null : instances.rttToken();
-    if (last.offered != offered || last.rttToken != rttToken) {
-      var near = zone == null ? offered : inZone(offered, zone);
+    if (last.offered != offered
+        || last.rttToken != rttToken
+        || !Objects.equals(last.zone, ownZone)) {
+      var near = ownZone == null ? offered : inZone(offered, ownZone);
       last =
           new Selection(
-              offered, rttToken, List.copyOf(local == null ? near : nearest(near, local)));
+              offered, ownZone, rttToken, List.copyOf(local == null ? near : nearest(near, local)));
       selection = last;
     }
     return last.preferred;
   }
 
+  /** Returns the preferred among instances that are no members, and so have no round-trip time. */
+  List<ServiceInstance> preferredOf(List<? extends ServiceInstance> all) {
+    var ownZone = zone.get();
+    var working = failures.avoid(List.<ServiceInstance>copyOf(all));
+    return ownZone == null ? working : inZone(working, ownZone);
+  }
+
   private record Selection(
       List<MemberlistServiceInstance> offered,
+      @Nullable String zone,
       @Nullable Object rttToken,
       List<ServiceInstance> preferred) {}
 
   /** Removes members from the fallback's result, because its cache may hold one that has left. */
-  private static List<ServiceInstance> withoutMembers(List<ServiceInstance> found) {
+  static List<ServiceInstance> withoutMembers(List<ServiceInstance> found) {
     return found.stream()
         .filter(instance -> !(instance instanceof MemberlistServiceInstance))
         .toList();
   }
 
   /** Returns the instances in the zone, or all if it has none. */
-  static List<MemberlistServiceInstance> inZone(List<MemberlistServiceInstance> all, String zone) {
+  static <T extends ServiceInstance> List<T> inZone(List<T> all, String zone) {
     var near =
         all.stream()
-            .filter(instance -> zone.equalsIgnoreCase(instance.getMetadata().get(ServiceTags.ZONE)))
+            .filter(
+                instance ->
+                    instance.getMetadata() != null
+                        && zone.equalsIgnoreCase(instance.getMetadata().get(ServiceTags.ZONE)))
             .toList();
     return near.isEmpty() ? all : near;
   }

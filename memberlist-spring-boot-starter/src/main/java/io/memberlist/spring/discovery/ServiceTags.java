@@ -18,6 +18,12 @@ public final class ServiceTags {
   /** Path of the actuator; absent for {@code /actuator}. */
   public static final String MANAGEMENT_PATH = "boot.mgmt.path";
 
+  /** {@code http} or {@code https} for the management server, if the web server has the other. */
+  public static final String MANAGEMENT_SCHEME = "boot.mgmt.scheme";
+
+  /** The {@code host:port} under which another registry, such as Eureka, lists the instance. */
+  public static final String ALIAS = "boot.alias";
+
   /** Host to call instead of the node's address. */
   public static final String HOST = "boot.host";
 

@@ -5,6 +5,7 @@ import io.memberlist.NodeState;
 import io.memberlist.spring.autoconfigure.actuate.OperationDescriptors.Events;
 import io.memberlist.spring.autoconfigure.actuate.OperationDescriptors.Members;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -56,7 +57,8 @@ public class MemberlistEndpoint {
   }
 
   /**
-   * Returns the {@code members}, {@code keys}, {@code config} or {@code events} section.
+   * Returns the {@code members}, {@code keys}, {@code config}, {@code events} or {@code prometheus}
+   * section.
    *
    * @param state states of the members to show, separated by commas; null for all
    */
@@ -66,6 +68,7 @@ public class MemberlistEndpoint {
       case "keys" -> keys.keys();
       case "config" -> config.describe();
       case "events" -> new Events(events.recent());
+      case "prometheus" -> PrometheusTargets.of(memberlist, Instant.now());
       default -> throw unknown(section);
     };
   }

@@ -3,18 +3,23 @@ package io.memberlist.spring.autoconfigure.announce;
 import io.memberlist.Internal;
 import io.memberlist.Memberlist;
 import io.memberlist.MemberlistException;
+import io.memberlist.Node;
 import io.memberlist.NodeMetadataException;
 import io.memberlist.OperationTimeoutException;
 import io.memberlist.spring.autoconfigure.MemberlistDiscoveryProperties;
 import io.memberlist.spring.autoconfigure.NodeTags;
 import io.memberlist.spring.discovery.ServiceTags;
+import io.memberlist.spring.internal.health.HealthGroups;
+import io.memberlist.spring.internal.lifecycle.WorkerThreads;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.availability.ApplicationAvailabilityBean;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ApplicationContext;
@@ -23,24 +28,27 @@ import org.springframework.core.env.Environment;
 
 /**
  * Announces this application as an instance of a service, in tags of the node. The ports are known
- * before the node starts; afterwards only readiness changes.
+ * before the node starts; afterwards readiness changes, and what a refresh sets.
  *
  * @hidden
  */
 @Internal
 public final class ServiceAnnouncement
-    implements ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
+    implements ApplicationListener<AvailabilityChangeEvent<ReadinessState>>, AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.discovery");
 
   /** An update does not wait for its broadcast, which gossip spreads in the background. */
   private static final Duration NO_WAIT = Duration.ofMillis(1);
 
-  private final MemberlistDiscoveryProperties properties;
   private final NodeTags tags;
   private final ObjectProvider<Memberlist> memberlist;
   private final Environment environment;
   private final ApplicationContext context;
+  private final CallAddress address;
+  private volatile MemberlistDiscoveryProperties properties;
+  private volatile Supplier<@Nullable String> alias = () -> null;
+  private volatile @Nullable ReadinessGroup group;
   private volatile boolean accepting;
   private volatile boolean outOfService;
   private volatile @Nullable Integer reportedWebPort;
@@ -57,6 +65,7 @@ public final class ServiceAnnouncement
     this.memberlist = memberlist;
     this.environment = context.getEnvironment();
     this.context = context;
+    address = new CallAddress(context);
     tags.beforeAnnouncing(this::refreshTags);
   }
 
@@ -90,8 +99,75 @@ public final class ServiceAnnouncement
     if (event.getSource() instanceof ApplicationContext source && source != context) {
       return;
     }
-    accepting = event.getState() == ReadinessState.ACCEPTING_TRAFFIC;
+    boolean ready = event.getState() == ReadinessState.ACCEPTING_TRAFFIC;
+    if (ready && ReadinessGroup.hasChecks(environment)) {
+      // The group reads the state from this bean, which may hear the event later than this one.
+      context
+          .getBeanProvider(ApplicationAvailabilityBean.class)
+          .ifUnique(availability -> availability.onApplicationEvent(event));
+    }
+    follow(ready);
     update();
+  }
+
+  /** The group is set before {@code accepting}, so that no call comes before its first check. */
+  private synchronized void follow(boolean ready) {
+    var running = group;
+    if (!ready) {
+      accepting = false;
+    }
+    if (!ready || !properties.isFollowReadiness() || !ReadinessGroup.hasChecks(environment)) {
+      group = null;
+      if (running != null) {
+        running.stop();
+      }
+    } else if (running == null) {
+      var node = runningNode();
+      running =
+          new ReadinessGroup(
+              () -> HealthGroups.status(context, "readiness"),
+              () -> properties.getReadinessInterval(),
+              this::update,
+              WorkerThreads.of(environment, node == null ? "node" : node.name(), "readiness"));
+      group = running;
+      running.start();
+    }
+    accepting = ready;
+  }
+
+  /** Announces the given properties from now on, unless the tags have no room for them. */
+  public void reconfigure(MemberlistDiscoveryProperties refreshed) {
+    var local = runningNode();
+    boolean changed;
+    synchronized (this) {
+      var before = properties;
+      properties = refreshed;
+      changed = setTags(local);
+      try {
+        if (changed) {
+          tags.requireRoom();
+        }
+      } catch (NodeMetadataException e) {
+        log.warn("The refreshed 'memberlist.discovery' is not announced: {}", e.getMessage());
+        properties = before;
+      }
+      follow(accepting);
+      changed |= setTags(local);
+    }
+    if (changed) {
+      memberlist.ifUnique(ServiceAnnouncement::broadcast);
+    }
+  }
+
+  /** Also announces the {@code host:port} under which another registry lists this instance. */
+  public void alias(Supplier<@Nullable String> hostAndPort) {
+    alias = hostAndPort;
+  }
+
+  /** Stops checking the readiness group. */
+  @Override
+  public void close() {
+    follow(false);
   }
 
   /** Sets whether this instance is out of service regardless of the application's readiness. */
@@ -102,12 +178,19 @@ public final class ServiceAnnouncement
 
   /** Returns whether this instance is announced as accepting traffic. */
   public boolean isUp() {
-    return !outOfService && (accepting || !properties.isFollowReadiness());
+    if (outOfService || !properties.isFollowReadiness()) {
+      return !outOfService;
+    }
+    boolean accepted = accepting;
+    var checked = group;
+    return accepted && (checked == null ? accepting : checked.isUp());
   }
 
   private void refreshTags() {
     setTags();
     if (isStarting()) {
+      // The other registry's beans may be slow, so only the thread that starts the node asks them.
+      tags.announceIfRoom(ServiceTags.ALIAS, alias.get());
       tags.announce(ServiceTags.SINCE, Long.toString(Instant.now().toEpochMilli()));
     }
   }
@@ -122,18 +205,40 @@ public final class ServiceAnnouncement
     }
   }
 
+  /** Returns the local member, or null unless the node runs. */
+  private @Nullable Node runningNode() {
+    try {
+      var node = memberlist.getIfUnique();
+      return node != null && node.status() == Memberlist.Status.RUNNING ? node.localNode() : null;
+    } catch (BeansException | IllegalStateException e) {
+      return null; // the node's bean is being created, or the node has just stopped
+    }
+  }
+
   /** Writes the service tags and returns whether any of them changed. */
   private boolean setTags() {
+    var local = runningNode();
+    synchronized (this) {
+      return setTags(local);
+    }
+  }
+
+  private boolean setTags(@Nullable Node local) {
     int webPort = listeningPort("server", reportedWebPort);
     int port = properties.getPort() != null ? properties.getPort() : webPort;
+    boolean secure = address.isSecure(properties);
+    var host = address.hostname(properties);
+    if (local != null && accepting) {
+      address.check(properties, port, local);
+    }
     int management =
         properties.getManagementPort() != null
             ? properties.getManagementPort()
             : listeningPort("management", reportedManagementPort);
     boolean separatePort = management > 0 && management != port;
-    boolean changed = tags.announce(ServiceTags.APP, serviceId());
+    boolean changed = tags.announce(ServiceTags.APP, address.serviceId(properties));
     changed |= tags.announce(ServiceTags.PORT, port > 0 ? String.valueOf(port) : null);
-    changed |= tags.announce(ServiceTags.SECURE, isSecure() ? "1" : null);
+    changed |= tags.announce(ServiceTags.SECURE, secure ? "1" : null);
     changed |=
         tags.announce(
             ServiceTags.MANAGEMENT_PORT, separatePort ? String.valueOf(management) : null);
@@ -141,7 +246,22 @@ public final class ServiceAnnouncement
         tags.announce(
             ServiceTags.MANAGEMENT_PATH,
             webPort > 0 ? ActuatorPath.of(context, separatePort) : null);
-    changed |= tags.announce(ServiceTags.HOST, properties.getHostname());
+    int ownServer = listeningPort("management", reportedManagementPort);
+    boolean otherScheme =
+        separatePort
+            && ownServer > 0
+            && ownServer != webPort
+            && address.isManagementSecure() != secure;
+    changed |=
+        tags.announceIfRoom(
+            ServiceTags.MANAGEMENT_SCHEME, !otherScheme ? null : secure ? "http" : "https");
+    changed |= tags.announce(ServiceTags.HOST, host);
+    if (local != null) {
+      boolean own = host == null && webPort > 0;
+      changed |=
+          tags.announceIfRoom(
+              ServiceTags.HOST, own ? address.serverAddress(properties, local) : null);
+    }
     changed |= tags.announce(ServiceTags.ZONE, zone());
     changed |= tags.announce(ServiceTags.UP, isUp() ? null : "0");
     return changed;
@@ -154,13 +274,6 @@ public final class ServiceAnnouncement
         : environment.getProperty("local." + server + ".port", Integer.class, 0);
   }
 
-  private String serviceId() {
-    var configured = properties.getServiceId();
-    return configured != null
-        ? configured
-        : environment.getProperty("spring.application.name", "application");
-  }
-
   private @Nullable String zone() {
     var configured = properties.getZone();
     return configured != null
@@ -168,30 +281,21 @@ public final class ServiceAnnouncement
         : environment.getProperty("spring.cloud.loadbalancer.zone");
   }
 
-  private boolean isSecure() {
-    var configured = properties.getSecure();
-    if (configured != null) {
-      return configured;
+  private void update() {
+    if (setTags()) {
+      memberlist.ifUnique(ServiceAnnouncement::broadcast);
     }
-    boolean hasCertificate =
-        environment.containsProperty("server.ssl.bundle")
-            || environment.containsProperty("server.ssl.key-store")
-            || environment.containsProperty("server.ssl.certificate");
-    return hasCertificate && environment.getProperty("server.ssl.enabled", Boolean.class, true);
   }
 
-  private void update() {
-    if (!setTags()) {
-      return;
-    }
-    var node = memberlist.getIfUnique();
-    if (node == null || node.status() != Memberlist.Status.RUNNING) {
+  /** Announces the current tags if the node runs, without waiting for them to spread. */
+  public static void broadcast(Memberlist node) {
+    if (node.status() != Memberlist.Status.RUNNING) {
       return;
     }
     try {
       node.updateNode(NO_WAIT);
     } catch (OperationTimeoutException e) {
-      log.debug("Announced {}", tags.all());
+      log.debug("Announced this application's tags");
     } catch (NodeMetadataException e) {
       log.warn("This application could not be announced: {}", e.getMessage());
     } catch (MemberlistException | IllegalStateException e) {

@@ -13,6 +13,8 @@ import io.memberlist.spring.discovery.MemberlistDiscoveryClient;
 import io.memberlist.spring.discovery.MemberlistReactiveDiscoveryClient;
 import io.memberlist.spring.discovery.MemberlistRegistration;
 import io.memberlist.spring.discovery.MemberlistServiceRegistry;
+import io.memberlist.spring.discovery.OtherRegistry;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -30,6 +32,8 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Fallback;
+import org.springframework.core.io.ResourceLoader;
+import org.springframework.util.ClassUtils;
 import reactor.core.publisher.Flux;
 
 /** Auto-configuration for Spring Cloud discovery clients and load balancing across members. */
@@ -49,12 +53,22 @@ import reactor.core.publisher.Flux;
 @ConditionalOnSingleCandidate(Memberlist.class)
 public final class MemberlistInstancesAutoConfiguration {
 
+  private static final String ADMIN_SERVER =
+      "de.codecentric.boot.admin.server.cloud.discovery.InstanceDiscoveryListener";
+
   MemberlistInstancesAutoConfiguration() {}
 
   @Bean
   @ConditionalOnMissingBean
-  Instances memberlistInstances(Memberlist memberlist, MemberlistDiscoveryProperties properties) {
-    return new Instances(memberlist, Instances.Suspects.valueOf(properties.getSuspects().name()));
+  Instances memberlistInstances(
+      Memberlist memberlist, MemberlistDiscoveryProperties properties, ResourceLoader resources) {
+    var configured = properties.getListUnavailable();
+    return new Instances(
+        memberlist,
+        Instances.Suspects.valueOf(properties.getSuspects().name()),
+        configured != null
+            ? configured
+            : ClassUtils.isPresent(ADMIN_SERVER, resources.getClassLoader()));
   }
 
   @Bean
@@ -78,8 +92,14 @@ public final class MemberlistInstancesAutoConfiguration {
   @Fallback
   @ConditionalOnMissingBean(ServiceRegistry.class)
   @ConditionalOnBean(ServiceAnnouncement.class)
-  MemberlistServiceRegistry memberlistServiceRegistry(ServiceAnnouncement announcement) {
-    return new MemberlistServiceRegistry(announcement::setOutOfService, announcement::isUp);
+  MemberlistServiceRegistry memberlistServiceRegistry(
+      ServiceAnnouncement announcement, ObjectProvider<OtherRegistry> other) {
+    return new MemberlistServiceRegistry(
+        out -> {
+          announcement.setOutOfService(out);
+          other.ifAvailable(registry -> registry.setOutOfService(out));
+        },
+        announcement::isUp);
   }
 
   @Configuration(proxyBeanMethods = false)

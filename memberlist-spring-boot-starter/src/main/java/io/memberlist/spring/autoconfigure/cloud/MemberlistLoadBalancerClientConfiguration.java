@@ -5,11 +5,13 @@ import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistDiscoveryProperties;
 import io.memberlist.spring.discovery.Instances;
 import io.memberlist.spring.discovery.MemberlistServiceInstanceListSupplier;
+import io.memberlist.spring.discovery.OrderedRegistries;
+import io.memberlist.spring.discovery.RecentFailures;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.cloud.client.discovery.DiscoveryClient;
-import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
+import org.springframework.cloud.loadbalancer.config.LoadBalancerZoneConfig;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerEnvironmentPropertyUtils;
@@ -31,6 +33,17 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 public class MemberlistLoadBalancerClientConfiguration {
 
   private static final String CONFIGURATIONS = "configurations";
+  private static final String ZONE = "zone-preference";
+  private static final String WEIGHTED = "weighted";
+  private static final String SAME_INSTANCE = "same-instance-preference";
+  private static final String STICKY = "request-based-sticky-session";
+
+  @Bean
+  @ConditionalOnMissingBean(ServiceInstanceListSupplier.class)
+  @Conditional(KnownConfiguration.class)
+  RecentFailures memberlistRecentFailures(MemberlistDiscoveryProperties properties) {
+    return new RecentFailures(properties.getAvoidAfterFailure());
+  }
 
   @Bean
   @ConditionalOnMissingBean(ServiceInstanceListSupplier.class)
@@ -40,19 +53,32 @@ public class MemberlistLoadBalancerClientConfiguration {
       Environment environment,
       Instances instances,
       Memberlist memberlist,
-      MemberlistDiscoveryProperties properties) {
-    var serviceId = environment.getRequiredProperty(LoadBalancerClientFactory.PROPERTY_NAME);
-    return new MemberlistServiceInstanceListSupplier(
-        serviceId,
-        instances,
-        zone(environment, properties),
-        properties.isNearestFirst() ? memberlist.config().name() : null,
-        fallbackSupplier(context));
+      MemberlistDiscoveryProperties properties,
+      RecentFailures failures) {
+    var members =
+        new MemberlistServiceInstanceListSupplier(
+            environment.getRequiredProperty(LoadBalancerClientFactory.PROPERTY_NAME),
+            instances,
+            failures,
+            zone(context, properties),
+            properties.isNearestFirst() ? memberlist.config().name() : null);
+    var builder =
+        ServiceInstanceListSupplier.builder()
+            .withBase(
+                new OrderedRegistries(members, instances, properties, OtherClients.of(context)));
+    if (is(environment, WEIGHTED)) {
+      builder.withWeighted();
+    } else if (is(environment, SAME_INSTANCE)) {
+      builder.withSameInstancePreference();
+    } else if (is(environment, STICKY)) {
+      builder.withRequestBasedStickySession();
+    }
+    return builder.build(context);
   }
 
   /**
-   * Matches the default and the zone-preference configuration. Any other, such as sticky sessions,
-   * is left to Spring Cloud, whose own supplier also queries the memberlist discovery clients.
+   * Matches the configurations that choose among the current instances. Any other, such as health
+   * checks, is left to Spring Cloud, whose own supplier also queries the memberlist clients.
    */
   static final class KnownConfiguration implements Condition {
     @Override
@@ -60,48 +86,22 @@ public class MemberlistLoadBalancerClientConfiguration {
       var environment = context.getEnvironment();
       return LoadBalancerEnvironmentPropertyUtils.equalToOrMissingForClientOrDefault(
               environment, CONFIGURATIONS, "default")
-          || prefersZone(environment);
+          || Stream.of(ZONE, WEIGHTED, SAME_INSTANCE, STICKY).anyMatch(one -> is(environment, one));
     }
   }
 
-  private static boolean prefersZone(Environment environment) {
+  private static boolean is(Environment environment, String configuration) {
     return LoadBalancerEnvironmentPropertyUtils.equalToForClientOrDefault(
-        environment, CONFIGURATIONS, "zone-preference");
+        environment, CONFIGURATIONS, configuration);
   }
 
-  /** Returns the local zone, or null unless zone preference is configured. */
-  private static @Nullable String zone(
-      Environment environment, MemberlistDiscoveryProperties properties) {
-    if (!prefersZone(environment)) {
-      return null;
+  /** Supplies the local zone, which a refresh may change, or null without zone preference. */
+  private static Supplier<@Nullable String> zone(
+      ConfigurableApplicationContext context, MemberlistDiscoveryProperties properties) {
+    if (!is(context.getEnvironment(), ZONE)) {
+      return () -> null;
     }
-    var configured = properties.getZone();
-    return configured != null
-        ? configured
-        : environment.getProperty("spring.cloud.loadbalancer.zone");
-  }
-
-  /**
-   * Returns Spring Cloud's standard supplier, which finds the instances of other discovery clients.
-   */
-  private static @Nullable ServiceInstanceListSupplier fallbackSupplier(
-      ConfigurableApplicationContext context) {
-    var builder = ServiceInstanceListSupplier.builder();
-    if (hasBean(context, DiscoveryClient.class)) {
-      builder.withBlockingDiscoveryClient();
-    } else if (hasBean(context, ReactiveDiscoveryClient.class)) {
-      builder.withDiscoveryClient();
-    } else {
-      return null;
-    }
-    builder.withCaching();
-    if (prefersZone(context.getEnvironment())) {
-      builder.withZonePreference();
-    }
-    return builder.build(context);
-  }
-
-  private static boolean hasBean(BeanFactory beans, Class<?> type) {
-    return beans.getBeanProvider(type).stream().findAny().isPresent();
+    var springCloud = context.getBean(LoadBalancerZoneConfig.class);
+    return () -> properties.getZone() != null ? properties.getZone() : springCloud.getZone();
   }
 }

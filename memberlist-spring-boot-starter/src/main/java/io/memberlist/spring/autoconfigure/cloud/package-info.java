@@ -1,6 +1,8 @@
 /**
  * {@link io.memberlist.spring.autoconfigure.cloud.MemberlistInstancesAutoConfiguration} configures
- * Spring Cloud discovery and load balancing.
+ * Spring Cloud discovery and load balancing, and {@link
+ * io.memberlist.spring.autoconfigure.cloud.MemberlistCloudAutoConfiguration} what goes with other
+ * parts of Spring Cloud.
  *
  * <p>Exclude the deprecated {@link
  * io.memberlist.spring.autoconfigure.cloud.MemberlistDiscoveryClientAutoConfiguration}, {@link

@@ -13,10 +13,13 @@ import io.memberlist.spring.autoconfigure.Seeds;
 import io.memberlist.spring.event.JoinAbandonedEvent;
 import io.memberlist.spring.event.JoinFailedEvent;
 import io.memberlist.spring.event.JoinSucceededEvent;
+import io.memberlist.spring.internal.config.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +36,12 @@ public final class JoinTask implements JoinListener {
   /** A failure that repeats is a warning only at every tenth attempt. */
   private static final int WARN_EVERY = 10;
 
+  /** How long the other seeds have to answer once a member is known. */
+  private static final long OTHER_SEEDS_NANOS = Duration.ofMillis(300).toNanos();
+
+  private static final long POLL_MILLIS = 10;
+
+  private final CountDownLatch attempted = new CountDownLatch(1);
   private final Memberlist memberlist;
   private final EventQueue events;
   private final JoinBoard board;
@@ -77,6 +86,7 @@ public final class JoinTask implements JoinListener {
   /** Interrupts an attempt in progress, and waits for its end, so that no event comes later. */
   public synchronized void cancel() {
     cancelled = true;
+    attempted.countDown();
     if (join != null) {
       join.close();
     }
@@ -96,6 +106,34 @@ public final class JoinTask implements JoinListener {
     }
   }
 
+  /**
+   * Waits until the first attempt has ended in any way, but no longer than the limit. A seed that
+   * is switched off delays the attempt's end, so knowing a member shortens the wait.
+   */
+  public void awaitFirstAttempt(Duration limit) {
+    long start = System.nanoTime();
+    long allowed = TimeUnit.NANOSECONDS.convert(limit);
+    try {
+      for (long waited = 0; waited < allowed; waited = System.nanoTime() - start) {
+        if (memberlist.numMembers() > 1) {
+          allowed = Math.min(allowed, waited + OTHER_SEEDS_NANOS);
+        }
+        if (attempted.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+          return;
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return;
+    }
+    if (allowed > 0 && memberlist.numMembers() <= 1) {
+      log.info(
+          "No seed has answered within {} (memberlist.discovery.join-wait), so the start goes on."
+              + " Other services cannot be called until this node has joined.",
+          Durations.format(limit));
+    }
+  }
+
   private synchronized RetryingJoin started() {
     return Objects.requireNonNull(join, "the join has not been started");
   }
@@ -103,6 +141,7 @@ public final class JoinTask implements JoinListener {
   @Override
   public void onJoined(int attempt, int answered) {
     board.update(status -> status.succeeded(Instant.now()));
+    attempted.countDown();
     events.add(origin -> new JoinSucceededEvent(origin, answered, attempt, false));
     log.debug("Joined the cluster at attempt {}: {} others answered", attempt, answered);
   }
@@ -115,6 +154,7 @@ public final class JoinTask implements JoinListener {
     var reasons = problem.reasons();
     var now = Instant.now();
     board.update(status -> status.failed(now, reasons, pause == null ? null : now.plus(pause)));
+    attempted.countDown();
     boolean repeated = previous != null && reasons.equals(previous.reasons());
     if (failure.alone() && repeated) {
       return;

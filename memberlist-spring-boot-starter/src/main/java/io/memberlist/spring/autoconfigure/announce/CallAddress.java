@@ -1,0 +1,182 @@
+package io.memberlist.spring.autoconfigure.announce;
+
+import io.memberlist.Node;
+import io.memberlist.spring.autoconfigure.MemberlistDiscoveryProperties;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.UnknownHostException;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.ApplicationContext;
+import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
+
+/**
+ * Works out the name and address by which others call this application. Where they will not be able
+ * to, it logs one line that names the property.
+ */
+final class CallAddress {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.discovery");
+
+  private static final Pattern IPV4 = Pattern.compile("\\d+\\.\\d+\\.\\d+\\.\\d+");
+  private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::", "[::]");
+
+  private final ApplicationContext context;
+  private final Environment environment;
+  private final Set<String> said = ConcurrentHashMap.newKeySet();
+
+  CallAddress(ApplicationContext context) {
+    this.context = context;
+    this.environment = context.getEnvironment();
+  }
+
+  String serviceId(MemberlistDiscoveryProperties properties) {
+    var configured = properties.getServiceId();
+    if (configured != null && !configured.isBlank()) {
+      return configured;
+    }
+    var name = environment.getProperty("spring.application.name", "");
+    return name.isBlank() ? "application" : name;
+  }
+
+  /** Returns the configured host name, or null if there is none that a URL can hold. */
+  @Nullable String hostname(MemberlistDiscoveryProperties properties) {
+    var configured = properties.getHostname();
+    if (configured == null || configured.isBlank()) {
+      return null;
+    }
+    if (isHost(configured) && !WILDCARDS.contains(configured)) {
+      return configured;
+    }
+    warn(
+        "'memberlist.discovery.hostname' is '%s', which cannot be called, so this node's IP address"
+            + " is announced instead. Use an IP address, or a name of letters, digits, hyphens and"
+            + " dots; a port belongs in 'memberlist.discovery.port'.",
+        configured);
+    return null;
+  }
+
+  private static boolean isHost(String text) {
+    try {
+      var host = new URI("http", null, text, 1, null, null, null).getHost();
+      return text.equals(host) || ("[" + text + "]").equals(host);
+    } catch (URISyntaxException e) {
+      return false;
+    }
+  }
+
+  /**
+   * Returns the only address on which the web server listens, if callers must use it instead of the
+   * node's. A configured port or advertised address means that something forwards to the server.
+   */
+  @Nullable String serverAddress(MemberlistDiscoveryProperties properties, Node local) {
+    var configured = environment.getProperty("server.address", "");
+    var server = literal(configured);
+    var own = local.address().getAddress();
+    if (server == null
+        || server.isAnyLocalAddress()
+        || server.equals(own)
+        || properties.getPort() != null) {
+      return null;
+    }
+    boolean forwarded =
+        !own.isLoopbackAddress()
+            && StringUtils.hasText(environment.getProperty("memberlist.advertise-addr"));
+    if (forwarded || (server.isLoopbackAddress() && !own.isLoopbackAddress())) {
+      warn(
+          "The web server listens only on 'server.address' %s, but others will call %s. Unless"
+              + " that is forwarded, remove 'server.address' or set"
+              + " 'memberlist.discovery.hostname'.",
+          configured, local.host());
+      return null;
+    }
+    return server.getHostAddress();
+  }
+
+  /** Returns the IP address in the text, or null for a name, which would need a name server. */
+  private static @Nullable InetAddress literal(String text) {
+    if (text.equalsIgnoreCase("localhost")) {
+      return InetAddress.getLoopbackAddress();
+    }
+    try {
+      return isHost(text) && (text.contains(":") || IPV4.matcher(text).matches())
+          ? InetAddress.getByName(text)
+          : null;
+    } catch (UnknownHostException e) {
+      return null;
+    }
+  }
+
+  /** Returns whether the application is called over HTTPS. */
+  boolean isSecure(MemberlistDiscoveryProperties properties) {
+    var configured = properties.getSecure();
+    return configured != null ? configured : hasCertificate("server") && isSslEnabled("server");
+  }
+
+  /** Returns whether the actuator's own server has HTTPS, which by default it inherits. */
+  boolean isManagementSecure() {
+    return isSslEnabled("management.server")
+        && (hasCertificate("management.server")
+            || (hasCertificate("server") && isSslEnabled("server")));
+  }
+
+  private boolean hasCertificate(String server) {
+    return environment.containsProperty(server + ".ssl.bundle")
+        || environment.containsProperty(server + ".ssl.key-store")
+        || environment.containsProperty(server + ".ssl.certificate");
+  }
+
+  private boolean isSslEnabled(String server) {
+    return environment.getProperty(server + ".ssl.enabled", Boolean.class, true);
+  }
+
+  /** Warns of what keeps a ready application from being called; the port is 0 if none is known. */
+  void check(MemberlistDiscoveryProperties properties, int port, Node local) {
+    if (port == 0 && isInServletContainer()) {
+      warn(
+          "This application cannot be called by name, because the port of its servlet container is"
+              + " unknown. Set '%s'.",
+          "memberlist.discovery.port");
+    }
+    if (port <= 0) {
+      return;
+    }
+    var name = serviceId(properties);
+    if (!isHost(name)) {
+      warn(
+          "The service name '%s' cannot be the host of a URL, so most clients cannot call it. Set"
+              + " 'memberlist.discovery.service-id' to a name of letters, digits and hyphens.",
+          name);
+    }
+    var host = hostname(properties);
+    var address = host == null ? null : literal(host);
+    if (address != null
+        && address.isLoopbackAddress()
+        && !local.address().getAddress().isLoopbackAddress()) {
+      warn(
+          "'memberlist.discovery.hostname' is '%s', so only this machine can call this application."
+              + " Remove it to announce %s.",
+          String.valueOf(host), local.host());
+    }
+  }
+
+  /** A test with MockMvc has a servlet context too, and expects no calls. */
+  private boolean isInServletContainer() {
+    return context.containsBean("servletContext")
+        && !context.getBean("servletContext").getClass().getSimpleName().contains("Mock");
+  }
+
+  @SuppressWarnings("AnnotateFormatMethod") // the annotation is not on the class path
+  private void warn(String format, Object... arguments) {
+    var line = format.formatted(arguments);
+    if (said.add(line)) {
+      log.warn(line);
+    }
+  }
+}

@@ -1,0 +1,132 @@
+package io.memberlist.spring.autoconfigure.announce;
+
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
+
+/**
+ * Follows the actuator's readiness group, which publishes no events, by asking it at intervals. One
+ * check runs at a time and the interval is the pause between two, so slow checks never pile up.
+ */
+final class ReadinessGroup {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.discovery");
+
+  private static final String PREFIX = "management.endpoint.health.group.readiness";
+  private static final Set<String> NOT_READY = Set.of("DOWN", "OUT_OF_SERVICE");
+
+  /** Boot logs a stack trace for each failed check, so a long outage is checked less often. */
+  private static final int PROMPT_CHECKS = 10;
+
+  private static final int SLOWDOWN = 5;
+
+  private final Supplier<@Nullable String> status;
+  private final Supplier<Duration> interval;
+  private final Runnable onChange;
+  private final Thread thread;
+  private volatile boolean up;
+  private volatile boolean stopped;
+
+  /** The checks in a row that found the group not ready. Confined to the thread. */
+  private int failures;
+
+  /** The status is null if the application has no such group, or no health endpoint. */
+  ReadinessGroup(
+      Supplier<@Nullable String> status,
+      Supplier<Duration> interval,
+      Runnable onChange,
+      ThreadFactory threads) {
+    this.status = status;
+    this.interval = interval;
+    this.onChange = onChange;
+    thread = threads.newThread(this::run);
+  }
+
+  /**
+   * Returns whether the group can say more than the readiness state, whose events cost nothing. A
+   * group that is configured without {@code include} contains every indicator.
+   */
+  static boolean hasChecks(Environment environment) {
+    var binder = Binder.get(environment);
+    var include = binder.bind(PREFIX + ".include", Bindable.setOf(String.class));
+    return include.isBound()
+        ? !include.get().equals(Set.of("readinessState"))
+        : binder.bind(PREFIX, Bindable.mapOf(String.class, Object.class)).isBound();
+  }
+
+  /** Returns the result of the latest check, and false before the first. */
+  boolean isUp() {
+    return up;
+  }
+
+  void start() {
+    thread.start();
+  }
+
+  /** Lets a running check finish, because an interrupt may close a connection that it borrowed. */
+  synchronized void stop() {
+    stopped = true;
+    notifyAll();
+  }
+
+  private void run() {
+    try {
+      while (!stopped && check()) {
+        pause(interval.get().multipliedBy(failures > PROMPT_CHECKS ? SLOWDOWN : 1));
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private synchronized void pause(Duration duration) throws InterruptedException {
+    long end = System.nanoTime() + duration.toNanos();
+    while (!stopped && end - System.nanoTime() > 0) {
+      TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+    }
+  }
+
+  /** Returns whether there is a group to go on checking. */
+  private boolean check() {
+    String found;
+    boolean ready;
+    try {
+      found = status.get();
+      ready = found == null || !NOT_READY.contains(found);
+    } catch (RuntimeException | Error e) {
+      found = "failing with " + e;
+      ready = false; // the probe of a platform would get a 500
+    }
+    if (stopped) {
+      return false;
+    }
+    report(found, ready);
+    failures = ready ? 0 : Math.min(failures, PROMPT_CHECKS) + 1;
+    if (ready != up) {
+      up = ready;
+      onChange.run();
+    }
+    return found != null;
+  }
+
+  private void report(@Nullable String found, boolean ready) {
+    if (found == null) {
+      log.info("'{}' is not followed, because there is no health endpoint to ask", PREFIX);
+    } else if (!ready && failures == 0) {
+      log.warn(
+          "The readiness group is {}, so this instance gets no calls by name"
+              + " (memberlist.discovery.follow-readiness)",
+          found);
+    } else if (ready && failures > 0) {
+      log.info("The readiness group is {} again", found);
+    }
+  }
+}

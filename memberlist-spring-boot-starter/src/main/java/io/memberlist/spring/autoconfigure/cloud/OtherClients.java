@@ -1,0 +1,79 @@
+package io.memberlist.spring.autoconfigure.cloud;
+
+import io.memberlist.spring.discovery.MemberlistDiscoveryClient;
+import io.memberlist.spring.discovery.MemberlistReactiveDiscoveryClient;
+import io.memberlist.spring.discovery.OrderedRegistries.Registry;
+import java.util.ArrayList;
+import java.util.List;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
+import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
+import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
+import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.DiscoveryClientServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
+import org.springframework.context.ConfigurableApplicationContext;
+import reactor.core.publisher.Flux;
+
+/** Finds the discovery clients of other registries, and caches each as Spring Cloud would. */
+final class OtherClients {
+
+  private final ConfigurableApplicationContext context;
+  private final List<Registry> registries = new ArrayList<>();
+
+  private OtherClients(ConfigurableApplicationContext context) {
+    this.context = context;
+  }
+
+  /** Returns the registries, through their reactive clients only if there are no blocking ones. */
+  static List<Registry> of(ConfigurableApplicationContext context) {
+    var found = new OtherClients(context);
+    var environment = context.getEnvironment();
+    var blocking = context.getBeanProvider(DiscoveryClient.class).orderedStream().toList();
+    for (var client : blocking) {
+      if (!(client instanceof CompositeDiscoveryClient
+          || client instanceof MemberlistDiscoveryClient)) {
+        found.add(
+            client.getOrder(), new DiscoveryClientServiceInstanceListSupplier(client, environment));
+      }
+    }
+    if (blocking.isEmpty()) {
+      for (var client : context.getBeanProvider(ReactiveDiscoveryClient.class)) {
+        if (!(client instanceof ReactiveCompositeDiscoveryClient
+            || client instanceof MemberlistReactiveDiscoveryClient)) {
+          found.add(
+              client.getOrder(),
+              new DiscoveryClientServiceInstanceListSupplier(client, environment));
+        }
+      }
+    }
+    return found.registries;
+  }
+
+  private void add(int order, ServiceInstanceListSupplier supplier) {
+    var base = registries.isEmpty() ? supplier : new OwnCacheKey(supplier, registries.size());
+    var cached = ServiceInstanceListSupplier.builder().withBase(base).withCaching().build(context);
+    registries.add(new Registry(order, cached));
+  }
+
+  /** Spring Cloud's cache is keyed by the service id, which all registries have in common. */
+  private static final class OwnCacheKey extends DelegatingServiceInstanceListSupplier {
+    private final int number;
+
+    OwnCacheKey(ServiceInstanceListSupplier delegate, int number) {
+      super(delegate);
+      this.number = number;
+    }
+
+    @Override
+    public String getServiceId() {
+      return super.getServiceId() + "#" + number;
+    }
+
+    @Override
+    public Flux<List<ServiceInstance>> get() {
+      return delegate.get();
+    }
+  }
+}

@@ -1,0 +1,50 @@
+package io.memberlist.spring.autoconfigure.cloud;
+
+import io.memberlist.spring.discovery.MemberlistServiceRegistry;
+import io.memberlist.spring.discovery.OtherRegistry;
+import java.lang.reflect.Modifier;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
+import org.springframework.core.NativeDetector;
+
+/**
+ * Tells the cluster at once of a status that is set in another registry, which is the one that
+ * Spring Cloud's {@code serviceregistry} endpoint writes to. Where that bean cannot be subclassed,
+ * the status follows at the other registry's next heartbeat.
+ */
+final class StatusRelay implements BeanPostProcessor {
+
+  private final ObjectProvider<OtherRegistry> other;
+
+  StatusRelay(ObjectProvider<OtherRegistry> other) {
+    this.other = other;
+  }
+
+  @Override
+  public Object postProcessAfterInitialization(Object bean, String name) {
+    if (!(bean instanceof ServiceRegistry)
+        || bean instanceof MemberlistServiceRegistry
+        || Modifier.isFinal(bean.getClass().getModifiers())
+        || NativeDetector.inNativeImage()) {
+      return bean;
+    }
+    MethodInterceptor relay =
+        call -> {
+          var result = call.proceed();
+          var arguments = call.getArguments();
+          if (call.getMethod().getName().equals("setStatus")
+              && arguments.length == 2
+              && arguments[1] instanceof String status) {
+            other.ifAvailable(registry -> registry.statusSet(status));
+          }
+          return result;
+        };
+    var proxy = new ProxyFactory(bean);
+    proxy.setProxyTargetClass(true); // Eureka's own beans inject the registry by its class
+    proxy.addAdvice(relay);
+    return proxy.getProxy(bean.getClass().getClassLoader());
+  }
+}

@@ -1,0 +1,43 @@
+package io.memberlist.spring.discovery;
+
+import io.memberlist.Node;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Set;
+import org.springframework.cloud.client.ServiceInstance;
+
+/** Spells HTTP addresses as {@code host:port} in one way, so that they can be compared. */
+final class Addresses {
+
+  private Addresses() {}
+
+  static String of(ServiceInstance instance) {
+    return spell(String.valueOf(instance.getHost()), Integer.toString(instance.getPort()));
+  }
+
+  /** Returns every address under which a member is known: ours, and that of another registry. */
+  static Set<String> of(Node node) {
+    var tags = node.tags();
+    var all = new HashSet<String>();
+    var port = tags.get(ServiceTags.PORT);
+    if (port != null) {
+      all.add(spell(node.host(), port));
+      all.add(spell(tags.getOrDefault(ServiceTags.HOST, node.host()), port));
+    }
+    var management = tags.get(ServiceTags.MANAGEMENT_PORT);
+    if (management != null) {
+      all.add(spell(node.host(), management));
+    }
+    var alias = tags.getOrDefault(ServiceTags.ALIAS, "");
+    int colon = alias.lastIndexOf(':');
+    if (colon > 0) {
+      all.add(spell(alias.substring(0, colon), alias.substring(colon + 1)));
+    }
+    return all;
+  }
+
+  private static String spell(String host, String port) {
+    var name = host.toLowerCase(Locale.ROOT).replace("[", "").replace("]", "");
+    return (name.equals("localhost") ? "127.0.0.1" : name) + ":" + port;
+  }
+}

@@ -1,0 +1,160 @@
+package io.memberlist.spring.discovery;
+
+import io.memberlist.Memberlist;
+import io.memberlist.Node;
+import io.memberlist.NodeState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers the instances that have left or failed, for longer than the node keeps their records.
+ * Thread-safe.
+ */
+final class Departures {
+
+  /** Eureka's default lease, eviction and caches together list a failed instance this long. */
+  static final Duration MEMORY = Duration.ofMinutes(5);
+
+  private static final Duration LONGEST_SUSPICION = Duration.ofHours(1);
+
+  /** An instance that is no member any more. */
+  final class Departure {
+    private final Node node;
+    private final Set<String> addresses;
+    private final @Nullable MemberlistServiceInstance instance;
+    private final long sinceNanos;
+    private volatile boolean lost;
+    private volatile boolean replaced;
+
+    private Departure(Node node, Duration age) {
+      this.node = node;
+      addresses = Addresses.of(node);
+      instance = MemberlistServiceInstance.of(node, node.tags()).orElse(null);
+      sinceNanos = nanos.getAsLong() - Math.max(0, age.toNanos());
+    }
+
+    Node node() {
+      return node;
+    }
+
+    Set<String> addresses() {
+      return addresses;
+    }
+
+    Duration age() {
+      return Duration.ofNanos(nanos.getAsLong() - sinceNanos);
+    }
+
+    /** Returns whether it only fell silent: it neither said goodbye nor was seen to crash. */
+    boolean lost() {
+      return lost;
+    }
+
+    /** Returns the instance if it failed and no member has had its name or address since. */
+    @Nullable MemberlistServiceInstance failedInstance() {
+      return node.state() == NodeState.DEAD && !replaced ? instance : null;
+    }
+
+    private boolean isReplacedBy(Node other, Set<String> otherAddresses) {
+      return other.name().equals(node.name())
+          || other.address().equals(node.address())
+          || !Collections.disjoint(otherAddresses, addresses);
+    }
+  }
+
+  private record Key(String name, Instant stateChange) {}
+
+  private record Snapshot(long version, List<Departure> all) {}
+
+  private final Memberlist memberlist;
+  private final LongSupplier nanos;
+  private final Map<String, Node> suspects = new HashMap<>();
+  private final Map<Key, Departure> departures = new HashMap<>();
+  private volatile @Nullable Snapshot snapshot;
+
+  Departures(Memberlist memberlist, LongSupplier nanos) {
+    this.memberlist = memberlist;
+    this.nanos = nanos;
+  }
+
+  /** Notes a member that is suspected or gone, since nobody may ask before its record changes. */
+  synchronized void note(Node node) {
+    if (node.state() == NodeState.ALIVE || !node.tags().containsKey(ServiceTags.PORT)) {
+      return;
+    }
+    if (node.state() == NodeState.SUSPECT) {
+      if (!node.equals(suspects.put(node.name(), node))) {
+        suspects.values().removeIf(other -> age(other).compareTo(LONGEST_SUSPICION) > 0);
+        snapshot = null;
+      }
+      return;
+    }
+    var key = new Key(node.name(), node.stateChange());
+    var age = age(node);
+    if (age.compareTo(MEMORY) < 0 && !departures.containsKey(key)) {
+      departures.values().removeIf(other -> other.age().compareTo(MEMORY) > 0);
+      departures.put(key, new Departure(node, age));
+      snapshot = null;
+    }
+  }
+
+  private static Duration age(Node node) {
+    return Duration.between(node.stateChange(), Instant.now());
+  }
+
+  /**
+   * Returns the departures, oldest first; some may be older than {@link #MEMORY}. The list keeps
+   * its identity until the members change.
+   */
+  List<Departure> all() {
+    long version = memberlist.membershipVersion();
+    var last = snapshot;
+    return last != null && last.version == version && version != 0 ? last.all : update(version);
+  }
+
+  private synchronized List<Departure> update(long version) {
+    memberlist.allNodes().forEach(this::note);
+    memberlist.missing().forEach(this::note);
+    var all = new ArrayList<>(departures.values()); // a new list even if it is empty
+    all.sort(Comparator.comparing(departure -> departure.node.stateChange()));
+    for (int later = 0; later < all.size(); later++) {
+      var departure = all.get(later);
+      departure.lost |= wasSuspectedForLong(departure.node);
+      markReplaced(all.subList(0, later), departure.node, departure.addresses);
+    }
+    if (!all.isEmpty()) {
+      memberlist.members().forEach(member -> markReplaced(all, member, Addresses.of(member)));
+    }
+    snapshot = new Snapshot(version, all);
+    return all;
+  }
+
+  private static void markReplaced(List<Departure> earlier, Node node, Set<String> addresses) {
+    for (var departure : earlier) {
+      departure.replaced |= departure.isReplacedBy(node, addresses);
+    }
+  }
+
+  /**
+   * Tells silence from a crash, which the protocol's messages do not. A member is declared dead at
+   * once on evidence of a crash, and otherwise after a suspicion of at least one probe interval.
+   */
+  private boolean wasSuspectedForLong(Node node) {
+    var suspect = suspects.get(node.name());
+    return node.state() == NodeState.DEAD
+        && suspect != null
+        && suspect.incarnation() == node.incarnation()
+        && Duration.between(suspect.stateChange(), node.stateChange())
+                .compareTo(memberlist.config().probeInterval().dividedBy(2))
+            >= 0;
+  }
+}

@@ -1,0 +1,72 @@
+package io.memberlist.spring.discovery;
+
+import io.memberlist.spring.internal.config.Durations;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The last addresses of one service's instances that fell silent. They often still answer, because
+ * it may be this node that is cut off from gossip.
+ */
+final class LastResort {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.discovery");
+
+  private final String serviceId;
+  private final Instances instances;
+  private final AtomicBoolean inUse = new AtomicBoolean();
+
+  LastResort(String serviceId, Instances instances) {
+    this.serviceId = serviceId;
+    this.instances = instances;
+  }
+
+  /** Returns the instances lost within the limit. It is asked only when no instance remains. */
+  List<MemberlistServiceInstance> within(Duration limit) {
+    var found = new ArrayList<MemberlistServiceInstance>();
+    for (var departure : instances.departures().all()) {
+      var instance = departure.failedInstance();
+      if (instance != null
+          && departure.lost()
+          && departure.age().compareTo(limit) < 0
+          && MemberlistServiceInstance.isUp(departure.node())
+          && instance.getServiceId().equalsIgnoreCase(serviceId)) {
+        found.add(instance);
+      }
+    }
+    found.sort(Comparator.comparing(MemberlistServiceInstance::getInstanceId));
+    report(found, limit);
+    return found;
+  }
+
+  private void report(List<MemberlistServiceInstance> found, Duration limit) {
+    if (found.isEmpty()) {
+      if (inUse.compareAndSet(true, false)) {
+        log.warn("Calls to '{}' fail from now on: its last addresses have expired.", serviceId);
+      }
+      return;
+    }
+    instances.countLastResort();
+    if (inUse.compareAndSet(false, true)) {
+      log.warn(
+          "All instances of '{}' have fallen silent; this node may be cut off from gossip. As a"
+              + " last resort, calls go to their last addresses {} for up to {}"
+              + " (memberlist.discovery.last-resort).",
+          serviceId,
+          found.stream().map(MemberlistServiceInstance::getUri).toList(),
+          Durations.format(limit));
+    }
+  }
+
+  /** Notes that the service has instances. */
+  void notNeeded() {
+    if (inUse.get() && inUse.compareAndSet(true, false)) {
+      log.info("'{}' has instances again, so its last addresses are no longer called.", serviceId);
+    }
+  }
+}

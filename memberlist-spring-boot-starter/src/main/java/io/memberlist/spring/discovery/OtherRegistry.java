@@ -1,0 +1,114 @@
+package io.memberlist.spring.discovery;
+
+import io.memberlist.Internal;
+import io.memberlist.spring.autoconfigure.announce.ServiceAnnouncement;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
+import org.springframework.cloud.client.serviceregistry.Registration;
+import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
+import org.springframework.context.ApplicationListener;
+
+/**
+ * Keeps this instance's status the same in the cluster and in another registry, such as Eureka,
+ * that the application also registers with.
+ *
+ * @hidden
+ */
+@Internal
+public final class OtherRegistry implements ApplicationListener<HeartbeatEvent> {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.discovery");
+
+  /** Eureka's statuses that give an instance no calls; other registries know only the first. */
+  private static final Set<String> OUT = Set.of("OUT_OF_SERVICE", "DOWN", "STARTING");
+
+  private final BeanFactory beans;
+  private final ServiceAnnouncement announcement;
+  private long changes;
+
+  /** Announces the address that the other registry lists, and follows the status there. */
+  public OtherRegistry(BeanFactory beans, ServiceAnnouncement announcement) {
+    this.beans = beans;
+    this.announcement = announcement;
+    announcement.alias(this::address);
+  }
+
+  private @Nullable Registration registration() {
+    var registration = beans.getBeanProvider(Registration.class).getIfUnique();
+    return registration instanceof MemberlistRegistration ? null : registration;
+  }
+
+  @SuppressWarnings("unchecked") // Spring Cloud's endpoint pairs the two beans in the same way
+  private @Nullable ServiceRegistry<Registration> registry() {
+    var registry = beans.getBeanProvider(ServiceRegistry.class).getIfUnique();
+    return registry instanceof MemberlistServiceRegistry ? null : registry;
+  }
+
+  private @Nullable String address() {
+    try {
+      var registration = registration();
+      return registration == null ? null : registration.getHost() + ":" + registration.getPort();
+    } catch (RuntimeException e) {
+      log.debug("The other registry did not tell this instance's address: {}", e.toString());
+      return null;
+    }
+  }
+
+  /** Sets the status in the other registry. */
+  public void setOutOfService(boolean out) {
+    var registry = registry();
+    var registration = registration();
+    if (registry != null && registration != null) {
+      registry.setStatus(registration, out ? "OUT_OF_SERVICE" : "UP");
+    }
+  }
+
+  /** Announces a status that the application has set in the other registry. */
+  public synchronized void statusSet(String status) {
+    changes++;
+    announcement.setOutOfService(OUT.contains(status.toUpperCase(Locale.ROOT)));
+  }
+
+  /**
+   * Asks for the status whenever the other registry's client has fetched news, because an operator
+   * can also set it on that registry's server.
+   */
+  @Override
+  public void onApplicationEvent(HeartbeatEvent event) {
+    if (event.getSource() instanceof Heartbeats) {
+      return;
+    }
+    try {
+      long before = changes();
+      follow(status(), before);
+    } catch (RuntimeException e) {
+      log.debug("The other registry did not tell this instance's status: {}", e.toString());
+    }
+  }
+
+  private synchronized long changes() {
+    return changes;
+  }
+
+  /** A status that was read before the application's latest change is outdated. */
+  private synchronized void follow(@Nullable Object status, long changesBefore) {
+    if (status instanceof String text && changes == changesBefore) {
+      statusSet(text);
+    }
+  }
+
+  /** Of Eureka's two statuses, only the override is an operator's; the other lags behind ours. */
+  private @Nullable Object status() {
+    var registry = registry();
+    var registration = registration();
+    Object status =
+        registry == null || registration == null ? null : registry.getStatus(registration);
+    return status instanceof Map<?, ?> both ? both.get("overriddenStatus") : status;
+  }
+}

@@ -1,0 +1,125 @@
+package io.memberlist.spring.discovery;
+
+import io.memberlist.Internal;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.CompletionContext;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
+import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.Response;
+import org.springframework.cloud.client.loadbalancer.ResponseData;
+
+/**
+ * Keeps calls away from the instances of one service whose calls have just failed. After the pause
+ * an instance gets one call as a trial, and its full share once that has succeeded.
+ *
+ * @hidden
+ */
+@Internal
+public final class RecentFailures
+    implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.discovery");
+
+  /** These statuses speak of the instance or the way to it, and others of the single request. */
+  private static final Set<Integer> UNAVAILABLE = Set.of(502, 503, 504);
+
+  /** One instance in so many stays in use, so that many failures cannot overload the last few. */
+  private static final int KEEP_ONE_IN = 4;
+
+  private static final int FORGET_AFTER_PAUSES = 12;
+
+  private record Pause(long sinceNanos, boolean trial) {}
+
+  private final long pauseNanos;
+  private final LongSupplier nanos;
+  private final Map<String, Pause> pauses = new ConcurrentHashMap<>();
+
+  /** Creates a record of failures that avoids an instance for the given time; zero for never. */
+  public RecentFailures(Duration pause) {
+    this(pause, System::nanoTime);
+  }
+
+  RecentFailures(Duration pause, LongSupplier nanos) {
+    this.pauseNanos = pause.toNanos();
+    this.nanos = nanos;
+  }
+
+  @Override
+  public void onStart(Request<Object> request) {
+    // No instance has been chosen yet.
+  }
+
+  @Override
+  public void onStartRequest(Request<Object> request, Response<ServiceInstance> chosen) {
+    var instance = pauses.isEmpty() ? null : instance(chosen);
+    if (instance != null) {
+      long now = nanos.getAsLong();
+      pauses.computeIfPresent(
+          Addresses.of(instance),
+          (address, pause) -> now - pause.sinceNanos < pauseNanos ? pause : new Pause(now, true));
+    }
+  }
+
+  @Override
+  public void onComplete(CompletionContext<Object, ServiceInstance, Object> call) {
+    var instance = instance(call.getLoadBalancerResponse());
+    if (instance == null || pauseNanos == 0) {
+      return;
+    }
+    if (failed(call)) {
+      if (pauses.put(Addresses.of(instance), new Pause(nanos.getAsLong(), false)) == null) {
+        log.info("A call to {} failed, so other instances are tried first", instance.getUri());
+      }
+    } else if (!pauses.isEmpty()) {
+      pauses.computeIfPresent(Addresses.of(instance), (key, pause) -> pause.trial ? null : pause);
+    }
+  }
+
+  private static @Nullable ServiceInstance instance(@Nullable Response<ServiceInstance> chosen) {
+    return chosen == null || !chosen.hasServer() ? null : chosen.getServer();
+  }
+
+  private static boolean failed(CompletionContext<Object, ServiceInstance, Object> call) {
+    var status =
+        call.getClientResponse() instanceof ResponseData data ? data.getHttpStatus() : null;
+    return call.status() == CompletionContext.Status.FAILED
+        || (status != null && UNAVAILABLE.contains(status.value()));
+  }
+
+  /** Returns the instances to choose from: the same list if none or all of them have failed. */
+  <T extends ServiceInstance> List<T> avoid(List<T> all) {
+    if (pauses.isEmpty()) {
+      return all;
+    }
+    long now = nanos.getAsLong();
+    pauses.values().removeIf(pause -> (now - pause.sinceNanos) / FORGET_AFTER_PAUSES > pauseNanos);
+    var ages = new HashMap<T, Long>();
+    for (var instance : all) {
+      var pause = pauses.get(Addresses.of(instance));
+      if (pause != null && now - pause.sinceNanos < pauseNanos) {
+        ages.put(instance, now - pause.sinceNanos);
+      }
+    }
+    if (ages.isEmpty() || ages.size() == all.size()) {
+      return all;
+    }
+    var avoided = new HashSet<T>();
+    ages.keySet().stream()
+        .sorted(Comparator.comparing(ages::get))
+        .limit((long) all.size() * (KEEP_ONE_IN - 1) / KEEP_ONE_IN)
+        .forEach(avoided::add);
+    return all.stream().filter(instance -> !avoided.contains(instance)).toList();
+  }
+}
