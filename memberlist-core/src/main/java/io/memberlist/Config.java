@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
  * }</pre>
  *
  * <p>Settings are named as in HashiCorp's memberlist, in Java style. The groups {@code rejoin},
- * {@code join}, {@code detection}, {@code limits} and {@code interop} are additions to that
- * library.
+ * {@code join}, {@code detection}, {@code limits}, {@code channels} and {@code interop} are
+ * additions to that library.
  *
  * <p>Only the keys and the flags set by {@link Memberlist#verify} can change while a node runs.
  */
@@ -375,6 +375,16 @@ public final class Config {
   /** Limits on the resources that peers can use. */
   public LimitOptions limits() {
     return new LimitOptions(get(Setting.LIMITS_STREAMS));
+  }
+
+  /**
+   * How many bytes of messages on all channels may wait for their receivers, at least 65,536.
+   * Beyond that the oldest are dropped, and their receivers are told. A message may take three
+   * quarters of this. Incomplete incoming messages may use as much again, and a quarter of it may
+   * wait for the handler of each channel.
+   */
+  public int channelBacklogBytes() {
+    return get(Setting.CHANNEL_BACKLOG_BYTES);
   }
 
   /** Options for compatibility with particular peers. */

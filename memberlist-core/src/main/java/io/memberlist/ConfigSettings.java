@@ -342,6 +342,11 @@ abstract class ConfigSettings<B extends ConfigSettings<B>> {
     return limits(change.apply(new Config(values).limits()));
   }
 
+  /** Sets {@link Config#channelBacklogBytes()}. */
+  public B channelBacklogBytes(int channelBacklogBytes) {
+    return set(Setting.CHANNEL_BACKLOG_BYTES, channelBacklogBytes);
+  }
+
   /** Sets {@link Config#interop()}. */
   public B interop(InteropOptions interop) {
     return set(Setting.MAPPED_ADDRESS, interop.mappedAddress());

@@ -96,7 +96,8 @@ public interface Memberlist extends AutoCloseable {
 
   /**
    * Leaves the cluster gracefully and waits until the other members know. The node keeps responding
-   * until {@link #shutdown()}. Returns immediately if it has already left.
+   * until {@link #shutdown()}. Within the same time limit, this also waits for members to confirm
+   * the messages of its channels. Otherwise it returns immediately if the node has already left.
    *
    * @param timeout how long to wait; zero means 60 s
    * @throws OperationTimeoutException if not confirmed in time; the node has still left
@@ -235,7 +236,11 @@ public interface Memberlist extends AutoCloseable {
    */
   boolean forget(String name);
 
-  /** Stops the node without notifying the cluster. Does nothing if it is already stopped. */
+  /**
+   * Stops the node without notifying the cluster. Does nothing if it is already stopped. Channels
+   * first deliver what they have accepted, for one second or what remained of the time for {@link
+   * #leave}.
+   */
   void shutdown();
 
   /** The same as {@link #shutdown()}; never throws. */

@@ -52,7 +52,12 @@ final class Architecture {
 
   private String[] api() {
     return new String[] {
-      root, root + ".transport..", root + ".broadcast..", root + ".join..", root + ".metrics.."
+      root,
+      root + ".channel..",
+      root + ".transport..",
+      root + ".broadcast..",
+      root + ".join..",
+      root + ".metrics.."
     };
   }
 
@@ -130,6 +135,7 @@ final class Architecture {
         .beFreeOfCycles()
         .ignoreDependency(name(root + ".Memberlist"), name(driver + ".MemberlistFactory"))
         .ignoreDependency(name(root + ".Tags"), name(wire + ".TagCodec"))
+        .ignoreDependency(name(root + ".Memberlist"), resideInAnyPackage(root + ".channel"))
         .ignoreDependency(resideInAnyPackage(root + ".transport"), nameMatching(exceptions()));
   }
 

@@ -39,7 +39,7 @@ class ArchitectureTest {
             "forged.transport.Tunnel.<init>"),
         rule(
             "api",
-            a -> a.mayUse("", "transport", "metrics", "broadcast", "internal.net"),
+            a -> a.mayUse("", "transport", "metrics", "broadcast", "channel", "internal.net"),
             "forged.Memberlist.core()"),
         rule(
             "wire",

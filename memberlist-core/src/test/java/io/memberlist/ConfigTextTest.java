@@ -167,6 +167,7 @@ class ConfigTextTest {
             "detection",
             "detectionMaxPause",
             "limits",
+            "channelBacklogBytes",
             "interop");
     var accessors =
         Arrays.stream(Config.class.getDeclaredMethods())
@@ -198,6 +199,7 @@ class ConfigTextTest {
             "detection.promptRefutation",
             "detection.maxPause",
             "limits.streams",
+            "channels.backlogBytes",
             "interop.mappedAddress");
   }
 

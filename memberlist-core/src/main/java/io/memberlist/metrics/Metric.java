@@ -81,7 +81,17 @@ public enum Metric {
   MEMBERS_UNWATCHED_UNSUPPORTED("memberlist.members.unwatched", GAUGE, "reason", "unsupported"),
   MEMBERS_UNWATCHED_UNREACHABLE("memberlist.members.unwatched", GAUGE, "reason", "unreachable"),
   MEMBERS_UNWATCHED_PROXIED("memberlist.members.unwatched", GAUGE, "reason", "proxied"),
-  REJOIN_REJECTIONS("memberlist.rejoin.rejections", COUNTER);
+  REJOIN_REJECTIONS("memberlist.rejoin.rejections", COUNTER),
+  CHANNEL_SENT("memberlist.channel.sent", COUNTER),
+  CHANNEL_RECEIVED("memberlist.channel.received", COUNTER),
+  CHANNEL_BACKLOG("memberlist.channel.backlog", GAUGE, "bytes", null, null, null),
+  CHANNEL_DROPPED_FULL("memberlist.channel.dropped", COUNTER, "reason", "full"),
+  CHANNEL_DROPPED_EXPIRED("memberlist.channel.dropped", COUNTER, "reason", "expired"),
+  CHANNEL_DROPPED_STOPPED("memberlist.channel.dropped", COUNTER, "reason", "stopped"),
+  CHANNEL_GAPS_DROPPED("memberlist.channel.gaps", COUNTER, "cause", "dropped"),
+  CHANNEL_GAPS_SENDER_FAILED("memberlist.channel.gaps", COUNTER, "cause", "sender_failed"),
+  CHANNEL_GAPS_NOT_OPEN("memberlist.channel.gaps", COUNTER, "cause", "not_open"),
+  CHANNEL_GAPS_RESTARTED("memberlist.channel.gaps", COUNTER, "cause", "restarted");
 
   /** The type of a metric. */
   public enum Kind {
@@ -168,6 +178,16 @@ public enum Metric {
           NODE_CHANGES_RECOVERED ->
           "Changes of other members, by kind of change";
       case REJOIN_REJECTIONS -> "Times that a former member's address did not answer to its name";
+      case CHANNEL_SENT -> "Messages sent on channels, each counted once";
+      case CHANNEL_RECEIVED -> "Messages handed to the handlers of channels";
+      case CHANNEL_BACKLOG -> "Size of the channel messages that wait for confirmation";
+      case CHANNEL_DROPPED_FULL, CHANNEL_DROPPED_EXPIRED, CHANNEL_DROPPED_STOPPED ->
+          "Channel messages dropped before a member confirmed them, counted for each member";
+      case CHANNEL_GAPS_DROPPED,
+          CHANNEL_GAPS_SENDER_FAILED,
+          CHANNEL_GAPS_NOT_OPEN,
+          CHANNEL_GAPS_RESTARTED ->
+          "Times that a channel was told that it may have missed messages, by cause";
       case REFUTATIONS -> "Accusations that this node refuted";
       case JOINS_SUCCESS, JOINS_FAILURE -> "Attempts to join, by outcome";
       case PACKETS_DROPPED_LABEL,

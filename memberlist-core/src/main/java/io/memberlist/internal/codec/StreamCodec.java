@@ -92,8 +92,9 @@ public final class StreamCodec {
     return encode(new MessageWriter().encodeStreamUser(payload));
   }
 
+  /** A channel's frame is not compressed, which would cost more time than all the rest. */
   public byte[] encodePing(Ping ping) {
-    return encode(new MessageWriter().encode(ping));
+    return encode(new MessageWriter().encode(ping), ping.frame() == null);
   }
 
   public byte[] encodeAck(Ack ack) {
@@ -140,12 +141,16 @@ public final class StreamCodec {
     return InboundFrame.of(type, new MsgpackReader(new BoundedInputStream(in, MAX_PLAIN - 1L)));
   }
 
-  /** Compresses the message if that makes it shorter, then encrypts it if configured. */
   private byte[] encode(byte[] message) {
+    return encode(message, true);
+  }
+
+  /** Compresses the message if that makes it shorter, then encrypts it if configured. */
+  private byte[] encode(byte[] message, boolean compressible) {
     var current = settings.get();
     checkLimit("bytes of a stream message", message.length, MAX_PLAIN);
     Buf content = Buf.of(message);
-    if (current.compress()) {
+    if (compressible && current.compress()) {
       byte[] target = new byte[CompressionLayer.HEADER_RESERVE + message.length];
       Buf wrapped = new CompressionLayer().encode(content, target, 0, message.length - 1);
       content = wrapped == null ? content : wrapped;

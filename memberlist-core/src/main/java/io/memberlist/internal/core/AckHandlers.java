@@ -44,9 +44,9 @@ final class AckHandlers {
     this.timers = timers;
   }
 
-  /** Returns the next sequence number, an unsigned 32-bit value that wraps. */
+  /** Returns the next sequence number, which wraps at 31 bits because channels use the rest. */
   int nextSeqNo() {
-    return ++sequence;
+    return ++sequence & Integer.MAX_VALUE;
   }
 
   /** Waits for the ack with that number until {@code deadline}. */

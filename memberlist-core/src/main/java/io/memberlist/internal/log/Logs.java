@@ -18,6 +18,7 @@ public final class Logs {
   private final RateLimitedLog pushPull;
   private final RateLimitedLog transport;
   private final RateLimitedLog security;
+  private final RateLimitedLog channel;
   private final RateLimitedLog foreignTraffic;
   private final MemberLog members;
 
@@ -41,6 +42,7 @@ public final class Logs {
     pushPull = log.apply("pushpull");
     transport = log.apply("transport");
     security = log.apply("security");
+    channel = log.apply("channel");
     foreignTraffic = log.apply("transport");
     members = new MemberLog(state, clock);
   }
@@ -70,6 +72,10 @@ public final class Logs {
   /** Returns the log for wrong labels and keys. */
   public RateLimitedLog security() {
     return security;
+  }
+
+  public RateLimitedLog channel() {
+    return channel;
   }
 
   /**

@@ -16,6 +16,8 @@ import io.memberlist.ProtocolMismatchException;
 import io.memberlist.QueueSizes;
 import io.memberlist.SeedFailure;
 import io.memberlist.TrafficObserver;
+import io.memberlist.channel.Channel;
+import io.memberlist.channel.ChannelHandler;
 import io.memberlist.internal.log.LogText;
 import io.memberlist.internal.table.MembershipView;
 import io.memberlist.internal.table.PeerAddress;
@@ -155,12 +157,18 @@ public final class DefaultMemberlist implements Memberlist {
   public void leave(Duration timeout) {
     var localNode = nodeForBlockingCall("leave");
     requireNotNegative(timeout, "leave");
-    awaitGossip(
-        localNode,
-        localNode.operations().leave(),
-        timeout,
-        "leave",
-        "left, not confirmed by others within ");
+    long start = localNode.runtime.nanoTime();
+    try {
+      awaitGossip(
+          localNode,
+          localNode.operations().leave(),
+          timeout,
+          "leave",
+          "left, not confirmed by others within ");
+    } finally {
+      long limit = Async.saturatedNanos(timeout.isZero() ? DEFAULT_TIMEOUT : timeout);
+      localNode.channels.drainForLeave(limit - (localNode.runtime.nanoTime() - start));
+    }
   }
 
   @Override
@@ -214,6 +222,11 @@ public final class DefaultMemberlist implements Memberlist {
   public boolean forget(String name) {
     var localNode = nodeForBlockingCall("forget");
     return await(localNode, localNode.operations().forget(name), "forget");
+  }
+
+  @Override
+  public Channel channel(String name, ChannelHandler handler) {
+    return lifecycle.channels().open(name, handler);
   }
 
   private static PeerAddress peer(Node node) {

@@ -3,6 +3,7 @@ package io.memberlist.internal.node;
 import io.memberlist.Config;
 import io.memberlist.QueueSizes;
 import io.memberlist.VetoException;
+import io.memberlist.internal.channel.ChannelSession;
 import io.memberlist.internal.codec.CodecSettings;
 import io.memberlist.internal.codec.StreamCodec;
 import io.memberlist.internal.core.Protocol;
@@ -36,6 +37,8 @@ public final class LocalNode {
   final Joiner joiner;
   final NameCheck nameCheck;
   final Rejoiner rejoiner;
+  final NodeChannelHost channelHost;
+  final ChannelSession channels;
   private final PacketReceiver receiver;
   private final StreamServer server;
   private final GuardedHooks hooks;
@@ -73,6 +76,8 @@ public final class LocalNode {
     joiner = new Joiner(this);
     nameCheck = new NameCheck(this);
     rejoiner = new Rejoiner(this);
+    channelHost = new NodeChannelHost(this);
+    channels = new ChannelSession(channelHost);
     hooks = new GuardedHooks(this);
     operations = new Operations(this);
     var advertised = runtime.advertisedAddress();
@@ -147,9 +152,10 @@ public final class LocalNode {
     }
   }
 
-  /** Fails the joins in progress and refuses new ones. The runtime stops everything else. */
+  /** Ends the joins and the channels. The runtime stops everything else. */
   public void close() {
     joiner.close();
+    channels.close();
     hooks.onBroadcastQueued(null);
   }
 

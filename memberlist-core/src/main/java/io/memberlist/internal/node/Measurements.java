@@ -105,13 +105,15 @@ public final class Measurements {
   void packetSent(Metric purpose, byte[] first, Address to, int bytes) {
     if (hasObserver()) {
       var kind =
-          switch (first[0]) {
-            case MessageType.PING -> Kind.PING;
-            case MessageType.INDIRECT_PING -> Kind.INDIRECT_PING;
-            case MessageType.ACK -> Kind.ACK;
-            case MessageType.NACK -> Kind.NACK;
-            default -> purpose == Metric.MESSAGES_SENT_APPLICATION ? Kind.APPLICATION : Kind.GOSSIP;
-          };
+          purpose == Metric.MESSAGES_SENT_APPLICATION
+              ? Kind.APPLICATION
+              : switch (first[0]) {
+                case MessageType.PING -> Kind.PING;
+                case MessageType.INDIRECT_PING -> Kind.INDIRECT_PING;
+                case MessageType.ACK -> Kind.ACK;
+                case MessageType.NACK -> Kind.NACK;
+                default -> Kind.GOSSIP;
+              };
       sent(kind, to, bytes);
     }
   }
@@ -123,11 +125,11 @@ public final class Measurements {
    */
   void packetReceived(Message first, InetSocketAddress from, int bytes) {
     if (first instanceof Ping ping) {
-      received(Kind.PING, ping.sourceNode(), from, bytes);
+      received(ping.frame() == null ? Kind.PING : Kind.APPLICATION, ping.sourceNode(), from, bytes);
     } else if (first instanceof IndirectPing request) {
       received(Kind.INDIRECT_PING, request.sourceNode(), from, bytes);
-    } else if (first instanceof Ack) {
-      received(Kind.ACK, null, from, bytes);
+    } else if (first instanceof Ack ack) {
+      received(ack.isForChannel() ? Kind.APPLICATION : Kind.ACK, null, from, bytes);
     } else if (first instanceof Nack) {
       received(Kind.NACK, null, from, bytes);
     } else {

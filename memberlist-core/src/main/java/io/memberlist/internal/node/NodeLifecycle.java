@@ -5,6 +5,7 @@ import io.memberlist.Keyring;
 import io.memberlist.Memberlist.Status;
 import io.memberlist.Problem;
 import io.memberlist.Problem.Code;
+import io.memberlist.internal.channel.Channels;
 import io.memberlist.internal.guard.Guard;
 import io.memberlist.internal.node.Session.Failure;
 import java.time.Duration;
@@ -17,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts and stops the sessions of a node. Only the configuration and the counters outlive a
- * session.
+ * Starts and stops the sessions of a node. Only the configuration, the counters and the open
+ * channels outlive a session.
  *
  * <p>One lock serialises start and shutdown. Because a start calls delegates while it holds the
  * lock, and delegates may call {@code shutdown}, a shutdown first sets {@code stopRequested} and
@@ -35,6 +36,7 @@ final class NodeLifecycle {
   private final Session.Factory sessionFactory;
   private final Measurements measurements;
   private final ReentrantLock lock = new ReentrantLock();
+  private final Channels channels = new Channels();
   private final AtomicLong starts = new AtomicLong();
   private volatile Config config;
   private volatile @Nullable Session current;
@@ -62,6 +64,7 @@ final class NodeLifecycle {
         delegate.beforeStart();
       }
       var session = sessionFactory.open(config, measurements, this::onSessionFailed);
+      channels.attach(session.localNode().channels);
       current = session;
       startSession(session);
     } finally {
@@ -109,10 +112,20 @@ final class NodeLifecycle {
     }
     try {
       if (current == session || stopRequested) {
+        drainChannels();
         stopSession(current);
       }
     } finally {
       lock.unlock();
+    }
+  }
+
+  private void drainChannels() {
+    var session = present();
+    if (session != null) {
+      Guard.run(
+          session.localNode().channels::drainForShutdown,
+          e -> log.error("Channels could not deliver their last messages", e));
     }
   }
 
@@ -243,6 +256,10 @@ final class NodeLifecycle {
 
   @Nullable Keyring keyring() {
     return config.keyring();
+  }
+
+  Channels channels() {
+    return channels;
   }
 
   Measurements measurements() {

@@ -2,6 +2,7 @@ package io.memberlist.internal.node;
 
 import io.memberlist.Config;
 import io.memberlist.NoPingResponseException;
+import io.memberlist.Node;
 import io.memberlist.NodeMetadataException;
 import io.memberlist.TransportException;
 import io.memberlist.VetoException;
@@ -198,13 +199,17 @@ public final class Operations {
   /** Sends a message as one packet to an address, which need not be a member's. */
   public void sendToAddress(Address to, byte[] message) {
     var address = new Address(resolve(to.socketAddress()), to.nodeName());
-    send(address, message, understandsCrc(address));
+    send(address, message, mayUnderstandCrc(address));
+  }
+
+  static boolean understandsCrc(Node node) {
+    return node.versions().max() >= CRC_VERSION;
   }
 
   /** Guesses the receiver's version from a member named after its IP address, if there is one. */
-  private boolean understandsCrc(Address to) {
+  private boolean mayUnderstandCrc(Address to) {
     var host = IpAddress.text(to.socketAddress().getAddress());
-    return runner.view().node(host).map(node -> node.versions().max() >= CRC_VERSION).orElse(false);
+    return runner.view().node(host).map(Operations::understandsCrc).orElse(false);
   }
 
   private void send(Address to, byte[] message, boolean crc) {

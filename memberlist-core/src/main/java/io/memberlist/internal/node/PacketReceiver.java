@@ -7,12 +7,14 @@ import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.log.LogText;
 import io.memberlist.internal.log.Logs;
 import io.memberlist.internal.net.IpAddress;
+import io.memberlist.internal.wire.Ack;
 import io.memberlist.internal.wire.Alive;
 import io.memberlist.internal.wire.Dead;
 import io.memberlist.internal.wire.MalformedMessageException;
 import io.memberlist.internal.wire.MalformedMessageException.Reason;
 import io.memberlist.internal.wire.Message;
 import io.memberlist.internal.wire.NodeAddress;
+import io.memberlist.internal.wire.Ping;
 import io.memberlist.internal.wire.Suspect;
 import io.memberlist.internal.wire.User;
 import io.memberlist.metrics.Metric;
@@ -127,9 +129,18 @@ final class PacketReceiver {
         submit(dead, TaskPriority.LOW, dead.node().length() + dead.from().length(), "dead");
       } else if (message instanceof User user) {
         deliver(user.payload());
+      } else if (message instanceof Ack ack && ack.isForChannel()) {
+        localNode.channels.onAck(ack.seqNo(), ack.frameOrEmpty());
+      } else if (message instanceof Ping ping && ping.frame() != null && isForThisNode(ping)) {
+        localNode.channels.onPacket(
+            ping.frame(), frame -> localNode.channelHost.reply(ping, source, frame));
       } else {
         submit(message, TaskPriority.BLOCKING, 0, "probe");
       }
+    }
+
+    private boolean isForThisNode(Ping ping) {
+      return ping.node().equals(localNode.config().name());
     }
 
     private void submit(Message message, TaskPriority priority, int size, String type) {

@@ -209,6 +209,10 @@ final class ProtocolOutput implements Output {
     runner.afterPublish(
         (protocol, now) -> {
           runtime.onEvent(event);
+          if (event instanceof MemberEvent.Change change
+              && change.kind() != MemberEvent.Kind.REAP) {
+            localNode.channels.memberChanged(change.node());
+          }
           localNode.callbacks.add(event);
           localNode.rejoiner.onEvent(event);
         });

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Opens streams to peers. Each carries one request and at most one response. The futures fail with
@@ -111,7 +112,7 @@ final class StreamClient {
     return new PingRequest<Void>(to, ping, deadline) {
       @Override
       public Void readResponse(InputStream in) throws IOException {
-        readAck(in);
+        readAck(in, ping);
         return null;
       }
     }.send(deadline);
@@ -133,7 +134,7 @@ final class StreamClient {
 
       @Override
       public StreamResult readResponse(InputStream in) throws IOException {
-        return switch (KeepOpenReply.of(readAck(in))) {
+        return switch (KeepOpenReply.of(readAck(in, ping))) {
           case UNSUPPORTED -> StreamResult.SUCCESS;
           case FULL -> StreamResult.FAILURE;
           case PROMISED -> in.read() < 0 ? StreamResult.CLOSED : StreamResult.FAILURE;
@@ -142,15 +143,33 @@ final class StreamClient {
     }.send(runtime.nanoTime() + timeout.toNanos());
   }
 
+  /**
+   * Sends a channel's frame in a stream ping, and returns the frame in the ack.
+   *
+   * @param frame is called once connected
+   */
+  CompletableFuture<byte[]> sendFrame(
+      Address to, Ping ping, Supplier<byte[]> frame, long dialDeadline) {
+    return new Request<byte[]>(to, Kind.APPLICATION, Metric.MESSAGES_SENT_APPLICATION) {
+      @Override
+      byte[] message() {
+        return codec.encodePing(ping.withFrame(frame.get()));
+      }
+
+      @Override
+      public byte[] readResponse(InputStream in) throws IOException {
+        return readAck(in, ping).frameOrEmpty();
+      }
+    }.send(dialDeadline);
+  }
+
   private abstract class PingRequest<T> extends Request<T> {
-    private final Address target;
     private final Ping ping;
     private final long deadline;
     private final long start = runtime.nanoTime();
 
     private PingRequest(Address to, Ping ping, long deadline) {
       super(to, Kind.PING, Metric.MESSAGES_SENT_PROBE);
-      target = to;
       this.ping = ping;
       this.deadline = deadline;
     }
@@ -170,19 +189,6 @@ final class StreamClient {
     Duration appliedTimeout(long dialDeadline, boolean connected) {
       long nanos = (connected ? deadline : dialDeadline) - start;
       return Duration.ofMillis(10 * (long) Math.ceil(Math.max(0, nanos) / 1e7));
-    }
-
-    final Ack readAck(InputStream in) throws IOException {
-      var ack = read(in, MessageType.ACK).readAck();
-      if (ack.seqNo() != ping.seqNo()) {
-        var mismatch =
-            "sequence number "
-                + Integer.toUnsignedString(ack.seqNo())
-                + " instead of "
-                + Integer.toUnsignedString(ping.seqNo());
-        throw StreamFailedException.notMemberlist(target, mismatch, null);
-      }
-      return ack;
     }
   }
 
@@ -209,6 +215,9 @@ final class StreamClient {
       measurements.count(Metric.TCP_SENT, message.length);
       measurements.sent(kind, to, message.length);
       var label = codec.labelHeader();
+      if (label.length == 0) {
+        return message;
+      }
       var bytes = Arrays.copyOf(label, label.length + message.length);
       System.arraycopy(message, 0, bytes, label.length, message.length);
       return bytes;
@@ -235,6 +244,19 @@ final class StreamClient {
             to, "unexpected message type " + response.type(), null);
       }
       return response;
+    }
+
+    final Ack readAck(InputStream in, Ping ping) throws IOException {
+      var ack = read(in, MessageType.ACK).readAck();
+      if (ack.seqNo() != ping.seqNo()) {
+        var mismatch =
+            "sequence number "
+                + Integer.toUnsignedString(ack.seqNo())
+                + " instead of "
+                + Integer.toUnsignedString(ping.seqNo());
+        throw StreamFailedException.notMemberlist(to, mismatch, null);
+      }
+      return ack;
     }
 
     /** Returns the time that a request had before it timed out, for the failure's text. */

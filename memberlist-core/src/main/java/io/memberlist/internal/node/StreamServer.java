@@ -24,8 +24,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the streams that peers open. Each carries one request, which is a push/pull, a ping or a
- * user message, and at most one response.
+ * Serves the streams that peers open. Each carries one request, which is a push/pull, a ping
+ * (perhaps with a channel's frame) or a user message, and at most one response.
  */
 final class StreamServer {
 
@@ -160,7 +160,17 @@ final class StreamServer {
         return pushPullUnlessBusy(stream, frame);
       }
       case MessageType.USER -> receiveUserMessage(stream, frame);
-      case MessageType.PING -> ping(stream, frame);
+      case MessageType.PING -> {
+        var ping = frame.readPing();
+        if (ping.frame() != null && ping.node().equals(localNode.config().name())) {
+          observe(Kind.APPLICATION, ping.sourceNode(), stream, frame);
+          return localNode
+              .channels
+              .onStream(ping.frame())
+              .thenCompose(reply -> answerFrame(stream, ping.seqNo(), reply));
+        }
+        ping(stream, frame, ping);
+      }
       default -> {
         measurements.count(Metric.STREAMS_REFUSED_UNSUPPORTED);
         if (!logIfForeign(stream, input)) {
@@ -217,8 +227,17 @@ final class StreamServer {
     }
   }
 
-  private void ping(IncomingStream stream, InboundFrame frame) throws IOException {
-    var ping = frame.readPing();
+  /** Sends no ack without a frame, because a plain one would say that this node has no channels. */
+  private CompletableFuture<Void> answerFrame(IncomingStream stream, int seqNo, byte[] reply) {
+    if (reply.length == 0) {
+      return DONE;
+    }
+    measurements.count(Metric.MESSAGES_SENT_APPLICATION);
+    return Async.call(
+        () -> CompletableFuture.allOf(send(stream, codec.encodeAck(new Ack(seqNo, null, reply)))));
+  }
+
+  private void ping(IncomingStream stream, InboundFrame frame, Ping ping) throws IOException {
     observe(Kind.PING, ping.sourceNode(), stream, frame);
     if (ping.node().isEmpty() || ping.node().equals(localNode.config().name())) {
       measurements.count(Metric.MESSAGES_SENT_PROBE);

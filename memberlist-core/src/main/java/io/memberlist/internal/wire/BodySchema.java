@@ -44,6 +44,10 @@ public final class BodySchema {
     }
   }
 
+  /** The one field that Go's memberlist does not have. It is declared last. */
+  static final String CHANNEL_FIELD = "bytes? Chan";
+
+  private final int goFields;
   private final byte[][] names;
   private final Kind[] kinds;
   private final boolean[] omitEmpty;
@@ -51,6 +55,7 @@ public final class BodySchema {
 
   private BodySchema(String... declarations) {
     int size = declarations.length;
+    goFields = declarations[size - 1].equals(CHANNEL_FIELD) ? size - 1 : size;
     names = new byte[size][];
     kinds = new Kind[size];
     omitEmpty = new boolean[size];
@@ -102,6 +107,11 @@ public final class BodySchema {
 
   byte[] name(int field) {
     return names[field];
+  }
+
+  /** Returns the field at a position of a body in array form, or -1 if Go has none there. */
+  int fieldAt(int position) {
+    return position < goFields ? position : -1;
   }
 
   /** Returns the type of a field, or null if the index is out of range. */

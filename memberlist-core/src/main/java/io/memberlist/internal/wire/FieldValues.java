@@ -66,6 +66,11 @@ public final class FieldValues {
     return blobs[field];
   }
 
+  /** Returns null for an empty array too. */
+  byte @Nullable [] bytesOrNull(int field) {
+    return bytesOrEmpty(field).length == 0 ? null : blobs[field];
+  }
+
   public byte[] bytesOrEmpty(int field) {
     byte[] bytes = blobs[field];
     return bytes == null ? EMPTY : bytes;

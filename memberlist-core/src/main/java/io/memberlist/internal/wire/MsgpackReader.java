@@ -100,7 +100,7 @@ public final class MsgpackReader {
         case ARRAY -> {
           int elements = in.unpackArrayHeader();
           for (int i = 0; i < elements; i++) {
-            readField(body, i);
+            readField(body, body.fieldAt(i));
           }
         }
         default -> throw malformed("a record is neither map nor array nor nil");

@@ -9,8 +9,14 @@ import org.jspecify.annotations.Nullable;
  * @param node the intended recipient's name, or empty for any node
  * @param source the address to reply to, or null if absent
  * @param sourceNode the sender's name, or empty if absent
+ * @param frame a channel's frame, which other implementations ignore; null in a probe
  */
-public record Ping(int seqNo, String node, @Nullable NodeAddress source, String sourceNode)
+public record Ping(
+    int seqNo,
+    String node,
+    @Nullable NodeAddress source,
+    String sourceNode,
+    byte @Nullable [] frame)
     implements Message {
   /**
    * The sequence number of a TCP ping that asks the receiver to keep the connection open after its
@@ -20,14 +26,32 @@ public record Ping(int seqNo, String node, @Nullable NodeAddress source, String 
 
   public static final BodySchema SCHEMA =
       BodySchema.of(
-          "u32 SeqNo", "text Node", "bytes? SourceAddr", "u16? SourcePort", "text? SourceNode");
+          "u32 SeqNo",
+          "text Node",
+          "bytes? SourceAddr",
+          "u16? SourcePort",
+          "text? SourceNode",
+          BodySchema.CHANNEL_FIELD);
+
+  public Ping(int seqNo, String node, @Nullable NodeAddress source, String sourceNode) {
+    this(seqNo, node, source, sourceNode, null);
+  }
 
   public Ping(FieldValues values) {
-    this(values.u32(0), values.text(1), values.addressOrNull(2), values.text(4));
+    this(
+        values.u32(0),
+        values.text(1),
+        values.addressOrNull(2),
+        values.text(4),
+        values.bytesOrNull(5));
+  }
+
+  public Ping withFrame(byte[] newFrame) {
+    return new Ping(seqNo, node, source, sourceNode, newFrame);
   }
 
   @Override
   public void fill(FieldValues values) {
-    values.setU32(0, seqNo).set(1, node).set(2, source).set(4, sourceNode);
+    values.setU32(0, seqNo).set(1, node).set(2, source).set(4, sourceNode).set(5, frame);
   }
 }

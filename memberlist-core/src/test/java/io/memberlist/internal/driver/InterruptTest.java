@@ -64,6 +64,9 @@ class InterruptTest {
     CALLS.put("statistics()", (a, b) -> a.statistics());
     CALLS.put("observe(TrafficObserver)", (a, b) -> a.observe(null));
     CALLS.put("queues()", (a, b) -> a.queues());
+    CALLS.put(
+        "channel(String,ChannelHandler)",
+        (a, b) -> a.channel("c", (sender, message) -> {}).close());
     CALLS.put("keyring()", (a, b) -> a.keyring());
     CALLS.put(
         "sendBestEffort(Node,byte[])", (a, b) -> a.sendBestEffort(b.localNode(), new byte[1]));

@@ -55,6 +55,7 @@ public class MemberlistProperties extends MemberlistConfigProperties {
   private final Detection detection = new Detection();
 
   private final Limits limits = new Limits();
+  private final Channels channels = new Channels();
 
   private final Interop interop = new Interop();
 
@@ -134,6 +135,10 @@ public class MemberlistProperties extends MemberlistConfigProperties {
 
   public Detection getDetection() {
     return detection;
+  }
+
+  public Channels getChannels() {
+    return channels;
   }
 
   public Limits getLimits() {
@@ -453,6 +458,24 @@ public class MemberlistProperties extends MemberlistConfigProperties {
 
     public void setStreams(int streams) {
       this.streams = streams;
+    }
+  }
+
+  /** The channels that carry cluster events, evictions and requests. */
+  public static class Channels {
+
+    /**
+     * How much may wait for confirmation by slow or silent members, at least 64KB. Beyond that the
+     * oldest messages are dropped, and their receivers are told.
+     */
+    private DataSize backlogBytes = DataSize.ofMegabytes(32);
+
+    public DataSize getBacklogBytes() {
+      return backlogBytes;
+    }
+
+    public void setBacklogBytes(DataSize backlogBytes) {
+      this.backlogBytes = backlogBytes;
     }
   }
 

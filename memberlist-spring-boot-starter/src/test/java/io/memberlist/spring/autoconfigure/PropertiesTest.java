@@ -72,6 +72,7 @@ class PropertiesTest {
     samples.put("detection.livingAccusers", new String[] {"true", "true"});
     samples.put("detection.maxPause", new String[] {"4s", "4s"});
     samples.put("detection.promptRefutation", new String[] {"false", "false"});
+    samples.put("channels.backlogBytes", new String[] {"1MB", "1048576"});
     samples.put("limits.streams", new String[] {"99", "99"});
     samples.put("interop.mappedAddress", new String[] {"true", "true"});
     return samples;

@@ -1,0 +1,141 @@
+package io.memberlist.internal.channel;
+
+import io.memberlist.metrics.Metric;
+import java.util.ArrayDeque;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Bounds the chunks that a node keeps, by their total size and their age. The oldest go first, and
+ * those are the ones that slow and silent members hold.
+ *
+ * <p>Recent chunks for all members or an audience stay in a <em>history</em> even when they are
+ * confirmed, because the sender may not yet have heard of a member that has already joined.
+ */
+final class Backlog {
+
+  static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(60);
+
+  /** The memory of a link's reference to a chunk, in a queue that may be half empty. */
+  private static final int REFERENCE_BYTES = 8;
+
+  /** Is told of each chunk that a link has lost. */
+  @FunctionalInterface
+  interface DropListener {
+    void dropped(Link link, Chunk chunk, Metric reason);
+  }
+
+  private final long limit;
+  private final DropListener listener;
+  private final Set<Chunk> chunks = new LinkedHashSet<>();
+  private final ArrayDeque<Chunk> history = new ArrayDeque<>();
+  private long bytes;
+  private long historyBytes;
+  private long unconfirmedBytes;
+  private long lastNumber;
+
+  Backlog(long limit, DropListener listener) {
+    this.limit = limit;
+    this.listener = listener;
+  }
+
+  /** Returns the size of the largest message that cannot displace itself. */
+  static int maxMessageBytes(int limit) {
+    return limit / 4 * 3;
+  }
+
+  long nextNumber() {
+    return ++lastNumber;
+  }
+
+  long lastNumber() {
+    return lastNumber;
+  }
+
+  long unconfirmedBytes() {
+    return unconfirmedBytes;
+  }
+
+  Iterable<Chunk> history() {
+    return history;
+  }
+
+  /** Notes that a link holds the chunk. */
+  void retain(Chunk chunk) {
+    keep(chunk);
+    bytes += REFERENCE_BYTES;
+    if (chunk.links++ == 0) {
+      unconfirmedBytes += chunk.bytes.length;
+    }
+  }
+
+  void release(Chunk chunk) {
+    bytes -= REFERENCE_BYTES;
+    if (--chunk.links == 0) {
+      unconfirmedBytes -= chunk.bytes.length;
+      discardIfUnused(chunk);
+    }
+  }
+
+  void addToHistory(Chunk chunk) {
+    keep(chunk);
+    chunk.inHistory = true;
+    history.add(chunk);
+    historyBytes += chunk.cost();
+  }
+
+  private void keep(Chunk chunk) {
+    if (chunk.links == 0 && !chunk.inHistory) {
+      chunks.add(chunk);
+      bytes += chunk.cost();
+    }
+  }
+
+  private void discardIfUnused(Chunk chunk) {
+    if (chunk.links == 0 && !chunk.inHistory) {
+      chunks.remove(chunk);
+      bytes -= chunk.cost();
+    }
+  }
+
+  /** Drops chunks until the bounds hold. */
+  void trim(long now) {
+    while (historyBytes > limit / 4) {
+      forgetOldest();
+    }
+    while (bytes > limit) {
+      dropOldest(Metric.CHANNEL_DROPPED_FULL);
+    }
+    while (nextExpiry() <= now) {
+      dropOldest(Metric.CHANNEL_DROPPED_EXPIRED);
+    }
+  }
+
+  long nextExpiry() {
+    return chunks.isEmpty() ? Long.MAX_VALUE : chunks.iterator().next().sentAt + MAX_AGE_NANOS;
+  }
+
+  private void forgetOldest() {
+    var chunk = history.remove();
+    historyBytes -= chunk.cost();
+    chunk.inHistory = false;
+    chunk.outbox.forgot(chunk.sentAt);
+    discardIfUnused(chunk);
+  }
+
+  /** The oldest chunk of all is the first one wherever it is held. */
+  private void dropOldest(Metric reason) {
+    var chunk = chunks.iterator().next();
+    if (chunk.inHistory) {
+      forgetOldest();
+    }
+    for (var links = chunk.outbox.links().iterator(); chunk.links > 0; ) {
+      var link = links.next();
+      if (link.oldest() == chunk) {
+        link.dropOldest();
+        listener.dropped(link, chunk, reason);
+      }
+    }
+  }
+}

@@ -1,0 +1,70 @@
+package io.memberlist.internal.channel;
+
+import io.memberlist.Node;
+import io.memberlist.internal.log.RateLimitedLog;
+import io.memberlist.metrics.Metric;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What channels need from the node that they run on. A simulation takes its own lock in the methods
+ * that schedule, send or log, so those must not be called with a lock of this package held.
+ */
+public interface ChannelHost {
+
+  /** Returns the nanoseconds since this session of the node began. */
+  long uptime();
+
+  /** Converts a value of {@link #uptime} to wall-clock time. */
+  Instant instant(long uptime);
+
+  /** Runs a task on a worker, where it may block. Returns false if there is none to be had. */
+  boolean execute(Runnable task);
+
+  /** Schedules an action that must not block. Returns null if the node is shut down. */
+  @Nullable Future<?> scheduleAt(long uptime, Runnable action);
+
+  /** Blocks until the future completes. Returns false on a time-out, interrupt or shutdown. */
+  boolean await(CompletableFuture<?> future, long timeoutNanos);
+
+  RandomGenerator random();
+
+  String localName();
+
+  boolean hasLeft();
+
+  /** Returns all known nodes, including the local one and those that are gone. */
+  List<Node> allNodes();
+
+  Optional<Node> node(String name);
+
+  /** Returns the bound on the bytes that wait for confirmation. */
+  int backlogBytes();
+
+  /** Returns how large a frame may be in a packet to the named node. */
+  int packetRoom(String to);
+
+  /** Sends a frame in a ping packet. A failure counts as a lost packet. */
+  void sendPacket(Node to, int seqNo, byte[] frame);
+
+  /**
+   * Sends a frame in a stream ping, from a worker.
+   *
+   * @param frame is called once connected, so that an unreachable peer costs no memory
+   * @return the frame in the ack, which is empty if the peer has no channels
+   */
+  CompletableFuture<byte[]> sendStream(
+      Node to, int seqNo, Supplier<byte[]> frame, long connectTimeoutNanos);
+
+  void count(Metric metric, long delta);
+
+  void gauge(Metric metric, long value);
+
+  RateLimitedLog log();
+}

@@ -1,0 +1,240 @@
+package io.memberlist.internal.channel;
+
+import io.memberlist.Node;
+import io.memberlist.internal.channel.Frame.Data;
+import io.memberlist.internal.channel.Frame.Forward;
+import io.memberlist.internal.channel.Frame.Receipt;
+import io.memberlist.internal.log.LogEvent.Level;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The channels of a node from one start to the next shutdown. Its sender and receiver are created
+ * when the first message needs them, so that a node without messages pays nothing.
+ */
+public final class ChannelSession {
+
+  /** How long a shutdown waits for members, unless a leave has left more of its time. */
+  private static final long MIN_DRAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** How long a shutdown waits for members to confirm the end of their links. */
+  private static final long CLOSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+  /** How long a shutdown waits for handlers, like for the node's other delegates. */
+  private static final long HANDLER_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+  final ChannelHost host;
+  final Map<String, Lane> lanes = new ConcurrentHashMap<>();
+  private final Map<String, OpenChannel> channels = new ConcurrentSkipListMap<>();
+  private long id;
+  private volatile @Nullable Pings pings;
+  private volatile @Nullable Sender sender;
+  private volatile @Nullable Receiver receiver;
+  private @Nullable Forwarder forwarder;
+  private volatile boolean started;
+  private volatile boolean closed;
+  private volatile long drainNanos = MIN_DRAIN_NANOS;
+
+  public ChannelSession(ChannelHost host) {
+    this.host = host;
+  }
+
+  /** Returns the random number by which peers tell this start from others; never 0. */
+  synchronized long id() {
+    if (id == 0) {
+      id = host.random().nextLong() | 1;
+    }
+    return id;
+  }
+
+  synchronized Pings pings() {
+    if (pings == null) {
+      pings = new Pings(host);
+    }
+    return pings;
+  }
+
+  Sender sender() {
+    var current = sender;
+    return current != null ? current : createSender();
+  }
+
+  private synchronized Sender createSender() {
+    if (sender == null) {
+      sender = new Sender(this);
+    }
+    return sender;
+  }
+
+  /** Returns the sender if anything has been sent. */
+  @Nullable Sender senderIfUsed() {
+    return sender;
+  }
+
+  private synchronized Receiver receiver() {
+    if (receiver == null) {
+      receiver = new Receiver(host, id(), lanes);
+    }
+    return receiver;
+  }
+
+  private synchronized Forwarder forwarder() {
+    if (forwarder == null) {
+      forwarder = new Forwarder(host, pings());
+    }
+    return forwarder;
+  }
+
+  boolean hasStarted() {
+    return started;
+  }
+
+  boolean isRunning() {
+    return started && !closed;
+  }
+
+  /** Lets a channel receive on its lane. */
+  void add(OpenChannel channel, Lane lane) {
+    lanes.put(lane.name, lane);
+    channels.put(lane.name, channel);
+    var current = receiver;
+    if (current != null) {
+      current.opened(lane);
+    }
+    if (started) {
+      lane.start();
+    }
+  }
+
+  void remove(OpenChannel channel, Lane lane) {
+    channels.remove(lane.name, channel);
+    lanes.remove(lane.name, lane);
+    lane.close();
+  }
+
+  /** Takes a change of the member table. The first is the local node's own join. */
+  public void memberChanged(Node node) {
+    if (!started) {
+      started = true;
+      channels.values().forEach(OpenChannel::startLane);
+      return;
+    }
+    var currentSender = sender;
+    if (currentSender != null) {
+      currentSender.memberChanged(node);
+    }
+    var currentReceiver = receiver;
+    if (currentReceiver != null) {
+      currentReceiver.memberChanged(node);
+    }
+    channels.values().forEach(OpenChannel::membersChanged);
+  }
+
+  /** Handles the frame of a ping packet. The reply may come later, or never. */
+  public void onPacket(byte[] bytes, Consumer<byte[]> reply) {
+    var frame = closed ? null : Pings.parse(bytes, host);
+    if (frame instanceof Data data) {
+      reply.accept(receive(data).encode());
+    } else if (frame instanceof Forward forward) {
+      forwarder().forwardPacket(forward, receipt -> reply.accept(receipt.encode()));
+    }
+  }
+
+  /** Handles the frame of a stream ping, and returns the reply, which is empty if there is none. */
+  public CompletableFuture<byte[]> onStream(byte[] bytes) {
+    var frame = closed ? null : Pings.parse(bytes, host);
+    if (frame instanceof Forward forward) {
+      return forwarder()
+          .forwardStream(forward)
+          .thenApply(receipt -> receipt == null ? new byte[0] : receipt.encode());
+    }
+    return CompletableFuture.completedFuture(
+        frame instanceof Data data ? receive(data).encode() : new byte[0]);
+  }
+
+  private Receipt receive(Data data) {
+    var current = sender;
+    if (current != null) {
+      current.heardFrom(data.sender());
+    }
+    return receiver().receive(data);
+  }
+
+  /** Handles an ack for a channel's ping. The frame is empty if the peer has no channels. */
+  public void onAck(int seqNo, byte[] frame) {
+    var current = pings;
+    if (current != null) {
+      current.acked(seqNo, frame);
+    }
+  }
+
+  /**
+   * Waits for what has been sent, as part of a leave. The shutdown may use the time that remains,
+   * for what is sent in between.
+   */
+  public void drainForLeave(long timeoutNanos) {
+    long start = host.uptime();
+    var current = sender;
+    if (current != null && timeoutNanos > 0) {
+      await(current.whenConfirmed(null), timeoutNanos);
+    }
+    drainNanos = Math.max(MIN_DRAIN_NANOS, timeoutNanos - (host.uptime() - start));
+  }
+
+  /** Delivers what the node has accepted, in both directions, and ends its links. */
+  public void drainForShutdown() {
+    if (!isRunning()) {
+      return;
+    }
+    long start = host.uptime();
+    channels.values().forEach(OpenChannel::stopping);
+    awaitLanes(Math.min(drainNanos / 2, HANDLER_NANOS));
+    var current = sender;
+    if (current != null) {
+      await(current.whenConfirmed(null), drainNanos - (host.uptime() - start));
+    }
+    awaitLanes(HANDLER_NANOS);
+    current = sender;
+    if (current != null) {
+      await(current.closeLinks(), CLOSE_NANOS);
+    }
+  }
+
+  private void awaitLanes(long timeoutNanos) {
+    var drained = channels.values().stream().map(OpenChannel::whenDrained);
+    await(CompletableFuture.allOf(drained.toArray(CompletableFuture<?>[]::new)), timeoutNanos);
+  }
+
+  /** Waits for a future, and cancels it if that fails, so that its source can forget it. */
+  boolean await(CompletableFuture<?> future, long timeoutNanos) {
+    if (!future.isDone() && timeoutNanos > 0) {
+      host.await(future, timeoutNanos);
+    }
+    future.cancel(false);
+    return !future.isCompletedExceptionally();
+  }
+
+  /** Stops at once. */
+  public void close() {
+    if (closed) {
+      return;
+    }
+    closed = true;
+    var current = sender;
+    if (current != null) {
+      current.close();
+    }
+    for (var name : channels.keySet()) {
+      var lane = lanes.get(name);
+      if (lane != null && lane.close()) {
+        host.log().log(
+            Level.INFO, "Channel " + name + " stopped with calls to its handler waiting");
+      }
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package io.memberlist.internal.channel;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.memberlist.channel.Channel;
+import io.memberlist.channel.ChannelHandler;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The open channels of a node, which outlive its restarts. */
+public final class Channels {
+
+  private static final int MAX_NAME_BYTES = 128;
+
+  private final Map<String, OpenChannel> open = new LinkedHashMap<>();
+  private @Nullable ChannelSession session;
+
+  public Channel open(String name, ChannelHandler handler) {
+    Objects.requireNonNull(handler, "handler");
+    int length = name.getBytes(UTF_8).length;
+    if (length == 0 || length > MAX_NAME_BYTES || !UTF_8.newEncoder().canEncode(name)) {
+      throw new IllegalArgumentException(
+          "the name of a channel must be 1 to 128 bytes of UTF-8, which \"" + name + "\" is not");
+    }
+    var channel = new OpenChannel(name, handler, this);
+    ChannelSession current;
+    synchronized (this) {
+      if (open.putIfAbsent(name, channel) != null) {
+        throw new IllegalStateException(
+            "channel \"" + name + "\" is already open; share it, or close it first");
+      }
+      current = session;
+    }
+    if (current != null) {
+      channel.attach(current);
+    }
+    return channel;
+  }
+
+  /** Connects the channels with a session of the node that is about to start. */
+  public void attach(ChannelSession next) {
+    List<OpenChannel> channels;
+    synchronized (this) {
+      session = next;
+      channels = List.copyOf(open.values());
+    }
+    channels.forEach(channel -> channel.attach(next));
+  }
+
+  synchronized void closed(OpenChannel channel) {
+    open.remove(channel.name(), channel);
+  }
+}

@@ -1,0 +1,52 @@
+package io.memberlist.internal.channel;
+
+import io.memberlist.Node;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Consecutive messages of one channel for the same receivers. All their links share the one chunk,
+ * so that a receiver costs a reference per chunk instead of a copy per message.
+ */
+final class Chunk {
+
+  /** The approximate memory of a chunk and its place in the backlog, without the messages. */
+  private static final int OVERHEAD_BYTES = 160;
+
+  final Outbox outbox;
+  final long number;
+  final long sentAt;
+  final byte[] bytes;
+  final int messages;
+
+  /** Selects the receivers, or is null if they were named. */
+  final @Nullable Predicate<Node> filter;
+
+  /** The number of links that hold this chunk. */
+  int links;
+
+  boolean inHistory;
+
+  Chunk(
+      Outbox outbox,
+      long number,
+      long sentAt,
+      byte[] bytes,
+      int messages,
+      @Nullable Predicate<Node> filter) {
+    this.outbox = outbox;
+    this.number = number;
+    this.sentAt = sentAt;
+    this.bytes = bytes;
+    this.messages = messages;
+    this.filter = filter;
+  }
+
+  long cost() {
+    return (long) OVERHEAD_BYTES + bytes.length;
+  }
+
+  Messages asMessages() {
+    return new Messages(bytes, 0, bytes.length);
+  }
+}

@@ -1,0 +1,272 @@
+package io.memberlist.internal.channel;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.memberlist.channel.Gap;
+import io.memberlist.channel.Refusal;
+import io.memberlist.internal.channel.Frame.Activity;
+import io.memberlist.internal.channel.Peer.Support;
+import io.memberlist.internal.log.LogEvent.Level;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides what each link does next: wait for its peer, ask who the peer is, transmit, or hand its
+ * messages to the local handler. It runs under the sender's lock.
+ */
+final class Dispatcher implements Transmitter.Context {
+
+  private static final long NOT_DUE = Long.MAX_VALUE;
+
+  /** After this long without messages, the receiver is told to expect none. */
+  private static final long REST_AFTER_NANOS = MILLISECONDS.toNanos(2000);
+
+  /** Tells receivers that a node which has left has not yet stopped. */
+  private static final long KEEP_ALIVE_NANOS = MILLISECONDS.toNanos(500);
+
+  /** A peer without channels is asked again after this long, since it may have been upgraded. */
+  private static final long PLAIN_ACK_VALID_NANOS = MILLISECONDS.toNanos(5000);
+
+  private static final long LANE_RETRY_NANOS = MILLISECONDS.toNanos(2);
+
+  private final ChannelHost host;
+  private final Map<String, Lane> lanes;
+  private final Peers peers;
+  private final Transmitter transmitter;
+  private final Consumer<Runnable> afterUnlock;
+  private final Consumer<Runnable> submit;
+  private final Set<Link> changed = new LinkedHashSet<>();
+  private final Set<Link> waiting = new LinkedHashSet<>();
+  private long nextDue = NOT_DUE;
+  private int unsettledLinks;
+  private boolean left;
+  private boolean closing;
+
+  Dispatcher(
+      ChannelSession session,
+      Peers peers,
+      Consumer<Runnable> afterUnlock,
+      Consumer<Runnable> submit) {
+    host = session.host;
+    lanes = session.lanes;
+    this.peers = peers;
+    this.afterUnlock = afterUnlock;
+    this.submit = submit;
+    transmitter = new Transmitter(host, session.pings(), session.id(), this);
+  }
+
+  /** Notes whether the local node has left the cluster. */
+  void setLeft(boolean hasLeft) {
+    if (left != hasLeft) {
+      left = hasLeft;
+      peers.others().forEach(this::changed);
+    }
+  }
+
+  /** Makes all links tell their receivers that they end. */
+  void closeLinks() {
+    closing = true;
+    peers.others().forEach(this::changed);
+  }
+
+  /** Serves the links that have changed or are due, and returns when to call again. */
+  long dispatch(long now) {
+    if (nextDue <= now) {
+      nextDue = NOT_DUE;
+      for (var link : waiting) {
+        if (link.dueAt <= now) {
+          changed.add(link);
+        } else {
+          nextDue = Math.min(nextDue, link.dueAt);
+        }
+      }
+    }
+    changed.forEach(link -> setUnsettled(link, link.unsettled || link.oldest() != null));
+    while (!changed.isEmpty()) {
+      var link = changed.iterator().next();
+      link.dueAt = serve(link, now);
+      changed.remove(link);
+      nextDue = Math.min(nextDue, link.dueAt);
+      if (link.dueAt == NOT_DUE) {
+        waiting.remove(link);
+      } else {
+        waiting.add(link);
+      }
+    }
+    return waiting.isEmpty() ? NOT_DUE : nextDue;
+  }
+
+  private void setUnsettled(Link link, boolean unsettled) {
+    unsettledLinks += (unsettled ? 1 : 0) - (link.unsettled ? 1 : 0);
+    link.unsettled = unsettled;
+  }
+
+  private long serve(Link link, long now) {
+    var peer = link.peer;
+    setUnsettled(link, false);
+    if (peer == peers.local) {
+      return deliverLocally(link, now);
+    }
+    if (!peer.isReachable(now)) {
+      return NOT_DUE;
+    }
+    if (link == peer.hello) {
+      if (now < peer.helloAt) {
+        link.flight.segments.clear();
+        return peer.helloAt;
+      }
+      return transmitter.transmit(link, now);
+    }
+    if (peer.support == Support.CHANNELS) {
+      return serveCapablePeer(link, now);
+    }
+    if (peer.support == Support.NONE && now - peer.answeredAt < PLAIN_ACK_VALID_NANOS) {
+      return refuseAll(link, now);
+    }
+    boolean mayOweGap = peer.support == Support.UNKNOWN && link.lostAt != Link.NEVER;
+    if (link.oldest() != null || mayOweGap || owesActivity(link, now)) {
+      setUnsettled(link, true);
+      ask(peer, now);
+    }
+    return NOT_DUE;
+  }
+
+  private void ask(Peer peer, long at) {
+    if (at < peer.helloAt) {
+      peer.helloAt = at;
+      changed.add(peer.hello);
+    }
+  }
+
+  private long serveCapablePeer(Link link, long now) {
+    if (link.peerSession != link.peer.session) {
+      link.bind(host.random().nextLong() | 1);
+    }
+    if (link.refused > link.confirmed) {
+      if (!handBack(link, link.refused, Refusal.NOT_OPEN)) {
+        return retryLane(link, now);
+      }
+      link.confirm(link.refused);
+    }
+    boolean unsettled = link.confirmed < link.end || owesActivity(link, now);
+    boolean keepAlive = left && link.end > 0 && link.announced != Activity.CLOSED;
+    long keepAliveAt = keepAlive ? link.flight.answeredAt + KEEP_ALIVE_NANOS : NOT_DUE;
+    setUnsettled(link, unsettled);
+    if (unsettled || keepAliveAt <= now) {
+      return transmitter.transmit(link, now);
+    }
+    link.flight.segments.clear();
+    boolean willRest = link.end > 0 && link.announced == Activity.ACTIVE;
+    return Math.min(keepAliveAt, willRest ? link.lastMessageAt + REST_AFTER_NANOS : NOT_DUE);
+  }
+
+  private boolean owesActivity(Link link, long now) {
+    return link.peerSession != 0
+        && link.end > 0
+        && activity(link, now).compareTo(link.announced) > 0;
+  }
+
+  @Override
+  public Activity activity(Link link, long now) {
+    if (closing) {
+      return Activity.CLOSED;
+    }
+    return now - link.lastMessageAt >= REST_AFTER_NANOS ? Activity.RESTING : Activity.ACTIVE;
+  }
+
+  /** Returns the messages for a peer without channels, except those from before it was listed. */
+  private long refuseAll(Link link, long now) {
+    var peer = link.peer;
+    link.peerSession = 0;
+    for (var old = link.oldest(); old != null && old.sentAt < peer.listedAt; old = link.oldest()) {
+      link.dropOldest();
+    }
+    if (link.lastMessageAt > peer.askedAt) { // if it was upgraded since, it must be told of a gap
+      ask(peer, peer.answeredAt + PLAIN_ACK_VALID_NANOS);
+    }
+    return handBack(link, link.end, Refusal.NO_CHANNELS) ? NOT_DUE : retryLane(link, now);
+  }
+
+  /** Returns the chunks before the offset to the handler, or false if its lane is full. */
+  private boolean handBack(Link link, long offset, Refusal reason) {
+    var lane = lanes.get(link.channel);
+    for (var chunk = link.oldest(); chunk != null && link.first < offset; chunk = link.oldest()) {
+      if (lane != null) {
+        if (!lane.hasRoom(link.end - link.first)) {
+          return false;
+        }
+        lane.addRefusal(link.peer.knownNode(), reason, chunk.asMessages());
+        afterUnlock(lane::wake);
+      }
+      link.dropOldest();
+    }
+    link.confirm(offset);
+    return true;
+  }
+
+  private long deliverLocally(Link link, long now) {
+    var lane = lanes.get(link.channel);
+    if (lane == null) {
+      link.confirm(link.end);
+      return NOT_DUE;
+    }
+    afterUnlock(lane::wake);
+    while (link.confirmed < link.end) {
+      if (!lane.hasRoom(link.end - link.first)) {
+        return retryLane(link, now);
+      }
+      var chunk = link.oldest();
+      if (link.hasUnreportedGap()) {
+        var gap = new Gap(host.localName(), Gap.Cause.DROPPED);
+        lane.addGap(gap, Level.WARN, "the backlog was full or too old while the handler was slow");
+        link.confirm(link.first);
+      } else if (chunk != null) {
+        lane.addMessages(host.localName(), chunk.asMessages());
+        link.confirm(link.first + chunk.bytes.length);
+      }
+    }
+    return NOT_DUE;
+  }
+
+  /** Asks the less often the longer the messages have waited, since the handler may be stuck. */
+  private long retryLane(Link link, long now) {
+    setUnsettled(link, true);
+    var oldest = link.oldest();
+    long waited = now - (oldest == null ? link.lastMessageAt : oldest.sentAt);
+    return now + Math.min(Math.max(LANE_RETRY_NANOS, waited / 64), KEEP_ALIVE_NANOS / 5);
+  }
+
+  @Override
+  public @Nullable Peer pickRelay(Peer target, long now) {
+    return peers.pickRelay(target, now, candidate -> ask(candidate, now));
+  }
+
+  @Override
+  public void changed(Link link) {
+    changed.add(link);
+  }
+
+  @Override
+  public void changed(Peer peer) {
+    changed.addAll(peer.links.values());
+    changed.add(peer.hello);
+  }
+
+  @Override
+  public int busyLinks() {
+    return unsettledLinks;
+  }
+
+  @Override
+  public void afterUnlock(Runnable action) {
+    afterUnlock.accept(action);
+  }
+
+  @Override
+  public void submit(Runnable action) {
+    submit.accept(action);
+  }
+}

@@ -1,0 +1,72 @@
+package io.memberlist.internal.channel;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** What one link has on its way, and when it may send more. */
+final class Flight {
+
+  private static final long MIN_BUSY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+  private static final long MAX_BUSY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+  /** The bytes of one packet. A segment without bytes carries only the link's offsets and state. */
+  static final class Segment {
+    final long offset;
+    final int length;
+    long sentAt;
+
+    Segment(long offset, int length) {
+      this.offset = offset;
+      this.length = length;
+    }
+  }
+
+  /** The unconfirmed packets, in the order of their offsets. */
+  final List<Segment> segments = new ArrayList<>(2);
+
+  /** The offset of the first byte that no packet has carried. */
+  long unsent;
+
+  /** When the latest receipt came. */
+  long answeredAt;
+
+  boolean streaming;
+  long nextStreamAt;
+  boolean lastStreamFailed;
+
+  /** Until this time, packets leave the bytes to the stream that carries them. */
+  long packetsHeldUntil;
+
+  /** The pause after the receiver last said that it is busy, or 0 if it is not. */
+  private long busyPause;
+
+  long busyUntil;
+
+  boolean isReceiverBusy() {
+    return busyPause > 0;
+  }
+
+  /** Starts over after a pause, because a busy receiver keeps nothing that it has not confirmed. */
+  void receiverBusy(long now) {
+    if (now >= busyUntil) {
+      busyPause = Math.min(Math.max(MIN_BUSY_PAUSE_NANOS, 2 * busyPause), MAX_BUSY_PAUSE_NANOS);
+      busyUntil = now + busyPause;
+    }
+    segments.clear();
+    unsent = 0;
+  }
+
+  void receiverReady() {
+    busyPause = 0;
+    busyUntil = 0;
+  }
+
+  /** Forgets the packets whose bytes are no longer needed. */
+  void advanceTo(long needed) {
+    segments.removeIf(segment -> segment.length > 0 && segment.offset + segment.length <= needed);
+    if (segments.isEmpty() || unsent < needed) {
+      unsent = needed; // with nothing on its way, the receiver has lost what it kept beyond
+    }
+  }
+}

@@ -1,0 +1,51 @@
+package io.memberlist.internal.channel;
+
+import io.memberlist.Node;
+import io.memberlist.internal.channel.Frame.Forward;
+import io.memberlist.internal.channel.Frame.Receipt;
+import io.memberlist.internal.log.LogEvent.Level;
+import io.memberlist.metrics.Metric;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes frames on for two members that cannot reach each other. It sends only to addresses from
+ * its own member table, and by the means that the frame came.
+ */
+final class Forwarder {
+
+  /** Leaves most of the node's 64 outgoing streams to probes, push/pulls and its own messages. */
+  static final int MAX_STREAMS = 8;
+
+  private final ChannelHost host;
+  private final Pings pings;
+  private final Semaphore streams = new Semaphore(MAX_STREAMS);
+
+  Forwarder(ChannelHost host, Pings pings) {
+    this.host = host;
+    this.pings = pings;
+  }
+
+  void forwardPacket(Forward forward, Consumer<Receipt> reply) {
+    host.node(forward.target()).ifPresent(to -> pings.sendPacket(to, forward.data(), reply));
+  }
+
+  /** Returns the target's receipt, or null if there is none. */
+  CompletableFuture<@Nullable Receipt> forwardStream(Forward forward) {
+    Node to = host.node(forward.target()).orElse(null);
+    if (to == null) {
+      return CompletableFuture.completedFuture(null);
+    }
+    if (!streams.tryAcquire()) {
+      host.count(Metric.STREAMS_REFUSED_BUSY, 1);
+      var text = "Not passing on channel messages: " + MAX_STREAMS + " streams are doing that";
+      host.log().log(Level.INFO, text);
+      return CompletableFuture.completedFuture(null);
+    }
+    return pings
+        .sendStream(to, forward.data(), Route.CONNECT_TIMEOUT_NANOS)
+        .whenComplete((receipt, failure) -> streams.release());
+  }
+}

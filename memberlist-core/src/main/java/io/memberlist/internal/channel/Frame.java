@@ -1,0 +1,220 @@
+package io.memberlist.internal.channel;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.util.List;
+
+/**
+ * The content of the {@code Chan} field of a ping or an ack. Numbers are big-endian, and a name is
+ * its length in two bytes followed by UTF-8.
+ */
+public sealed interface Frame {
+
+  /** The largest offset, which leaves room to add any length to it. */
+  long MAX_OFFSET = Long.MAX_VALUE / 2;
+
+  /** What the sender says about the bytes after {@link Data#end}. */
+  enum Activity {
+    /** More may follow soon. */
+    ACTIVE,
+    /** The sender has had nothing to send for a while. */
+    RESTING,
+    /** The sender is shutting down. */
+    CLOSED
+  }
+
+  /** What the receiver did with a data frame. */
+  enum Status {
+    ACCEPTED,
+    /** The receiver has no room, and keeps nothing beyond {@link Receipt#next}. */
+    BUSY,
+    /** The channel is not open, so everything before {@link Receipt#next} was skipped. */
+    NOT_OPEN,
+    /** Comes from a relay: the target answered with a plain ack. */
+    NO_CHANNELS
+  }
+
+  /**
+   * A part of a link's byte stream. Without a channel name, it only asks for the peer's session.
+   *
+   * @param session identifies this start of the sender
+   * @param peerSession the receiver's session as the sender knows it; any other ignores the data
+   * @param confirmed the offset up to which the sender has receipts
+   * @param first the offset of the oldest message that the sender still has
+   * @param end the offset after the sender's newest message
+   * @param offset where the payload begins
+   */
+  record Data(
+      Activity activity,
+      long session,
+      long peerSession,
+      long link,
+      long confirmed,
+      long first,
+      long end,
+      long offset,
+      String sender,
+      String channel,
+      List<ByteBuffer> payload)
+      implements Frame {
+
+    private static final byte TYPE = 1;
+
+    /** The size of a frame without its names and payload. */
+    static final int HEADER_BYTES = 2 + 7 * Long.BYTES + 2 * Short.BYTES;
+
+    /** Returns the number of bytes in the payload. */
+    public int length() {
+      int length = 0;
+      for (var part : payload) {
+        length += part.remaining();
+      }
+      return length;
+    }
+
+    @Override
+    public byte[] encode() {
+      var senderBytes = sender.getBytes(UTF_8);
+      var channelBytes = channel.getBytes(UTF_8);
+      var out =
+          ByteBuffer.allocate(HEADER_BYTES + senderBytes.length + channelBytes.length + length());
+      out.put(TYPE).put((byte) activity.ordinal());
+      out.putLong(session).putLong(peerSession).putLong(link);
+      out.putLong(confirmed).putLong(first).putLong(end).putLong(offset);
+      out.putShort((short) senderBytes.length).put(senderBytes);
+      out.putShort((short) channelBytes.length).put(channelBytes);
+      payload.forEach(part -> out.put(part.duplicate()));
+      return out.array();
+    }
+
+    private static Data read(ByteBuffer in) throws CharacterCodingException {
+      var data =
+          new Data(
+              readConstant(in, Activity.values()),
+              in.getLong(),
+              in.getLong(),
+              in.getLong(),
+              readOffset(in),
+              readOffset(in),
+              readOffset(in),
+              readOffset(in),
+              readName(in),
+              readName(in),
+              List.of(in));
+      if (Math.max(data.confirmed, data.first) > data.offset
+          || data.offset + data.length() > data.end) {
+        throw new IllegalArgumentException("the offsets are out of order");
+      }
+      return data;
+    }
+  }
+
+  /**
+   * The answer to a data frame.
+   *
+   * @param session identifies this start of the receiver
+   * @param uptime the nanoseconds since that start
+   * @param next the offset up to which the receiver needs nothing more
+   */
+  record Receipt(Status status, long session, long uptime, long link, long next) implements Frame {
+
+    private static final byte TYPE = 2;
+
+    /** Stands for a plain ack. */
+    static final Receipt NO_CHANNELS = new Receipt(Status.NO_CHANNELS, 0, 0, 0, 0);
+
+    @Override
+    public byte[] encode() {
+      var out = ByteBuffer.allocate(2 + 4 * Long.BYTES).put(TYPE).put((byte) status.ordinal());
+      return out.putLong(session).putLong(uptime).putLong(link).putLong(next).array();
+    }
+
+    private static Receipt read(ByteBuffer in) {
+      return new Receipt(
+          readConstant(in, Status.values()),
+          in.getLong(),
+          readOffset(in),
+          in.getLong(),
+          readOffset(in));
+    }
+  }
+
+  /** Asks a third member to pass a data frame to the target, and to return the receipt. */
+  record Forward(String target, Data data) implements Frame {
+
+    private static final byte TYPE = 3;
+
+    /** The size of a frame without the target's name and the data frame. */
+    static final int HEADER_BYTES = 1 + Short.BYTES;
+
+    @Override
+    public byte[] encode() {
+      var name = target.getBytes(UTF_8);
+      var inner = data.encode();
+      var out = ByteBuffer.allocate(HEADER_BYTES + name.length + inner.length).put(TYPE);
+      return out.putShort((short) name.length).put(name).put(inner).array();
+    }
+
+    private static Forward read(ByteBuffer in) throws CharacterCodingException {
+      var target = readName(in);
+      if (in.get() != Data.TYPE) {
+        throw new IllegalArgumentException("only data frames can be forwarded");
+      }
+      return new Forward(target, Data.read(in));
+    }
+  }
+
+  byte[] encode();
+
+  /**
+   * Parses a frame. Its payload is a single view of the given array.
+   *
+   * @throws IllegalArgumentException if the bytes are not a frame
+   */
+  static Frame decode(byte[] bytes) {
+    var in = ByteBuffer.wrap(bytes);
+    try {
+      byte type = in.get();
+      return switch (type) {
+        case Data.TYPE -> Data.read(in);
+        case Receipt.TYPE -> Receipt.read(in);
+        case Forward.TYPE -> Forward.read(in);
+        default -> throw new IllegalArgumentException("unknown frame type " + (type & 0xff));
+      };
+    } catch (BufferUnderflowException e) {
+      throw new IllegalArgumentException("the frame is truncated", e);
+    } catch (CharacterCodingException e) {
+      throw new IllegalArgumentException("a name is not UTF-8", e);
+    }
+  }
+
+  private static <E extends Enum<E>> E readConstant(ByteBuffer in, E[] constants) {
+    int code = in.get() & 0xff;
+    if (code >= constants.length) {
+      throw new IllegalArgumentException("unknown code " + code);
+    }
+    return constants[code];
+  }
+
+  private static long readOffset(ByteBuffer in) {
+    long offset = in.getLong();
+    if (offset < 0 || offset > MAX_OFFSET) {
+      throw new IllegalArgumentException("a number is out of range");
+    }
+    return offset;
+  }
+
+  /** Names of nodes and channels have at most 255 bytes, which bounds what a receiver keeps. */
+  private static String readName(ByteBuffer in) throws CharacterCodingException {
+    int length = in.getShort() & 0xffff;
+    if (length > 255) {
+      throw new IllegalArgumentException("a name has " + length + " bytes");
+    }
+    var bytes = new byte[length];
+    in.get(bytes);
+    return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+  }
+}

@@ -1,0 +1,128 @@
+package io.memberlist.internal.channel;
+
+import io.memberlist.channel.Gap;
+import io.memberlist.channel.Gap.Cause;
+import io.memberlist.internal.channel.Frame.Activity;
+import io.memberlist.internal.channel.Frame.Data;
+import io.memberlist.internal.channel.Frame.Status;
+import io.memberlist.internal.log.LogEvent.Level;
+
+/** The receiving end of a link: what has arrived from one start of one sender on one channel. */
+final class InboundLink {
+
+  final String sender;
+  final String channel;
+  final long senderSession;
+  private final Reassembly reassembly;
+  private long end;
+  private Activity activity = Activity.ACTIVE;
+  private boolean skippedWhileNotOpen;
+  private boolean failureReported;
+  long heardAt;
+
+  /** Counts the receiver's ticks without a frame, which stand still while the receiver pauses. */
+  int quietTicks;
+
+  InboundLink(Data first, Reassembly.Budget budget) {
+    sender = first.sender();
+    channel = first.channel();
+    senderSession = first.session();
+    reassembly = new Reassembly(budget, first.confirmed());
+  }
+
+  long next() {
+    return reassembly.next();
+  }
+
+  /** Takes a frame, and adds the messages and gaps that result to the lane. */
+  Status receive(Data data, Lane lane, long now) {
+    heard(data, now);
+    reportSkipped(lane);
+    if (end > next() && !lane.hasRoom(end - next())) {
+      return Status.BUSY;
+    }
+    if (data.first() > next()) {
+      var reason = "its backlog was full or too old while this node was slow or out of reach";
+      lane.addGap(new Gap(sender, Cause.DROPPED), Level.WARN, reason);
+      reassembly.skipTo(data.first());
+    }
+    boolean room = reassembly.accept(data.offset(), data.payload().get(0), sink(lane));
+    if (data.end() == end && next() == end && data.activity().compareTo(activity) > 0) {
+      activity = data.activity();
+    }
+    return room ? Status.ACCEPTED : Status.BUSY;
+  }
+
+  /** Skips all that the sender has, because the channel is not open. */
+  Status refuse(Data data, long now) {
+    heard(data, now);
+    if (end > next()) {
+      skippedWhileNotOpen = true;
+      reassembly.skipTo(end);
+    }
+    activity = Activity.CLOSED;
+    return Status.NOT_OPEN;
+  }
+
+  private void heard(Data data, long now) {
+    heardAt = now;
+    quietTicks = 0;
+    failureReported = false;
+    if (data.end() > end) {
+      end = data.end();
+      activity = Activity.ACTIVE;
+    }
+  }
+
+  private Reassembly.Sink sink(Lane lane) {
+    return new Reassembly.Sink() {
+      @Override
+      public void messages(Messages messages) {
+        lane.addMessages(sender, messages);
+      }
+
+      @Override
+      public void tooLarge(long length) {
+        var reason =
+            "a message of "
+                + length
+                + " bytes does not fit; give all members the same channels.backlogBytes";
+        lane.addGap(new Gap(sender, Cause.DROPPED), Level.WARN, reason);
+      }
+    };
+  }
+
+  /** Reports the messages that arrived before the channel was opened, if there were any. */
+  void reportSkipped(Lane lane) {
+    if (skippedWhileNotOpen) {
+      skippedWhileNotOpen = false;
+      var reason = "they arrived before the channel was opened";
+      lane.addGap(new Gap(sender, Cause.NOT_OPEN), Level.WARN, reason);
+    }
+  }
+
+  /** Returns whether the sender could still lose messages that this node would not know of. */
+  boolean isOpenEnded() {
+    return activity != Activity.CLOSED && !failureReported;
+  }
+
+  /** Returns whether the sender has to be heard again soon, if only to say that it rests. */
+  boolean expectsMore() {
+    return activity == Activity.ACTIVE && !failureReported;
+  }
+
+  /** Reports that the sender is gone, and frees what was waiting for its next frames. */
+  void reportFailure(Lane lane, String reason) {
+    var level = activity == Activity.ACTIVE ? Level.WARN : Level.INFO;
+    lane.addGap(new Gap(sender, Cause.SENDER_FAILED), level, reason);
+    failureReported = true;
+    reassembly.release();
+  }
+
+  /** Frees the memory of a link whose channel has been closed. */
+  void abandon() {
+    skippedWhileNotOpen |= end > next();
+    activity = Activity.CLOSED;
+    reassembly.release();
+  }
+}

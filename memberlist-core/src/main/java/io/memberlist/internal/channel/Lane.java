@@ -1,0 +1,192 @@
+package io.memberlist.internal.channel;
+
+import io.memberlist.Node;
+import io.memberlist.channel.ChannelHandler;
+import io.memberlist.channel.Gap;
+import io.memberlist.channel.Refusal;
+import io.memberlist.internal.guard.Guard;
+import io.memberlist.internal.log.LogEvent.Level;
+import io.memberlist.metrics.Metric;
+import java.util.ArrayDeque;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The calls to the application for one channel, made one at a time on a worker that is taken only
+ * while there are calls. Adding a call never starts it, so that it is safe under a lock; {@link
+ * #wake} does.
+ */
+final class Lane {
+
+  /** The approximate memory of a queued call without its messages. */
+  private static final int CALL_BYTES = 128;
+
+  /** A sender with at most this much to send gets in beside one that keeps the lane full. */
+  private static final int SMALL_BACKLOG_BYTES = 2048;
+
+  private static final long WORKER_RETRY_NANOS = 100_000_000;
+
+  private record Call(Runnable action, int bytes) {}
+
+  final String name;
+  private final ChannelHandler handler;
+  private final ChannelHost host;
+  private final long capacity;
+  private final Consumer<Throwable> logFailure = this::logFailure;
+  private final ArrayDeque<Call> calls = new ArrayDeque<>();
+  private long bytes;
+  private boolean started;
+  private boolean draining;
+  private volatile boolean closed;
+  private volatile @Nullable Thread worker;
+
+  Lane(String name, ChannelHandler handler, ChannelHost host) {
+    this.name = name;
+    this.handler = handler;
+    this.host = host;
+    capacity = host.backlogBytes() / 4;
+  }
+
+  /** Returns whether a sender that has so many bytes waiting may add some of them. */
+  synchronized boolean hasRoom(long waitingBytes) {
+    return bytes < (waitingBytes <= SMALL_BACKLOG_BYTES ? capacity + capacity / 2 : capacity);
+  }
+
+  void addMessages(String sender, Messages messages) {
+    add(() -> deliver(sender, messages), messages.retainedBytes());
+  }
+
+  private void deliver(String sender, Messages messages) {
+    int count = 0;
+    for (var each = messages.iterator(); each.hasNext() && !closed; count++) {
+      byte[] message;
+      try {
+        message = each.next();
+      } catch (OutOfMemoryError e) {
+        var gap = new Gap(sender, Gap.Cause.DROPPED);
+        report(gap, Level.WARN, "this node ran out of memory");
+        handler.missed(gap);
+        break;
+      }
+      Guard.callDelegate(() -> handler.received(sender, message), logFailure);
+    }
+    host.count(Metric.CHANNEL_RECEIVED, count);
+  }
+
+  void addRefusal(Node member, Refusal reason, Messages messages) {
+    add(() -> handler.refused(member, reason, messages), messages.retainedBytes());
+  }
+
+  /** Queues a gap, which is logged and counted when the handler is told. */
+  void addGap(Gap gap, Level level, String reason) {
+    add(
+        () -> {
+          report(gap, level, reason);
+          handler.missed(gap);
+        },
+        0);
+  }
+
+  private void report(Gap gap, Level level, String reason) {
+    host.count(
+        switch (gap.cause()) {
+          case DROPPED -> Metric.CHANNEL_GAPS_DROPPED;
+          case SENDER_FAILED -> Metric.CHANNEL_GAPS_SENDER_FAILED;
+          case NOT_OPEN -> Metric.CHANNEL_GAPS_NOT_OPEN;
+          case RESTARTED -> Metric.CHANNEL_GAPS_RESTARTED;
+        },
+        1);
+    var from = gap.cause() == Gap.Cause.RESTARTED ? "" : " from " + gap.sender();
+    host.log().log(level, "Channel " + name + " may have missed messages" + from + ": " + reason);
+  }
+
+  void addTask(Runnable task) {
+    add(task, 0);
+  }
+
+  /** Queues a task and starts it in its turn. */
+  void run(Runnable task) {
+    addTask(task);
+    wake();
+  }
+
+  /** Returns a future that completes when the calls queued so far have been made. */
+  CompletableFuture<@Nullable Void> whenDrained() {
+    var drained = new CompletableFuture<@Nullable Void>();
+    if (isIdle() || worker == Thread.currentThread()) { // a handler cannot wait for itself
+      drained.complete(null);
+    } else {
+      run(() -> drained.complete(null));
+    }
+    return drained;
+  }
+
+  private synchronized boolean isIdle() {
+    return closed || (!draining && calls.isEmpty());
+  }
+
+  private synchronized void add(Runnable action, int retainedBytes) {
+    if (!closed) {
+      calls.add(new Call(action, CALL_BYTES + retainedBytes));
+      bytes += CALL_BYTES + retainedBytes;
+    }
+  }
+
+  /** Lets calls begin, once the node can answer what a handler may ask of it. */
+  void start() {
+    synchronized (this) {
+      started = true;
+    }
+    wake();
+  }
+
+  /** Starts a worker if calls are waiting for one. */
+  void wake() {
+    synchronized (this) {
+      if (!started || draining || calls.isEmpty()) {
+        return;
+      }
+      draining = true;
+    }
+    startWorker();
+  }
+
+  private void startWorker() {
+    if (!host.execute(this::drain) && !closed) {
+      host.scheduleAt(host.uptime() + WORKER_RETRY_NANOS, this::startWorker);
+    }
+  }
+
+  private void drain() {
+    Guard.repeat(this::callNext, logFailure);
+  }
+
+  private boolean callNext() {
+    Call call;
+    synchronized (this) {
+      call = calls.poll();
+      draining = call != null;
+      worker = draining ? Thread.currentThread() : null;
+      if (call == null) {
+        return false;
+      }
+      bytes -= call.bytes;
+    }
+    Guard.callDelegate(call.action, logFailure);
+    return true;
+  }
+
+  private void logFailure(Throwable e) {
+    host.log().log(Level.ERROR, "The handler of channel " + name + " failed", e);
+  }
+
+  /** Drops the queued calls and all later ones, and returns whether there were any. */
+  synchronized boolean close() {
+    closed = true;
+    boolean unfinished = !calls.isEmpty();
+    calls.clear();
+    bytes = 0;
+    return unfinished;
+  }
+}

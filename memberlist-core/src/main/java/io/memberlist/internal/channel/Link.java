@@ -1,0 +1,161 @@
+package io.memberlist.internal.channel;
+
+import io.memberlist.internal.channel.Frame.Activity;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sending end of a link: the chunks that one peer has yet to confirm on one channel, as a
+ * stream of numbered bytes. Bytes that were dropped leave a hole before {@link #first}, which is
+ * how the receiver learns of a gap.
+ */
+final class Link {
+
+  /** A time before all others. */
+  static final long NEVER = Long.MIN_VALUE;
+
+  final Peer peer;
+  final String channel;
+  private final Backlog backlog;
+  private final ArrayDeque<Chunk> chunks = new ArrayDeque<>(2);
+
+  /** Identifies the numbering, which starts anew for each session of the peer. */
+  long id;
+
+  /** The session that the numbering is for, or 0 if there is none yet. */
+  long peerSession;
+
+  long confirmed;
+  long first;
+  long end;
+
+  /** The offset up to which bytes have been on their way at least once. */
+  long transmitted;
+
+  /** The offset up to which the peer has skipped bytes because its channel is not open. */
+  long refused;
+
+  /** When the newest message that the peer may lack for good was sent. */
+  long lostAt = NEVER;
+
+  long lastMessageAt;
+
+  /** What the peer has confirmed about the bytes after {@link #end}. */
+  Activity announced = Activity.ACTIVE;
+
+  Flight flight = new Flight();
+
+  /** When the link has to be looked at again. */
+  long dueAt = Long.MAX_VALUE;
+
+  /** Whether the peer has yet to confirm anything, be it only a gap or the link's end. */
+  boolean unsettled;
+
+  Link(Peer peer, String channel, Backlog backlog) {
+    this.peer = peer;
+    this.channel = channel;
+    this.backlog = backlog;
+  }
+
+  void append(Chunk chunk) {
+    chunks.add(chunk);
+    backlog.retain(chunk);
+    end += chunk.bytes.length;
+    lastMessageAt = Math.max(lastMessageAt, chunk.sentAt);
+    announced = Activity.ACTIVE;
+  }
+
+  /** Adds chunks from the history to a link that has not transmitted anything. */
+  void catchUp(List<Chunk> missed) {
+    missed.forEach(this::append);
+    var all = new ArrayList<>(chunks);
+    all.sort(Comparator.comparingLong(chunk -> chunk.number));
+    chunks.clear();
+    chunks.addAll(all);
+  }
+
+  @Nullable Chunk oldest() {
+    return chunks.peek();
+  }
+
+  /** Returns the offset of the first byte that the peer needs and can still get. */
+  long needed() {
+    return Math.max(confirmed, first);
+  }
+
+  boolean hasUnreportedGap() {
+    return confirmed < first;
+  }
+
+  /** Removes the oldest chunk, which has been delivered or is not meant for the peer. */
+  Chunk removeOldest() {
+    var chunk = chunks.remove();
+    first += chunk.bytes.length;
+    backlog.release(chunk);
+    return chunk;
+  }
+
+  /** Removes the oldest chunk, which the peer may lack. */
+  void dropOldest() {
+    lostAt = Math.max(lostAt, removeOldest().sentAt);
+  }
+
+  void confirm(long offset) {
+    confirmed = Math.max(confirmed, Math.min(offset, end));
+    while (!chunks.isEmpty() && first + chunks.element().bytes.length <= confirmed) {
+      removeOldest();
+    }
+  }
+
+  /**
+   * Starts the numbering for the peer's current session. That session gets what was sent since it
+   * began, and is told of a gap if some of that is gone. Its start is known only within a round
+   * trip; a chunk from that time which its predecessor may have got is dropped, not repeated.
+   */
+  void bind(long newId) {
+    for (var chunk = oldest(); chunk != null; chunk = oldest()) {
+      boolean maybeDelivered = first < transmitted && chunk.sentAt <= peer.startedBefore;
+      if (chunk.sentAt >= peer.startedAfter && !maybeDelivered) {
+        break;
+      }
+      dropOldest();
+    }
+    long hole = lostAt >= peer.startedAfter ? 1 : 0;
+    end += hole - first;
+    first = hole;
+    confirmed = 0;
+    transmitted = 0;
+    refused = 0;
+    id = newId;
+    peerSession = peer.session;
+    announced = Activity.ACTIVE;
+    flight = new Flight();
+  }
+
+  /** Returns views of the bytes from the offset on, which stay valid without the lock. */
+  List<ByteBuffer> slice(long offset, int length) {
+    var parts = new ArrayList<ByteBuffer>(2);
+    long skip = offset - first;
+    int missing = length;
+    for (var each = chunks.iterator(); missing > 0; ) {
+      var bytes = each.next().bytes;
+      if (skip < bytes.length) {
+        int taken = Math.min(missing, bytes.length - (int) skip);
+        parts.add(ByteBuffer.wrap(bytes, (int) skip, taken));
+        missing -= taken;
+      }
+      skip = Math.max(0, skip - bytes.length);
+    }
+    transmitted = Math.max(transmitted, offset + length);
+    return parts;
+  }
+
+  /** Returns the number of messages that the peer has not confirmed. */
+  long unconfirmedMessages() {
+    return chunks.stream().mapToLong(chunk -> chunk.messages).sum();
+  }
+}

@@ -1,0 +1,288 @@
+package io.memberlist.internal.channel;
+
+import io.memberlist.Node;
+import io.memberlist.channel.Audience;
+import io.memberlist.channel.Channel;
+import io.memberlist.channel.ChannelHandler;
+import io.memberlist.channel.Gap;
+import io.memberlist.channel.NodeWatcher;
+import io.memberlist.internal.channel.Recipients.Matching;
+import io.memberlist.internal.channel.Recipients.Named;
+import io.memberlist.internal.log.LogEvent.Level;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The {@link Channel} that an application holds. It gets a new lane with each start of the node.
+ */
+final class OpenChannel implements Channel {
+
+  /** Longer delays are cut to this, so that adding one to the node's time cannot overflow. */
+  private static final Duration LONGEST_DELAY = Duration.ofDays(36_500);
+
+  private record Attachment(ChannelSession session, Lane lane, AtomicBoolean changeQueued) {}
+
+  private final String name;
+  private final ChannelHandler handler;
+  private final Channels channels;
+  private final Recipients others = new Matching(node -> true, false);
+  private volatile @Nullable Attachment attachment;
+  private volatile @Nullable NodeWatcher watcher;
+  private volatile boolean closed;
+
+  OpenChannel(String name, ChannelHandler handler, Channels channels) {
+    this.name = name;
+    this.handler = handler;
+    this.channels = channels;
+  }
+
+  void attach(ChannelSession session) {
+    var lane = new Lane(name, handler, session.host);
+    synchronized (this) {
+      var previous = attachment;
+      if (previous != null && previous.session.hasStarted()) {
+        var gap = new Gap(session.host.localName(), Gap.Cause.RESTARTED);
+        lane.addGap(gap, Level.INFO, "this node was stopped for a while");
+      }
+      if (watcher != null) {
+        lane.addTask(watcher::started);
+      }
+      attachment = new Attachment(session, lane, new AtomicBoolean());
+    }
+    session.add(this, lane);
+  }
+
+  @Override
+  public void watch(NodeWatcher newWatcher) {
+    Objects.requireNonNull(newWatcher, "watcher");
+    Attachment current;
+    synchronized (this) {
+      current = attachment;
+      if (current != null) {
+        current.lane.addTask(newWatcher::started);
+      }
+      watcher = newWatcher;
+    }
+    if (current != null) {
+      current.lane.wake();
+    }
+  }
+
+  void startLane() {
+    Objects.requireNonNull(attachment).lane.start();
+  }
+
+  void membersChanged() {
+    var current = attachment;
+    if (watcher != null && current != null && current.changeQueued.compareAndSet(false, true)) {
+      tellWatcher(
+          target -> {
+            current.changeQueued.set(false);
+            target.membersChanged();
+          });
+    }
+  }
+
+  void stopping() {
+    tellWatcher(NodeWatcher::stopping);
+  }
+
+  private void tellWatcher(Consumer<NodeWatcher> call) {
+    var target = watcher;
+    if (target != null) {
+      execute(() -> call.accept(target));
+    }
+  }
+
+  CompletableFuture<?> whenDrained() {
+    return Objects.requireNonNull(attachment).lane.whenDrained();
+  }
+
+  private @Nullable Attachment running() {
+    var current = attachment;
+    return !closed && current != null && current.session.isRunning() ? current : null;
+  }
+
+  private IllegalStateException notRunning() {
+    return new IllegalStateException(
+        "channel \""
+            + name
+            + (closed ? "\" is closed" : "\" needs its node, which is not running"));
+  }
+
+  private ChannelSession requireRunning() {
+    var current = running();
+    if (current == null) {
+      throw notRunning();
+    }
+    return current.session;
+  }
+
+  @Override
+  public String name() {
+    return name;
+  }
+
+  @Override
+  public boolean isRunning() {
+    return running() != null;
+  }
+
+  @Override
+  public void send(byte[] message) {
+    send(others, message);
+  }
+
+  @Override
+  public void send(String member, byte[] message) {
+    send(new Named(List.of(member)), message);
+  }
+
+  @Override
+  public void send(Collection<String> members, byte[] message) {
+    send(new Named(List.copyOf(new LinkedHashSet<>(members))), message);
+  }
+
+  @Override
+  public Audience to(Predicate<Node> filter) {
+    Objects.requireNonNull(filter, "filter");
+    var recipients = new Matching(node -> matches(filter, node), true);
+    return message -> send(recipients, message);
+  }
+
+  /** Logs later, because filters run under the sender's lock. */
+  private boolean matches(Predicate<Node> filter, Node node) {
+    try {
+      return filter.test(node);
+    } catch (RuntimeException e) {
+      var current = Objects.requireNonNull(attachment);
+      var text =
+          "A filter of channel " + name + " failed for " + node.name() + ", which is left out";
+      current
+          .session
+          .sender()
+          .afterUnlock(() -> current.session.host.log().log(Level.ERROR, text, e));
+      return false;
+    }
+  }
+
+  private void send(Recipients to, byte[] message) {
+    var session = requireRunning();
+    int backlogBytes = session.host.backlogBytes();
+    int limit = Math.min(MAX_MESSAGE_BYTES, Backlog.maxMessageBytes(backlogBytes));
+    if (message.length > limit) {
+      var remedy =
+          limit < MAX_MESSAGE_BYTES
+              ? "split it, or raise channels.backlogBytes from " + backlogBytes
+              : "split it";
+      throw new IllegalArgumentException(
+          "a message of %d bytes is too large for channel \"%s\", which takes %d; %s"
+              .formatted(message.length, name, limit, remedy));
+    }
+    if (!session.sender().send(name, to, message)) {
+      throw notRunning();
+    }
+  }
+
+  @Override
+  public long backlog() {
+    var current = running();
+    var sender = current == null ? null : current.session.senderIfUsed();
+    return sender == null ? 0 : sender.backlog(name);
+  }
+
+  @Override
+  public boolean flush(Duration timeout) {
+    var current = attachment;
+    if (current == null || !current.session.isRunning()) {
+      return false;
+    }
+    var sender = current.session.senderIfUsed();
+    return sender == null
+        || sender.backlog(name) == 0
+        || current.session.await(sender.whenConfirmed(name), nanos(timeout));
+  }
+
+  private static long nanos(Duration duration) {
+    var bounded = duration.compareTo(LONGEST_DELAY) > 0 ? LONGEST_DELAY : duration;
+    return duration.isNegative() ? 0 : bounded.toNanos();
+  }
+
+  @Override
+  public void execute(Runnable task) {
+    Objects.requireNonNull(task, "task");
+    var current = running();
+    if (current != null) {
+      current.lane.run(task);
+    }
+  }
+
+  @Override
+  public Timer schedule(Duration delay, Runnable task) {
+    Objects.requireNonNull(task, "task");
+    var current = running();
+    if (current == null) {
+      return () -> {};
+    }
+    var cancelled = new AtomicBoolean();
+    Runnable unlessCancelled =
+        () -> {
+          if (!cancelled.get()) {
+            task.run();
+          }
+        };
+    var host = current.session.host;
+    var timer =
+        host.scheduleAt(host.uptime() + nanos(delay), () -> current.lane.run(unlessCancelled));
+    return () -> {
+      cancelled.set(true);
+      if (timer != null) {
+        timer.cancel(false);
+      }
+    };
+  }
+
+  @Override
+  public long nanoTime() {
+    var current = running();
+    return current == null ? 0 : current.session.host.uptime();
+  }
+
+  @Override
+  public Instant now() {
+    var current = running();
+    return current == null
+        ? Instant.EPOCH
+        : current.session.host.instant(current.session.host.uptime());
+  }
+
+  @Override
+  public RandomGenerator random() {
+    return requireRunning().host.random();
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    var current = attachment;
+    if (current != null) {
+      current.session.remove(this, current.lane);
+    }
+    channels.closed(this);
+  }
+
+  @Override
+  public String toString() {
+    return "channel " + name;
+  }
+}

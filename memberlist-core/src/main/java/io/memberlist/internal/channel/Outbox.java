@@ -1,0 +1,162 @@
+package io.memberlist.internal.channel;
+
+import io.memberlist.internal.channel.Recipients.Matching;
+import io.memberlist.internal.channel.Recipients.Named;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The sending side of one channel. It gathers messages into chunks, and hands those to links. */
+final class Outbox {
+
+  /** Small enough that a slow receiver frees memory steadily, and that a drop loses little. */
+  private static final int MAX_CHUNK_BYTES = 64 * 1024;
+
+  final String channel;
+  private final Peers peers;
+  private final Backlog backlog;
+  private final int chunkBytes;
+  private final Consumer<Link> onChange;
+  private final Set<Link> links = new LinkedHashSet<>();
+  private ByteBuffer gathered = ByteBuffer.allocate(0);
+  private int messages;
+  private @Nullable Recipients recipients;
+
+  /** When the newest message was sent that a member without a link may lack for good. */
+  private long forgottenAt = Link.NEVER;
+
+  Outbox(String channel, Peers peers, Backlog backlog, int backlogBytes, Consumer<Link> onChange) {
+    this.channel = channel;
+    this.peers = peers;
+    this.backlog = backlog;
+    this.onChange = onChange;
+    chunkBytes = Math.min(MAX_CHUNK_BYTES, backlogBytes / 16);
+  }
+
+  Collection<Link> links() {
+    return links;
+  }
+
+  /** Returns whether the message can join those that have been gathered. */
+  boolean fits(Recipients to, byte[] message) {
+    return messages == 0
+        || (to.equals(recipients)
+            && gathered.position() + Messages.PREFIX_BYTES + message.length <= chunkBytes);
+  }
+
+  /** Copies a message that {@link #fits}. */
+  void gather(Recipients to, byte[] message) {
+    int size = gathered.position() + Messages.PREFIX_BYTES + message.length;
+    if (size > gathered.capacity()) {
+      int capacity = Math.max(size, Math.min(chunkBytes, 2 * size));
+      gathered = ByteBuffer.allocate(capacity).put(gathered.flip());
+    }
+    gathered.putInt(message.length).put(message);
+    recipients = to;
+    messages++;
+  }
+
+  /** Hands the gathered messages to their links, and returns how many they were. */
+  int seal(long now) {
+    int count = messages;
+    if (count == 0) {
+      return 0;
+    }
+    boolean oversize = gathered.capacity() > chunkBytes;
+    var bytes = oversize ? gathered.array() : Arrays.copyOf(gathered.array(), gathered.position());
+    var filter = recipients instanceof Matching matching ? matching.filter : null;
+    var chunk = new Chunk(this, backlog.nextNumber(), now, bytes, count, filter);
+    var receivers = receivers(now);
+    gathered = oversize ? ByteBuffer.allocate(0) : gathered.clear();
+    messages = 0;
+    for (var link : receivers) {
+      link.append(chunk);
+      onChange.accept(link);
+    }
+    if (filter != null) {
+      backlog.addToHistory(chunk);
+    }
+    backlog.trim(now);
+    return count;
+  }
+
+  private List<Link> receivers(long now) {
+    var found = new ArrayList<Link>();
+    if (recipients instanceof Named named) {
+      named.names().forEach(name -> found.add(linkTo(peers.named(name, now))));
+    } else if (recipients instanceof Matching matching) {
+      if (matching.outbox == this && matching.version == peers.version()) {
+        return matching.links;
+      }
+      var candidates = new ArrayList<>(peers.others());
+      if (matching.includesLocal) {
+        candidates.add(peers.local);
+      }
+      for (var peer : candidates) {
+        if (peer.node != null && matching.filter.test(peer.node)) {
+          found.add(linkTo(peer));
+        }
+      }
+      matching.links = found;
+      matching.outbox = this;
+      matching.version = peers.version();
+    }
+    return found;
+  }
+
+  private Link linkTo(Peer peer) {
+    var link = peer.links.get(this);
+    if (link == null) {
+      link = new Link(peer, channel, backlog);
+      peer.links.put(this, link);
+      links.add(link);
+    }
+    return link;
+  }
+
+  /**
+   * Offers the history to a member that the sender has only now heard of. How much of it was sent
+   * before that member started is found out when it answers.
+   */
+  void welcome(Peer peer) {
+    var missed = new ArrayList<Chunk>();
+    for (var chunk : backlog.history()) {
+      if (chunk.outbox == this && chunk.filter != null && chunk.filter.test(peer.knownNode())) {
+        missed.add(chunk);
+      }
+    }
+    if (!missed.isEmpty() || forgottenAt != Link.NEVER) {
+      var link = linkTo(peer);
+      link.catchUp(missed);
+      link.lostAt = Math.max(link.lostAt, forgottenAt);
+    }
+  }
+
+  void forgot(long sentAt) {
+    forgottenAt = Math.max(forgottenAt, sentAt);
+  }
+
+  /** Removes the link of a peer that is gone. The history still has its recent chunks. */
+  void remove(Link link, long now) {
+    while (link.oldest() != null) {
+      link.dropOldest();
+    }
+    forgot(Math.min(link.lostAt, now - Backlog.MAX_AGE_NANOS));
+    links.remove(link);
+  }
+
+  /** Returns the bytes that the slowest member has yet to confirm. */
+  long slowestBacklog() {
+    long slowest = 0;
+    for (var link : links) {
+      slowest = Math.max(slowest, link.peer.listed ? link.end - link.needed() : 0);
+    }
+    return slowest + gathered.position();
+  }
+}

@@ -1,0 +1,115 @@
+package io.memberlist.internal.channel;
+
+import io.memberlist.Node;
+import io.memberlist.NodeState;
+import io.memberlist.internal.channel.Frame.Receipt;
+import io.memberlist.internal.channel.Frame.Status;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** A node that messages may be sent to, with what the sender knows about it. */
+final class Peer {
+
+  /** How long a node that is dead or has left is still sent to after it was last heard. */
+  private static final long IN_TOUCH_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  /** Whether a peer has channels. */
+  enum Support {
+    UNKNOWN,
+    CHANNELS,
+    NONE
+  }
+
+  final String name;
+  final Map<Outbox, Link> links = new LinkedHashMap<>();
+
+  /** Carries the question for the peer's session, and no messages. */
+  final Link hello;
+
+  /** Is null while the name has only been addressed, and has never been in the member table. */
+  @Nullable Node node;
+
+  volatile boolean listed;
+  volatile Support support = Support.UNKNOWN;
+  Route route = new Route();
+  long listedAt = Link.NEVER;
+  volatile long heardAt = Link.NEVER;
+
+  /** The latest time that the peer was listed, heard or addressed by name. */
+  long usedAt;
+
+  /** When to ask for the peer's session. */
+  long helloAt = Long.MAX_VALUE;
+
+  /** When the ping whose answer decided {@link #support} was sent, and when the answer came. */
+  long askedAt = Link.NEVER;
+
+  long answeredAt = Link.NEVER;
+  long session;
+
+  /** The earliest and the latest time at which {@link #session} can have begun. */
+  long startedAfter;
+
+  long startedBefore;
+
+  Peer(String name, Backlog backlog) {
+    this.name = name;
+    hello = new Link(this, "", backlog);
+  }
+
+  Node knownNode() {
+    return Objects.requireNonNull(node);
+  }
+
+  /** Takes news from the member table. Another process may now be behind the name. */
+  void update(Node current, long now) {
+    boolean wasListed = listed;
+    boolean moved = node == null || !node.addressText().equals(current.addressText());
+    node = current;
+    listed = current.state() == NodeState.ALIVE || current.state() == NodeState.SUSPECT;
+    usedAt = now;
+    if (listed && !wasListed) {
+      listedAt = now;
+    }
+    if (listed && (!wasListed || moved)) {
+      route = new Route();
+    }
+    if (listed && (!wasListed || moved || support == Support.NONE)) {
+      support = Support.UNKNOWN;
+    }
+  }
+
+  /** A node that has left is in touch for as long as it drains its requests. */
+  boolean isReachable(long now) {
+    return node != null && (listed || heardAt > now - IN_TOUCH_NANOS);
+  }
+
+  /** Takes what a receipt says about the peer, and returns whether that is news. */
+  boolean identify(Receipt receipt, long sentAt, long now) {
+    boolean plain = receipt.status() == Status.NO_CHANNELS;
+    boolean sameSession = !plain && receipt.session() == session;
+    if (!sameSession && sentAt < answeredAt) {
+      return false; // the answer may be from the predecessor of the process that answered since
+    }
+    helloAt = Long.MAX_VALUE;
+    if (!plain) {
+      heardAt = now;
+      usedAt = now;
+    }
+    if (sameSession && support == Support.CHANNELS) {
+      return false;
+    }
+    support = plain ? Support.NONE : Support.CHANNELS;
+    askedAt = sentAt;
+    answeredAt = now;
+    if (!sameSession) {
+      session = receipt.session();
+      startedAfter = sentAt - receipt.uptime();
+      startedBefore = now - receipt.uptime();
+    }
+    return true;
+  }
+}

@@ -1,0 +1,139 @@
+package io.memberlist.internal.channel;
+
+import io.memberlist.Node;
+import io.memberlist.internal.channel.Peer.Support;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sender's copy of the member table. It keeps nodes that are dead or have left for as long as
+ * their messages last, so that one which returns misses nothing.
+ */
+final class Peers {
+
+  /** Outlasts every chunk that a peer may have got, so that the history repeats none. */
+  private static final long RETENTION_NANOS = Backlog.MAX_AGE_NANOS + TimeUnit.SECONDS.toNanos(10);
+
+  private static final int RELAY_CANDIDATES = 3;
+
+  /** Stands for the local node, whatever its name. */
+  final Peer local;
+
+  private final ChannelHost host;
+  private final Backlog backlog;
+  private final Map<String, Peer> inOrder = new LinkedHashMap<>();
+  private final Map<String, Peer> byName = new ConcurrentHashMap<>();
+  private long version;
+  private long nextExpiry = Long.MAX_VALUE;
+
+  Peers(ChannelHost host, Backlog backlog) {
+    this.host = host;
+    this.backlog = backlog;
+    local = new Peer("", backlog);
+    local.listed = true;
+  }
+
+  /** Grows whenever a filter might select other peers. */
+  long version() {
+    return version;
+  }
+
+  Collection<Peer> others() {
+    return inOrder.values();
+  }
+
+  /** Finds a peer without the sender's lock. */
+  @Nullable Peer find(String name) {
+    return byName.get(name);
+  }
+
+  /** Returns the peer that a message is addressed to, which need not be a member. */
+  Peer named(String name, long now) {
+    if (name.equals(host.localName())) {
+      return local;
+    }
+    var peer = byName.get(name);
+    if (peer == null) {
+      peer = new Peer(name, backlog);
+      byName.put(name, peer);
+      inOrder.put(name, peer);
+    }
+    peer.usedAt = now;
+    watchExpiry(peer);
+    return peer;
+  }
+
+  /** Takes news from the member table. */
+  void update(Peer peer, Node node, long now) {
+    version++;
+    if (peer == local) {
+      local.node = node;
+      var namesake = byName.get(node.name()); // after this node has taken another name
+      if (namesake != null) {
+        remove(namesake, now);
+      }
+    } else {
+      peer.update(node, now);
+      watchExpiry(peer);
+    }
+  }
+
+  private void watchExpiry(Peer peer) {
+    if (!peer.listed) {
+      nextExpiry = Math.min(nextExpiry, peer.usedAt + RETENTION_NANOS);
+    }
+  }
+
+  /** Removes the peers that have been gone for too long, and returns when to do so again. */
+  long expire(long now) {
+    if (nextExpiry <= now) {
+      nextExpiry = Long.MAX_VALUE;
+      for (var peer : List.copyOf(inOrder.values())) {
+        if (!peer.listed && peer.usedAt + RETENTION_NANOS <= now) {
+          remove(peer, now);
+        } else {
+          watchExpiry(peer);
+        }
+      }
+    }
+    return nextExpiry;
+  }
+
+  private void remove(Peer peer, long now) {
+    version++;
+    byName.remove(peer.name);
+    inOrder.remove(peer.name);
+    peer.listed = false;
+    peer.heardAt = Link.NEVER;
+    peer.links.forEach((outbox, link) -> outbox.remove(link, now));
+  }
+
+  /**
+   * Picks a member at random that can pass frames on to the target. If none is known, this returns
+   * null and names a few members to ask.
+   */
+  @Nullable Peer pickRelay(Peer target, long now, Consumer<Peer> ask) {
+    var able = new ArrayList<Peer>();
+    var unknown = new ArrayList<Peer>();
+    for (var peer : inOrder.values()) {
+      if (peer != target && peer.listed && !peer.route.isDoubtful(now)) {
+        if (peer.support == Support.CHANNELS) {
+          able.add(peer);
+        } else if (peer.support == Support.UNKNOWN) {
+          unknown.add(peer);
+        }
+      }
+    }
+    for (int i = able.size(); i < RELAY_CANDIDATES && !unknown.isEmpty(); i++) {
+      ask.accept(unknown.remove(host.random().nextInt(unknown.size())));
+    }
+    return able.isEmpty() ? null : able.get(host.random().nextInt(able.size()));
+  }
+}

@@ -1,0 +1,91 @@
+package io.memberlist.internal.channel;
+
+import io.memberlist.Node;
+import io.memberlist.internal.channel.Frame.Receipt;
+import io.memberlist.internal.log.LogEvent.Level;
+import io.memberlist.metrics.Metric;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends frames in pings, and matches the acks with them. The sequence numbers have their top bit
+ * set, which those of probes never have.
+ */
+final class Pings {
+
+  /** Forgetting a ping is like losing its ack: the sender repeats the frame. */
+  private static final int MAX_UNANSWERED = 16_384;
+
+  private static final long FORGET_AFTER_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  private record Unanswered(long sentAt, Consumer<Receipt> onReceipt) {}
+
+  private final ChannelHost host;
+  private final Map<Integer, Unanswered> unanswered = new LinkedHashMap<>();
+  private int sequence;
+
+  Pings(ChannelHost host) {
+    this.host = host;
+    sequence = host.random().nextInt(); // acks for an earlier start must not match
+  }
+
+  private synchronized int nextSeqNo() {
+    return ++sequence | Integer.MIN_VALUE;
+  }
+
+  /** Sends a packet. The callback runs on the thread that receives the ack, if one comes. */
+  void sendPacket(Node to, Frame frame, Consumer<Receipt> onReceipt) {
+    int seqNo = nextSeqNo();
+    long now = host.uptime();
+    synchronized (this) {
+      for (var oldest = unanswered.values().iterator(); oldest.hasNext(); oldest.remove()) {
+        if (now - oldest.next().sentAt < FORGET_AFTER_NANOS && unanswered.size() < MAX_UNANSWERED) {
+          break;
+        }
+      }
+      unanswered.put(seqNo, new Unanswered(now, onReceipt));
+    }
+    host.sendPacket(to, seqNo, frame.encode());
+  }
+
+  /** Handles an ack, whose frame is empty if the peer has no channels. */
+  void acked(int seqNo, byte[] frame) {
+    Unanswered ping;
+    synchronized (this) {
+      ping = unanswered.remove(seqNo);
+    }
+    var receipt = ping == null ? null : receipt(frame);
+    if (ping != null && receipt != null) {
+      ping.onReceipt.accept(receipt);
+    }
+  }
+
+  /** Sends a frame over a stream, from a worker. The result is null if that fails. */
+  CompletableFuture<@Nullable Receipt> sendStream(Node to, Frame frame, long connectTimeoutNanos) {
+    return host.sendStream(to, nextSeqNo(), frame::encode, connectTimeoutNanos)
+        .handle((answer, failure) -> failure == null ? receipt(answer) : null);
+  }
+
+  private @Nullable Receipt receipt(byte[] frame) {
+    if (frame.length == 0) {
+      return Receipt.NO_CHANNELS;
+    }
+    return parse(frame, host) instanceof Receipt receipt ? receipt : null;
+  }
+
+  /** Parses a frame, or logs and counts it and returns null if it is malformed. */
+  static @Nullable Frame parse(byte[] frame, ChannelHost host) {
+    try {
+      return Frame.decode(frame);
+    } catch (IllegalArgumentException e) {
+      host.count(Metric.PACKETS_DROPPED_DECODE, 1);
+      var text = "Dropped a malformed channel frame";
+      host.log().logWithKey(text, Level.ERROR, text + ": " + e.getMessage());
+      return null;
+    }
+  }
+}

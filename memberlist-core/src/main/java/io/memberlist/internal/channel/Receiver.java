@@ -1,0 +1,189 @@
+package io.memberlist.internal.channel;
+
+import io.memberlist.Node;
+import io.memberlist.NodeState;
+import io.memberlist.internal.channel.Frame.Data;
+import io.memberlist.internal.channel.Frame.Receipt;
+import io.memberlist.internal.channel.Frame.Status;
+import io.memberlist.internal.log.LogEvent.Level;
+import io.memberlist.metrics.Metric;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The receiving ends of all links of a node. It answers data frames on the thread that received
+ * them, and reports a gap when a sender goes away without having closed its link.
+ */
+final class Receiver {
+
+  static final int MAX_LINKS = 16_384;
+
+  /** A sender repeats nothing after a minute, so a link that is forgotten causes no duplicate. */
+  private static final long FORGET_AFTER_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+  private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+  /** An active sender rests after 2 s, so 10 s of silence mean that its process is gone. */
+  private static final int MAX_QUIET_TICKS = 40;
+
+  /** A sender that has left is heard twice a second until it closes its links. */
+  private static final int MAX_QUIET_TICKS_AFTER_LEAVE = 7;
+
+  private final ChannelHost host;
+  private final long session;
+  private final Map<String, Lane> lanes;
+  private final Reassembly.Budget budget;
+  private final Map<Long, InboundLink> links = new LinkedHashMap<>();
+
+  /** The links that owe a frame, each with whether its sender has left. */
+  private final Map<InboundLink, Boolean> awaited = new LinkedHashMap<>();
+
+  private final Set<Lane> lanesToWake = new LinkedHashSet<>();
+  private boolean ticking;
+
+  Receiver(ChannelHost host, long session, Map<String, Lane> lanes) {
+    this.host = host;
+    this.session = session;
+    this.lanes = lanes;
+    budget = new Reassembly.Budget(host.backlogBytes());
+  }
+
+  /** Takes a data frame, and returns its receipt. */
+  Receipt receive(Data data) {
+    long now = host.uptime();
+    if (data.peerSession() != session || data.channel().isEmpty()) {
+      return new Receipt(Status.ACCEPTED, session, now, 0, 0);
+    }
+    var receipt = receiveOnLink(data, now);
+    if (receipt == null) {
+      host.count(Metric.PACKETS_DROPPED_BUSY, 1);
+      var text = "Channel messages have to wait: this node receives on " + MAX_LINKS + " links";
+      host.log().log(Level.WARN, text);
+      return new Receipt(Status.BUSY, session, now, data.link(), 0);
+    }
+    afterChange();
+    return receipt;
+  }
+
+  private synchronized @Nullable Receipt receiveOnLink(Data data, long now) {
+    var link = links.get(data.link());
+    if (link == null && (link = open(data, now)) == null) {
+      return null;
+    }
+    var lane = lanes.get(link.channel);
+    if (lane == null) {
+      return new Receipt(link.refuse(data, now), session, now, data.link(), link.next());
+    }
+    lanesToWake.add(lane);
+    boolean wasOpenEnded = link.isOpenEnded();
+    var status = link.receive(data, lane, now);
+    if (!wasOpenEnded || !awaited.containsKey(link)) {
+      awaited.put(link, hasLeft(link.sender));
+    }
+    return new Receipt(status, session, now, data.link(), link.next());
+  }
+
+  private boolean hasLeft(String sender) {
+    return host.node(sender).map(node -> node.state() == NodeState.LEFT).orElse(false);
+  }
+
+  private @Nullable InboundLink open(Data data, long now) {
+    links
+        .values()
+        .removeIf(
+            link ->
+                now - link.heardAt > FORGET_AFTER_NANOS
+                    && (!link.isOpenEnded() || links.size() >= MAX_LINKS));
+    if (links.size() >= MAX_LINKS) {
+      return null;
+    }
+    for (var other : links.values()) {
+      if (other.sender.equals(data.sender()) && other.senderSession != data.session()) {
+        fail(other, "it has been restarted");
+      }
+    }
+    var link = new InboundLink(data, budget);
+    links.put(data.link(), link);
+    return link;
+  }
+
+  /** Tells a channel that has just been opened of the messages that came before. */
+  void opened(Lane lane) {
+    synchronized (this) {
+      for (var link : links.values()) {
+        if (link.channel.equals(lane.name)) {
+          link.reportSkipped(lane);
+        }
+      }
+    }
+    lane.wake();
+  }
+
+  void memberChanged(Node node) {
+    synchronized (this) {
+      for (var link : links.values()) {
+        if (!link.sender.equals(node.name()) || !link.isOpenEnded()) {
+          continue;
+        }
+        if (node.state() == NodeState.DEAD) {
+          fail(link, "it has been declared dead");
+        } else {
+          link.quietTicks = 0;
+          awaited.put(link, node.state() == NodeState.LEFT);
+        }
+      }
+    }
+    afterChange();
+  }
+
+  private void fail(InboundLink link, String reason) {
+    var lane = lanes.get(link.channel);
+    if (lane == null) {
+      link.abandon();
+    } else if (link.isOpenEnded()) {
+      link.reportFailure(lane, reason);
+      lanesToWake.add(lane);
+    }
+  }
+
+  private void tick() {
+    synchronized (this) {
+      ticking = false;
+      awaited.entrySet().removeIf(entry -> !isStillAwaited(entry.getKey(), entry.getValue()));
+    }
+    afterChange();
+  }
+
+  private boolean isStillAwaited(InboundLink link, boolean senderLeft) {
+    if (!(senderLeft ? link.isOpenEnded() : link.expectsMore())) {
+      return false;
+    }
+    if (++link.quietTicks < (senderLeft ? MAX_QUIET_TICKS_AFTER_LEAVE : MAX_QUIET_TICKS)) {
+      return true;
+    }
+    fail(link, senderLeft ? "it left without confirming its last message" : "it has fallen silent");
+    return false;
+  }
+
+  /** Starts the lanes and the timer, which must not happen under the lock. */
+  private void afterChange() {
+    Lane[] toWake;
+    boolean startTicking;
+    synchronized (this) {
+      toWake = lanesToWake.toArray(new Lane[0]);
+      lanesToWake.clear();
+      startTicking = !ticking && !awaited.isEmpty();
+      ticking |= startTicking;
+    }
+    for (var lane : toWake) {
+      lane.wake();
+    }
+    if (startTicking) {
+      host.scheduleAt(host.uptime() + TICK_NANOS, this::tick);
+    }
+  }
+}

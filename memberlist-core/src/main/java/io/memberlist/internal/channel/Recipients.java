@@ -1,0 +1,30 @@
+package io.memberlist.internal.channel;
+
+import io.memberlist.Node;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Whom a message is for. Consecutive messages for equal recipients share a chunk. */
+sealed interface Recipients {
+
+  /** The members with these names. */
+  record Named(List<String> names) implements Recipients {}
+
+  /** The members that match a filter. The sender caches their links here, under its lock. */
+  final class Matching implements Recipients {
+    final Predicate<Node> filter;
+    final boolean includesLocal;
+    List<Link> links = List.of();
+
+    /** The outbox and the version of its peers for which {@link #links} holds. */
+    @Nullable Outbox outbox;
+
+    long version;
+
+    Matching(Predicate<Node> filter, boolean includesLocal) {
+      this.filter = filter;
+      this.includesLocal = includesLocal;
+    }
+  }
+}

@@ -1,0 +1,330 @@
+package io.memberlist.internal.channel;
+
+import io.memberlist.Node;
+import io.memberlist.internal.channel.Peer.Support;
+import io.memberlist.internal.guard.Guard;
+import io.memberlist.internal.log.LogEvent.Level;
+import io.memberlist.metrics.Metric;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sending ends of all links of a node.
+ *
+ * <p>One lock guards them. An application's thread takes it only to copy its message. Everything
+ * else happens in rounds on a worker, which decides under the lock and sends after releasing it.
+ * The protocol thread and the threads that receive packets never take the lock: they queue what
+ * they have for the next round.
+ */
+final class Sender {
+
+  private static final long RETRY_NANOS = 100_000_000;
+
+  /** Completes when no link of a member matches. */
+  private record Waiter(Predicate<Link> pending, CompletableFuture<@Nullable Void> done) {}
+
+  private final ChannelHost host;
+  private final Backlog backlog;
+  private final Peers peers;
+  private final Dispatcher dispatcher;
+  private final Map<String, Outbox> outboxes = new LinkedHashMap<>();
+  private final List<Waiter> waiters = new ArrayList<>();
+  private final Map<Link, Metric> drops = new LinkedHashMap<>();
+  private List<Runnable> afterUnlock = new ArrayList<>();
+  private boolean membersLoaded;
+  private boolean closed;
+
+  private final Queue<Runnable> inputs = new ConcurrentLinkedQueue<>();
+  private final Map<String, Node> changedMembers = new LinkedHashMap<>();
+  private final AtomicBoolean running = new AtomicBoolean();
+  private volatile boolean roundWanted;
+  private volatile long timerAt = Long.MAX_VALUE;
+  private @Nullable Future<?> timer;
+
+  Sender(ChannelSession session) {
+    host = session.host;
+    backlog = new Backlog(host.backlogBytes(), this::dropped);
+    peers = new Peers(host, backlog);
+    dispatcher = new Dispatcher(session, peers, this::afterUnlock, this::submit);
+  }
+
+  /** Accepts a message, or returns false if the node has stopped. */
+  boolean send(String channel, Recipients to, byte[] message) {
+    synchronized (this) {
+      if (closed) {
+        return false;
+      }
+      var outbox = outboxes.get(channel);
+      if (outbox == null) {
+        outbox = new Outbox(channel, peers, backlog, host.backlogBytes(), dispatcher::changed);
+        outboxes.put(channel, outbox);
+      }
+      if (!outbox.fits(to, message)) {
+        seal(outbox, host.uptime());
+      }
+      outbox.gather(to, message);
+    }
+    wake();
+    return true;
+  }
+
+  /** Brings the peers up to date first, so that a message reaches every member the caller saw. */
+  private void seal(Outbox outbox, long now) {
+    updatePeers(now);
+    host.count(Metric.CHANNEL_SENT, outbox.seal(now));
+  }
+
+  void memberChanged(Node node) {
+    synchronized (changedMembers) {
+      var earlier = changedMembers.put(node.name(), node);
+      if (earlier != null && earlier.state() != node.state()) {
+        inputs.add(() -> doubtSupport(node.name())); // it may have gone and returned
+      }
+    }
+    wake();
+  }
+
+  private void doubtSupport(String name) {
+    var peer = peers.find(name);
+    if (peer != null) {
+      peer.support = Support.UNKNOWN;
+      dispatcher.changed(peer);
+    }
+  }
+
+  /**
+   * Notes that a data frame has come from the named node, which therefore lives and has channels.
+   */
+  void heardFrom(String name) {
+    var peer = peers.find(name);
+    if (peer != null && (!peer.listed || peer.support == Support.NONE)) {
+      long now = host.uptime();
+      boolean news = peer.heardAt < now - RETRY_NANOS;
+      if (news) {
+        peer.heardAt = now;
+        submit(() -> heardFrom(peer, now));
+      }
+    }
+  }
+
+  private void heardFrom(Peer peer, long at) {
+    peer.usedAt = Math.max(peer.usedAt, at);
+    if (peer.support == Support.NONE) {
+      peer.support = Support.UNKNOWN;
+    }
+    dispatcher.changed(peer);
+  }
+
+  private void updatePeers(long now) {
+    if (!membersLoaded) {
+      membersLoaded = true;
+      host.allNodes().forEach(node -> updatePeer(node, now).listedAt = Link.NEVER);
+    }
+    List<Node> nodes;
+    synchronized (changedMembers) {
+      if (changedMembers.isEmpty()) {
+        return;
+      }
+      nodes = List.copyOf(changedMembers.values());
+      changedMembers.clear();
+    }
+    nodes.forEach(node -> updatePeer(node, now));
+  }
+
+  private Peer updatePeer(Node node, long now) {
+    var peer = peers.named(node.name(), now);
+    boolean newcomer = peer.node == null && peer != peers.local;
+    peers.update(peer, node, now);
+    if (newcomer) {
+      outboxes.values().forEach(outbox -> outbox.welcome(peer));
+    }
+    dispatcher.changed(peer);
+    return peer;
+  }
+
+  /** A message for a node that is gone is no loss unless that node returns, and then it says so. */
+  private void dropped(Link link, Chunk chunk, Metric reason) {
+    dispatcher.changed(link);
+    if (link.peer.listed && chunk.sentAt >= link.peer.listedAt) {
+      host.count(reason, chunk.messages);
+      drops.put(link, reason);
+    }
+  }
+
+  private void logDrop(Link link, Metric reason) {
+    var why =
+        switch (reason) {
+          case CHANNEL_DROPPED_FULL ->
+              "the backlog is full; send less, or raise channels.backlogBytes from "
+                  + host.backlogBytes();
+          case CHANNEL_DROPPED_EXPIRED -> "they were not confirmed within 60 s";
+          default -> "this node stopped before they were confirmed";
+        };
+    var receiver = link.peer == peers.local ? "this node" : link.peer.name;
+    var text = "Channel " + link.channel + " dropped messages for " + receiver + ": " + why;
+    host.log().log(Level.WARN, text);
+  }
+
+  synchronized long backlog(String channel) {
+    var outbox = outboxes.get(channel);
+    return outbox == null ? 0 : outbox.slowestBacklog();
+  }
+
+  /** Returns a future for the confirmation of what was sent so far, on one channel or on all. */
+  CompletableFuture<@Nullable Void> whenConfirmed(@Nullable String channel) {
+    var done = new CompletableFuture<@Nullable Void>();
+    submit(
+        () -> {
+          long now = host.uptime();
+          outboxes.values().forEach(outbox -> seal(outbox, now));
+          long last = backlog.lastNumber();
+          Predicate<Link> pending =
+              link -> (channel == null || channel.equals(link.channel)) && lacks(link, last);
+          waiters.add(new Waiter(pending, done));
+        });
+    return done;
+  }
+
+  private static boolean lacks(Link link, long chunkNumber) {
+    var oldest = link.oldest();
+    return (oldest != null && oldest.number <= chunkNumber)
+        || (link.unsettled && link.hasUnreportedGap());
+  }
+
+  /** Ends all links, and returns a future for the confirmation of that. */
+  CompletableFuture<@Nullable Void> closeLinks() {
+    var done = new CompletableFuture<@Nullable Void>();
+    submit(
+        () -> {
+          dispatcher.closeLinks();
+          waiters.add(new Waiter(link -> link.unsettled, done));
+        });
+    return done;
+  }
+
+  private boolean isDone(Waiter waiter) {
+    for (var outbox : outboxes.values()) {
+      for (var link : outbox.links()) {
+        if (link.peer.listed && !waiter.done.isDone() && waiter.pending.test(link)) {
+          return false;
+        }
+      }
+    }
+    afterUnlock.add(() -> waiter.done.complete(null));
+    return true;
+  }
+
+  /** Stops for good, and reports what members have not confirmed. */
+  void close() {
+    var lacking = new ArrayList<Link>();
+    List<Waiter> unfinished;
+    synchronized (this) {
+      closed = true;
+      for (var outbox : outboxes.values()) {
+        seal(outbox, host.uptime());
+        for (var link : outbox.links()) {
+          if (link.peer.listed && link.oldest() != null) {
+            host.count(Metric.CHANNEL_DROPPED_STOPPED, link.unconfirmedMessages());
+            lacking.add(link);
+          }
+        }
+      }
+      unfinished = List.copyOf(waiters);
+    }
+    lacking.forEach(link -> logDrop(link, Metric.CHANNEL_DROPPED_STOPPED));
+    unfinished.forEach(waiter -> waiter.done.cancel(false));
+  }
+
+  /** Defers an action to the end of the current or next round. The caller holds the lock. */
+  void afterUnlock(Runnable action) {
+    afterUnlock.add(action);
+  }
+
+  private void submit(Runnable input) {
+    inputs.add(input);
+    wake();
+  }
+
+  private void wake() {
+    if (!roundWanted) {
+      roundWanted = true;
+    }
+    if (!running.get() && running.compareAndSet(false, true)) {
+      startWorker();
+    }
+  }
+
+  private void startWorker() {
+    if (!host.execute(this::runRounds)) {
+      host.scheduleAt(host.uptime() + RETRY_NANOS, this::startWorker);
+    }
+  }
+
+  private void runRounds() {
+    do {
+      roundWanted = false;
+      Guard.run(this::runRound, this::roundFailed);
+      running.set(false);
+    } while (roundWanted && running.compareAndSet(false, true));
+  }
+
+  private void roundFailed(Throwable e) {
+    host.scheduleAt(host.uptime() + RETRY_NANOS, this::wake);
+    host.log().log(Level.ERROR, "Unexpected error while sending on channels; trying again", e);
+  }
+
+  private void runRound() {
+    List<Runnable> actions;
+    long due;
+    synchronized (this) {
+      if (closed) {
+        inputs.clear();
+        return;
+      }
+      due = decide();
+      actions = afterUnlock;
+      afterUnlock = new ArrayList<>();
+    }
+    actions.forEach(action -> Guard.run(action, this::roundFailed));
+    if (due < timerAt) {
+      if (timer != null) {
+        timer.cancel(false);
+      }
+      timerAt = due;
+      timer = host.scheduleAt(due, this::onTimer);
+    }
+  }
+
+  private void onTimer() {
+    timerAt = Long.MAX_VALUE;
+    wake();
+  }
+
+  /** Returns when the next round is due. */
+  private long decide() {
+    updatePeers(host.uptime());
+    for (var input = inputs.poll(); input != null; input = inputs.poll()) {
+      input.run();
+    }
+    long now = host.uptime();
+    outboxes.values().forEach(outbox -> seal(outbox, now));
+    backlog.trim(now);
+    long peersDue = peers.expire(now);
+    dispatcher.setLeft(host.hasLeft());
+    long linksDue = dispatcher.dispatch(now);
+    drops.forEach((link, reason) -> afterUnlock.add(() -> logDrop(link, reason)));
+    drops.clear();
+    waiters.removeIf(this::isDone);
+    host.gauge(Metric.CHANNEL_BACKLOG, backlog.unconfirmedBytes());
+    return Math.min(Math.min(linksDue, peersDue), backlog.nextExpiry());
+  }
+}
