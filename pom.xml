@@ -78,7 +78,9 @@
     <spring-boot.version>4.2.0</spring-boot.version>
     <!-- the release train for that Spring Boot -->
     <spring-cloud.version>2026.0.0</spring-cloud.version>
+    <!-- the oldest line that the starter runs on, and its release train -->
     <spring-boot3.version>3.5.16</spring-boot3.version>
+    <spring-cloud3.version>2025.0.0</spring-cloud3.version>
     <msgpack.version>0.9.12</msgpack.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <picocli.version>4.7.7</picocli.version>
@@ -361,6 +363,103 @@
   </build>
 
   <profiles>
+    <!--
+      What applications see: only our own build sets the property, in .mvn/maven.config. Gradle takes each version in a POM as a
+      minimum, so whatever we pass on and Spring Boot manages has the version of the oldest Spring Boot that we support.
+    -->
+    <profile>
+      <id>published</id>
+      <activation>
+        <property>
+          <name>!memberlist.build</name>
+        </property>
+      </activation>
+      <properties>
+        <spring-boot.oldest>3.5.0</spring-boot.oldest>
+      </properties>
+      <dependencyManagement>
+        <dependencies>
+          <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-autoconfigure</artifactId>
+            <version>${spring-boot.oldest}</version>
+          </dependency>
+          <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-starter</artifactId>
+            <version>${spring-boot.oldest}</version>
+          </dependency>
+          <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-starter-test</artifactId>
+            <version>${spring-boot.oldest}</version>
+          </dependency>
+          <dependency>
+            <groupId>org.slf4j</groupId>
+            <artifactId>slf4j-api</artifactId>
+            <version>2.0.17</version>
+          </dependency>
+          <dependency>
+            <groupId>org.jspecify</groupId>
+            <artifactId>jspecify</artifactId>
+            <version>1.0.0</version>
+          </dependency>
+          <dependency>
+            <groupId>org.junit.jupiter</groupId>
+            <artifactId>junit-jupiter-api</artifactId>
+            <version>5.12.2</version>
+          </dependency>
+          <dependency>
+            <groupId>org.assertj</groupId>
+            <artifactId>assertj-core</artifactId>
+            <version>3.27.3</version>
+          </dependency>
+        </dependencies>
+      </dependencyManagement>
+    </profile>
+    <!-- runs the tests that .ci/run has rewritten for Spring Boot 3.5, against the classes that were compiled for 4 -->
+    <profile>
+      <id>boot3</id>
+      <activation>
+        <property>
+          <name>memberlist.boot3</name>
+        </property>
+      </activation>
+      <properties>
+        <spring-boot.version>${spring-boot3.version}</spring-boot.version>
+        <spring-cloud.version>${spring-cloud3.version}</spring-cloud.version>
+      </properties>
+      <dependencyManagement>
+        <dependencies>
+          <!-- Spring Boot 3.5 does not manage Jackson 3, with which tests read JSON -->
+          <dependency>
+            <groupId>tools.jackson.core</groupId>
+            <artifactId>jackson-databind</artifactId>
+            <version>3.1.8</version>
+          </dependency>
+        </dependencies>
+      </dependencyManagement>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compileSourceRoots>
+                <compileSourceRoot>${project.build.directory}/boot3/java</compileSourceRoot>
+              </compileSourceRoots>
+              <outputDirectory>${project.build.directory}/boot3/test-classes</outputDirectory>
+              <proc>none</proc>
+            </configuration>
+          </plugin>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <testClassesDirectory>${project.build.directory}/boot3/test-classes</testClassesDirectory>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- what takes how long (docs/figures.md) instead of what is right -->
     <profile>
       <id>benchmark</id>

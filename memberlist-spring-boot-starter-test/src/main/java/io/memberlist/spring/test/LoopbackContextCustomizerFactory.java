@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
-import org.springframework.boot.env.DefaultPropertiesPropertySource;
 import org.springframework.boot.origin.OriginLookup;
 import org.springframework.boot.origin.TextResourceOrigin;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.Profiles;
 import org.springframework.core.env.PropertySource;
 import org.springframework.test.context.ContextConfigurationAttributes;
@@ -47,8 +47,7 @@ final class LoopbackContextCustomizerFactory implements ContextCustomizerFactory
           "memberlist.advertise-port", "",
           "memberlist.cidrs-allowed", "",
           "memberlist.join.seeds", "",
-          "memberlist.rejoin.peers-file",
-              "false"); // @ConditionalOnProperty treats "false" as unset
+          "memberlist.rejoin.peers-file", "false"); // the starter treats "false" as unset
 
   /** Maven, Gradle and IDEs put test resources into these folders. */
   private static final List<String> TEST_FOLDERS =
@@ -93,8 +92,19 @@ final class LoopbackContextCustomizerFactory implements ContextCustomizerFactory
         sources.addBefore(
             files.get(0).getName(), new MapPropertySource("memberlistQuiet", overrides));
       }
-      DefaultPropertiesPropertySource.addOrMerge(LOOPBACK, sources);
+      addToDefaults(sources);
     }
+  }
+
+  /** Spring Boot keeps the source of this name last, even behind a {@code @PropertySource}. */
+  private static void addToDefaults(MutablePropertySources sources) {
+    var name = "defaultProperties";
+    var defaults = new HashMap<String, Object>();
+    if (sources.remove(name) instanceof MapPropertySource present) {
+      defaults.putAll(present.getSource());
+    }
+    defaults.putAll(LOOPBACK);
+    sources.addLast(new MapPropertySource(name, defaults));
   }
 
   private static boolean sets(PropertySource<?> file, String property) {

@@ -3,6 +3,7 @@ package io.memberlist.spring.autoconfigure;
 import io.memberlist.Config;
 import io.memberlist.Keyring;
 import io.memberlist.Memberlist;
+import io.memberlist.spring.autoconfigure.ConditionalOnFile.OnFile;
 import io.memberlist.spring.autoconfigure.announce.ServiceAnnouncement;
 import io.memberlist.spring.internal.config.CompositeConnectionDetails;
 import io.memberlist.spring.internal.config.ConfigFactory;
@@ -12,7 +13,6 @@ import io.memberlist.spring.internal.delegate.DelegateBeans;
 import io.memberlist.spring.internal.lifecycle.KeepAlive;
 import io.memberlist.spring.internal.lifecycle.WorkerThreads;
 import io.memberlist.transport.TransportFactory;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -20,7 +20,6 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnNotWebApplication;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ApplicationContext;
@@ -37,6 +36,8 @@ import org.springframework.core.env.Environment;
 @ConditionalOnSwitch(value = "memberlist.enabled", byDefault = true)
 @EnableConfigurationProperties({MemberlistProperties.class, MemberlistDiscoveryProperties.class})
 public final class MemberlistAutoConfiguration {
+
+  private static final String PEERS_FILE = "memberlist.rejoin.peers-file";
 
   MemberlistAutoConfiguration() {}
 
@@ -57,10 +58,12 @@ public final class MemberlistAutoConfiguration {
   }
 
   @Bean
-  @ConditionalOnProperty("memberlist.rejoin.peers-file")
-  @Nullable PeersFile memberlistPeersFile(MemberlistProperties properties) {
+  @ConditionalOnFile(PEERS_FILE)
+  @Nullable PeersFile memberlistPeersFile(
+      MemberlistProperties properties, Environment environment) {
     var file = properties.getRejoin().getPeersFile();
-    return file == null ? null : new PeersFile(file); // null for a variable without a value
+    // The file is null for a variable without a value.
+    return file != null && OnFile.isNamed(environment, PEERS_FILE) ? new PeersFile(file) : null;
   }
 
   @Bean
@@ -69,10 +72,10 @@ public final class MemberlistAutoConfiguration {
   }
 
   @Bean
-  @ConditionalOnProperty(KeyringFile.PROPERTY)
-  KeyringFile memberlistKeyringFile(MemberlistProperties properties, Environment environment) {
-    var file = KeyringFile.of(properties, environment);
-    return Objects.requireNonNull(file, KeyringFile.PROPERTY);
+  @ConditionalOnFile(KeyringFile.PROPERTY)
+  @Nullable KeyringFile memberlistKeyringFile(
+      MemberlistProperties properties, Environment environment) {
+    return KeyringFile.of(properties, environment);
   }
 
   /** The announcement is never lazy, because it must exist before the node starts. */

@@ -1,6 +1,7 @@
 package io.memberlist.spring.autoconfigure;
 
 import io.memberlist.ConfigException.Violation;
+import io.memberlist.spring.internal.aot.FrozenSettings;
 import java.util.List;
 import java.util.Objects;
 import org.springframework.boot.autoconfigure.condition.ConditionMessage;
@@ -21,6 +22,7 @@ final class OnSwitchCondition extends SpringBootCondition {
     boolean byDefault = annotation.getBoolean("byDefault");
     var message = ConditionMessage.forCondition(ConditionalOnSwitch.class);
     for (var name : annotation.getStringArray("value")) {
+      FrozenSettings.noteSwitch(Objects.requireNonNull(context.getBeanFactory()), name, byDefault);
       if (!isOn(context.getEnvironment(), name, byDefault)) {
         return ConditionOutcome.noMatch(message.because(name + " is off"));
       }

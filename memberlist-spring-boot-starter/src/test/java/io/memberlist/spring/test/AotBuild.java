@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.RuntimeHints;
@@ -89,15 +90,23 @@ public final class AotBuild {
    *
    * @param <T> of the JDK
    */
-  @SuppressWarnings("unchecked")
   public <T> T run(Class<?> type, String method) throws Exception {
+    return run(type, method, result -> {});
+  }
+
+  /** Like {@link #run(Class, String)}, and uses the result while its class loader is open. */
+  @SuppressWarnings("unchecked")
+  public <T> T run(Class<?> type, String method, Consumer<T> use) throws Exception {
     compile();
     var before = Thread.currentThread().getContextClassLoader();
     try (var loader = new URLClassLoader(everything(), ClassLoader.getPlatformClassLoader())) {
       Thread.currentThread().setContextClassLoader(loader);
       var parameter = loader.loadClass(ApplicationContextInitializer.class.getName());
       var built = loader.loadClass(initializer).getDeclaredConstructor().newInstance();
-      return (T) loader.loadClass(type.getName()).getMethod(method, parameter).invoke(null, built);
+      var result =
+          (T) loader.loadClass(type.getName()).getMethod(method, parameter).invoke(null, built);
+      use.accept(result);
+      return result;
     } finally {
       Thread.currentThread().setContextClassLoader(before);
     }

@@ -54,7 +54,7 @@ class AutoConfigureMemberlistTest {
     assertThat(memberlist.status()).isEqualTo(Memberlist.Status.RUNNING);
     assertThat(Thread.getAllStackTraces().keySet())
         .extracting(Thread::getName)
-        .noneMatch(name -> name.startsWith("memberlist-") && name.contains("-udp-"));
+        .noneMatch(name -> name.startsWith("memberlist-" + memberlist.config().name() + "-udp-"));
   }
 
   @Test

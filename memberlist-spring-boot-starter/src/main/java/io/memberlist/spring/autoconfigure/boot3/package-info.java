@@ -1,4 +1,7 @@
-/** Auto-configuration that applies only on Spring Boot 3.5. */
+/**
+ * {@link io.memberlist.spring.autoconfigure.boot3.MemberlistBoot3AutoConfiguration} applies only on
+ * Spring Boot 3.5.
+ */
 @NullMarked
 package io.memberlist.spring.autoconfigure.boot3;
 

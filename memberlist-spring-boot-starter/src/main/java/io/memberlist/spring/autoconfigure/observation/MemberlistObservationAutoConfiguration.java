@@ -20,8 +20,10 @@ import org.springframework.util.function.SingletonSupplier;
 /** Auto-configuration for observing joins, leaves and reliable sends. */
 @AutoConfiguration(
     after = MemberlistAutoConfiguration.class,
-    afterName =
-        "org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration")
+    afterName = {
+      "org.springframework.boot.actuate.autoconfigure.observation.ObservationAutoConfiguration",
+      "org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration"
+    })
 @ConditionalOnClass(ObservationRegistry.class)
 @ConditionalOnBean({ObservationRegistry.class, MemberlistAutoConfiguration.class})
 public final class MemberlistObservationAutoConfiguration {

@@ -35,12 +35,12 @@ final class KnownProperties {
     this.types = types;
   }
 
-  /** Reads the starter's properties. The result is empty without metadata, as in a native image. */
+  /** Reads the starter's properties. A native image has no class files, so there it reads all. */
   static KnownProperties ofStarter() throws IOException {
     var path = KnownProperties.class.getName().replace('.', '/') + ".class";
     var classUrl = String.valueOf(loader().getResource(path));
     if (!classUrl.endsWith(path)) {
-      return new KnownProperties(Map.of());
+      return ofAll();
     }
     var root = classUrl.substring(0, classUrl.length() - path.length());
     return new KnownProperties(read(URI.create(root + METADATA).toURL()));

@@ -18,6 +18,7 @@ public final class KeepAlive implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.lifecycle");
 
   private static final String BATCH_JOB = "org.springframework.batch.core.job.Job";
+  private static final String BATCH_5_JOB = "org.springframework.batch.core.Job";
   private static final String ENABLED_TASK =
       "org.springframework.cloud.task.listener.TaskLifecycleListener";
 
@@ -57,7 +58,7 @@ public final class KeepAlive implements AutoCloseable {
    */
   private boolean isJob() {
     return hasBean(ENABLED_TASK)
-        || (hasBean(BATCH_JOB)
+        || ((hasBean(BATCH_JOB) || hasBean(BATCH_5_JOB))
             && (hasBean(ApplicationRunner.class) || hasBean(CommandLineRunner.class)));
   }
 

@@ -19,6 +19,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplicat
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
 
 /**
@@ -30,6 +31,7 @@ import org.springframework.core.env.Environment;
 @Conditional(OnUiEnabledCondition.class)
 @ConditionalOnSingleCandidate(Memberlist.class)
 @EnableConfigurationProperties(MemberlistUiProperties.class)
+@ImportRuntimeHints(PageRuntimeHints.class)
 public final class MemberlistUiAutoConfiguration {
 
   @Bean

@@ -1,13 +1,19 @@
 package io.memberlist.spring.internal.boot3;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.memberlist.spring.internal.spi.JsonMapping;
 import java.io.IOException;
+import java.time.DateTimeException;
+import java.time.Month;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
@@ -26,6 +32,7 @@ public final class Jackson2Mapping implements JsonMapping {
     return new Jackson2Mapping(
         JsonMapper.builder()
             .findAndAddModules()
+            .addModule(new SimpleModule().addDeserializer(Month.class, new MonthReader()))
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(DeserializationFeature.READ_ENUMS_USING_TO_STRING)
@@ -62,6 +69,21 @@ public final class Jackson2Mapping implements JsonMapping {
     } catch (IOException e) {
       var path = e instanceof JsonMappingException mapping ? mapping.getPathReference() : "";
       throw new IllegalArgumentException(e.getClass().getSimpleName() + " at " + path, e);
+    }
+  }
+
+  /** Jackson 3 writes March as 3, which Jackson 2 would take for the ordinal of April. */
+  private static final class MonthReader extends JsonDeserializer<Month> {
+
+    @Override
+    public Month deserialize(JsonParser json, DeserializationContext context) throws IOException {
+      try {
+        return json.currentToken().isNumeric()
+            ? Month.of(json.getIntValue())
+            : Month.valueOf(json.getText());
+      } catch (DateTimeException | IllegalArgumentException e) {
+        return context.reportInputMismatch(this, "not a month");
+      }
     }
   }
 }

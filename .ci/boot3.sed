@@ -1,0 +1,7 @@
+# Turns the source of a test for Spring Boot 4 into one for 3.5, where these types have other packages.
+s/boot\.health\.contributor\./boot.actuate.health./
+s/boot\.health\.actuate\.endpoint\./boot.actuate.health./
+s/boot\.cache\.metrics\./boot.actuate.metrics.cache./
+s/boot\.jackson\.autoconfigure\./boot.autoconfigure.jackson./
+s/boot\.web\.server\.context\./boot.web.context./
+s/boot\.web\.server\.(reactive|servlet)\.context\./boot.web.\1.context./

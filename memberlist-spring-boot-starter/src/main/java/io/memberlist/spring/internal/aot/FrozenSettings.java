@@ -1,0 +1,83 @@
+package io.memberlist.spring.internal.aot;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.SpringProperties;
+import org.springframework.core.env.Environment;
+
+/**
+ * The settings that decide which beans exist. Spring's AOT processing fixes them when the
+ * application is built, so the generated code calls {@link #check} for each at the start.
+ */
+public final class FrozenSettings {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.lifecycle");
+
+  static final String BEAN = FrozenSettings.class.getName();
+
+  /** The value that each setting has while it is not set, by its name. */
+  final Map<String, String> defaults =
+      new TreeMap<>(
+          // These are not read through @ConditionalOnSwitch, which adds its own.
+          Map.of(
+              "memberlist.ui.enabled", "false",
+              "memberlist.cluster-events.base-packages", "",
+              "management.health.memberlist.enabled", "true",
+              "management.info.memberlist.enabled", "false"));
+
+  private FrozenSettings() {}
+
+  /** Returns whether this JVM is processing an application ahead of time, instead of running it. */
+  public static boolean isBuilding() {
+    return SpringProperties.getFlag("spring.aot.processing");
+  }
+
+  /** Notes that a condition has read this switch, if the application is being built. */
+  public static void noteSwitch(
+      ConfigurableListableBeanFactory beans, String name, boolean byDefault) {
+    if (isBuilding()) {
+      of(beans).defaults.put(name, String.valueOf(byDefault));
+    }
+  }
+
+  static FrozenSettings of(ConfigurableListableBeanFactory beans) {
+    if (!beans.containsSingleton(BEAN)) {
+      beans.registerSingleton(BEAN, new FrozenSettings());
+    }
+    return beans.getBean(BEAN, FrozenSettings.class);
+  }
+
+  /** Warns if the setting is given now, with another value than the application was built with. */
+  public static void check(Environment environment, String name, String built) {
+    var given = value(environment, name, built);
+    if (!given.equals(built)) {
+      log.warn(
+          "{} is '{}', but the application was built ahead of time with '{}', which decided what"
+              + " beans it has. Set the property in the build, or start without AOT",
+          name,
+          given,
+          built);
+    }
+  }
+
+  /** Returns the value in one spelling: a switch as true or false, and a list with commas. */
+  static String value(Environment environment, String name, String fallback) {
+    var binder = Binder.get(environment);
+    try {
+      return fallback.equals("true") || fallback.equals("false")
+          ? binder.bind(name, Boolean.class).map(String::valueOf).orElseGet(() -> fallback)
+          : String.join(
+              ",",
+              binder.bind(name, Bindable.listOf(String.class)).orElseGet(() -> List.of(fallback)));
+    } catch (BindException e) {
+      return environment.getProperty(name, fallback);
+    }
+  }
+}

@@ -1,0 +1,35 @@
+package io.memberlist.spring.internal.aot;
+
+import io.memberlist.spring.autoconfigure.MemberlistConfigProperties;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aot.hint.MemberCategory;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
+
+/** Registers what the starter looks up by name, which a native image would take to be absent. */
+final class LookupRuntimeHints implements RuntimeHintsRegistrar {
+
+  /** {@code AotHintsTest} fails if the code asks for a type that is not listed here. */
+  private static final List<String> OPTIONAL_TYPES =
+      List.of(
+          "org.springframework.batch.core.Job",
+          "org.springframework.batch.core.job.Job",
+          "org.springframework.boot.actuate.endpoint.web.WebEndpointResponse",
+          "org.springframework.boot.actuate.health.HealthEndpoint",
+          "org.springframework.boot.health.actuate.endpoint.HealthEndpoint",
+          "org.springframework.cloud.task.listener.TaskLifecycleListener",
+          "org.springframework.transaction.support.TransactionSynchronizationManager");
+
+  @Override
+  public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
+    var reflection = hints.reflection();
+    OPTIONAL_TYPES.forEach(type -> reflection.registerTypeIfPresent(classLoader, type));
+    // The node's settings are copied from the getters of the same name.
+    for (var type : MemberlistConfigProperties.class.getNestMembers()) {
+      reflection.registerType(type, MemberCategory.INVOKE_PUBLIC_METHODS);
+    }
+    // The warning about a misspelled property needs the names of all.
+    hints.resources().registerPattern("META-INF/spring-configuration-metadata.json");
+  }
+}

@@ -1,0 +1,91 @@
+package io.memberlist.spring.internal.aot;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.memberlist.spring.test.Linkage;
+import java.io.IOException;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.msgpack.core.buffer.MessageBuffer;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
+import org.springframework.beans.factory.aot.AotServices;
+import org.springframework.boot.json.JsonParserFactory;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.util.ClassUtils;
+
+/** Compares the hints for native images with what the class files ask for. */
+class AotHintsTest {
+
+  private static final Pattern TYPE_NAME =
+      Pattern.compile("(com|org|io|jakarta|javax|tools|reactor)(\\.[a-z0-9]+)+\\.[A-Z][\\w$]*");
+
+  /** Returns the class file as text, with a line break instead of each constant's tag. */
+  private static String classFile(String type) throws IOException {
+    var file = new ClassPathResource(type.replace('.', '/') + ".class", Linkage.LOADER);
+    return file.getContentAsString(ISO_8859_1).replace('\1', '\n');
+  }
+
+  @Test
+  void everyTypeThatIsLookedUpByNameHasAHint() throws IOException {
+    var hints = new RuntimeHints();
+    AotServices.factories().load(RuntimeHintsRegistrar.class).stream()
+        .filter(registrar -> registrar.getClass().getName().startsWith("io.memberlist."))
+        .forEach(registrar -> registrar.registerHints(hints, null));
+    var lookedUp = new TreeSet<String>();
+    for (var type : Linkage.classes("io.memberlist.spring.")) {
+      var file = classFile(type);
+      if (file.contains("util/ClassUtils") || file.contains("forName")) {
+        TYPE_NAME.matcher(file).results().map(MatchResult::group).forEach(lookedUp::add);
+      }
+    }
+
+    assertThat(lookedUp)
+        .filteredOn(type -> ClassUtils.isPresent(type, null))
+        .isNotEmpty()
+        .as("add the type to LookupRuntimeHints")
+        .allMatch(
+            type ->
+                RuntimeHintsPredicates.reflection()
+                    .onType(ClassUtils.resolveClassName(type, null))
+                    .test(hints));
+  }
+
+  @Test
+  void theCoreNamesEveryTypeThatMsgpackLoadsByName() throws IOException {
+    var json =
+        new ClassPathResource(
+                "META-INF/native-image/io.memberlist/memberlist-core/reflect-config.json")
+            .getContentAsString(ISO_8859_1);
+    var named =
+        JsonParserFactory.getJsonParser().parseList(json).stream()
+            .map(entry -> String.valueOf(((Map<?, ?>) entry).get("name")))
+            .toList();
+
+    assertThat(
+            TYPE_NAME
+                .matcher(classFile(MessageBuffer.class.getName()))
+                .results()
+                .map(MatchResult::group))
+        .isNotEmpty()
+        .isSubsetOf(named);
+  }
+
+  /** Only {@code @ConditionalOnSwitch} tells the user when a value at run time comes too late. */
+  @Test
+  void noBeanDependsOnAPropertyUnnoticed() throws IOException {
+    for (var type : Linkage.classes("io.memberlist.spring.")) {
+      assertThat(
+              Pattern.compile("ConditionalOn(\\w*Property|Expression)")
+                  .matcher(classFile(type))
+                  .find())
+          .as(type + " has a condition of Spring Boot on a property")
+          .isFalse();
+    }
+  }
+}

@@ -1,0 +1,101 @@
+package io.memberlist.spring.internal.aot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.memberlist.Memberlist;
+import io.memberlist.spring.autoconfigure.KeyringFile;
+import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.autoconfigure.PeersFile;
+import io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration;
+import io.memberlist.spring.test.AotBuild;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.support.GenericApplicationContext;
+
+/** Settings that are given at run time to an application that was built ahead of time. */
+@ExtendWith(OutputCaptureExtension.class)
+class AotSettingsTest {
+
+  @Configuration(proxyBeanMethods = false)
+  @ImportAutoConfiguration({
+    MemberlistAutoConfiguration.class,
+    MemberlistClusterEventsAutoConfiguration.class
+  })
+  static class Application {}
+
+  /** Runs in the class loader of the generated code. */
+  public static final class Start {
+
+    private Start() {}
+
+    /** Returns a function from properties to the files that the application uses with them. */
+    public static Function<List<String>, List<String>> files(
+        ApplicationContextInitializer<GenericApplicationContext> built) {
+      return properties -> {
+        try (var context = new GenericApplicationContext()) {
+          TestPropertyValues.of(properties)
+              .and("memberlist.auto-startup=false")
+              .applyTo(context.getEnvironment());
+          built.initialize(context);
+          context.refresh();
+          assertThat(context.getBean(Memberlist.class)).isNotNull();
+          return Stream.of(PeersFile.class, KeyringFile.class)
+              .filter(type -> context.getBeanProvider(type).getIfAvailable() != null)
+              .map(Class::getSimpleName)
+              .toList();
+        }
+      };
+    }
+  }
+
+  @Test
+  void eachTakesEffectOrIsNamedInAWarning(@TempDir Path folder, CapturedOutput output)
+      throws Exception {
+    var built =
+        AotBuild.of(folder, List.of("memberlist.discovery.register=off"), Application.class);
+    var keys = Files.writeString(folder.resolve("keys"), "[\"AAECAwQFBgcICQoLDA0ODw==\"]");
+
+    built.<Function<List<String>, List<String>>>run(
+        Start.class,
+        "files",
+        start -> {
+          assertThat(start.apply(List.of("memberlist.enabled=yes"))).isEmpty();
+          assertThat(
+                  start.apply(
+                      List.of(
+                          "memberlist.rejoin.peers-file=" + folder.resolve("peers"),
+                          "memberlist.encryption.keyring-file=" + keys)))
+              .containsExactly("PeersFile", "KeyringFile");
+          assertThat(output).doesNotContain("ahead of time");
+
+          var unused =
+              start.apply(
+                  List.of(
+                      "memberlist.enabled=false",
+                      "memberlist.discovery.register=true",
+                      "memberlist.cache-eviction.enabled=on",
+                      "memberlist.ui.enabled=true",
+                      "memberlist.cluster-events.base-packages[0]=org.example"));
+        });
+
+    assertThat(output)
+        .contains(
+            "memberlist.enabled is 'false', but the application was built ahead of time with 'true'",
+            "memberlist.discovery.register is 'true', but",
+            "memberlist.cache-eviction.enabled is 'true', but",
+            "memberlist.ui.enabled is 'true', but",
+            "memberlist.cluster-events.base-packages is 'org.example', but");
+  }
+}
