@@ -11,6 +11,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.core.io.Resource;
+import org.springframework.util.unit.DataSize;
 
 /** Properties {@code memberlist.*}: those of {@link io.memberlist.Config} and the starter's own. */
 @ConfigurationProperties("memberlist")
