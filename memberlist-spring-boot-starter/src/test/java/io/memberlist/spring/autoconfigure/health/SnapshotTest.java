@@ -9,6 +9,7 @@ import io.memberlist.Node;
 import io.memberlist.spring.autoconfigure.JoinBoard;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
+import io.memberlist.spring.internal.health.NodeHealth;
 import io.memberlist.spring.test.Peers;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -100,14 +101,14 @@ class SnapshotTest {
           var settings = new MemberlistProperties.Health();
           settings.setSettleTime(Duration.ofHours(1)); // looks at all nodes
           var indicator =
-              new MemberlistHealthIndicator(
+              new NodeHealth(
                   recording,
                   settings,
                   context.getBean(JoinBoard.class),
                   List::of,
                   InstantSource.system());
 
-          assertThat(indicator.health().getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
+          assertThat(indicator.get().status()).isEqualTo("OUT_OF_SERVICE");
 
           assertThat(asked)
               .isSubsetOf(
