@@ -7,11 +7,13 @@ import io.memberlist.internal.channel.Frame.Receipt;
 import io.memberlist.internal.channel.Frame.Status;
 import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.metrics.Metric;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,11 +41,15 @@ final class Receiver {
   private final Reassembly.Budget budget;
   private final Map<Long, InboundLink> links = new LinkedHashMap<>();
 
+  /** The links of each sender's latest start. */
+  private final Map<String, Set<InboundLink>> bySender = new HashMap<>();
+
   /** The links that owe a frame, each with whether its sender has left. */
   private final Map<InboundLink, Boolean> awaited = new LinkedHashMap<>();
 
   private final Set<Lane> lanesToWake = new LinkedHashSet<>();
   private boolean ticking;
+  private long forgotAt;
 
   Receiver(ChannelHost host, long session, Map<String, Lane> lanes) {
     this.host = host;
@@ -92,23 +98,32 @@ final class Receiver {
   }
 
   private @Nullable InboundLink open(Data data, long now) {
-    links
-        .values()
-        .removeIf(
-            link ->
-                now - link.heardAt > FORGET_AFTER_NANOS
-                    && (!link.isOpenEnded() || links.size() >= MAX_LINKS));
+    if (now - forgotAt > FORGET_AFTER_NANOS / 10) {
+      forgotAt = now;
+      forgetIdleLinks(now);
+    }
     if (links.size() >= MAX_LINKS) {
       return null;
     }
-    for (var other : links.values()) {
-      if (other.sender.equals(data.sender()) && other.senderSession != data.session()) {
-        fail(other, "it has been restarted");
-      }
+    var siblings = bySender.computeIfAbsent(data.sender(), sender -> new LinkedHashSet<>());
+    if (!siblings.isEmpty() && siblings.iterator().next().senderSession != data.session()) {
+      siblings.forEach(other -> fail(other, "it has been restarted"));
+      siblings.clear();
     }
     var link = new InboundLink(data, budget);
     links.put(data.link(), link);
+    siblings.add(link);
     return link;
+  }
+
+  /** Keeps the links of resting senders while there is room, so that their failure is reported. */
+  private void forgetIdleLinks(long now) {
+    boolean full = links.size() >= MAX_LINKS;
+    Predicate<InboundLink> idle =
+        link -> now - link.heardAt > FORGET_AFTER_NANOS && (full || !link.isOpenEnded());
+    links.values().removeIf(idle);
+    bySender.values().forEach(siblings -> siblings.removeIf(idle));
+    bySender.values().removeIf(Set::isEmpty);
   }
 
   /** Tells a channel that has just been opened of the messages that came before. */
@@ -125,8 +140,8 @@ final class Receiver {
 
   void memberChanged(Node node) {
     synchronized (this) {
-      for (var link : links.values()) {
-        if (!link.sender.equals(node.name()) || !link.isOpenEnded()) {
+      for (var link : bySender.getOrDefault(node.name(), Set.of())) {
+        if (!link.isOpenEnded()) {
           continue;
         }
         if (node.state() == NodeState.DEAD) {

@@ -19,6 +19,7 @@ import io.memberlist.metrics.Metric;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,7 @@ final class GuardedHooks implements Hooks {
   private final @Nullable TransmitLimitedQueue queue;
   private final @Nullable PingDelegate ping;
   private final AllowList allowed;
+  private final AtomicLong reportedDrops = new AtomicLong();
 
   GuardedHooks(LocalNode localNode) {
     this.localNode = localNode;
@@ -49,6 +51,7 @@ final class GuardedHooks implements Hooks {
     alive = config.alive();
     delegate = config.delegate();
     queue = delegate == null ? null : delegate.broadcastQueue();
+    reportedDrops.set(queue == null ? 0 : queue.dropped()); // those of an earlier start are counted
     ping = config.ping();
     allowed = AllowList.of(config.cidrsAllowed());
   }
@@ -135,7 +138,24 @@ final class GuardedHooks implements Hooks {
    */
   void onBroadcastQueued(@Nullable Runnable listener) {
     if (queue != null) {
-      queue.onQueued(listener == null ? () -> {} : listener);
+      queue.onQueued(
+          listener == null
+              ? () -> {}
+              : () -> {
+                listener.run();
+                reportDrops(queue.dropped());
+              });
+    }
+  }
+
+  private void reportDrops(long total) {
+    long reported = reportedDrops.getAndAccumulate(total, Math::max);
+    if (total > reported) {
+      localNode.measurements.count(Metric.BROADCASTS_DROPPED, total - reported);
+      var text =
+          "The delegate's broadcast queue is full and has dropped broadcasts; messages that must"
+              + " arrive belong on a channel";
+      logs.gossip().log(Level.WARN, text);
     }
   }
 

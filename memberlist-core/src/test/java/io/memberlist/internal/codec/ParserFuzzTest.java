@@ -8,6 +8,7 @@ import io.memberlist.ConfigException;
 import io.memberlist.InvalidKeyException;
 import io.memberlist.Keyring;
 import io.memberlist.SettingText;
+import io.memberlist.internal.channel.FrameFuzzing;
 import io.memberlist.internal.net.AllowList;
 import io.memberlist.internal.net.IpAddress;
 import io.memberlist.internal.wire.CompressBody;
@@ -76,6 +77,12 @@ public class ParserFuzzTest {
           readStream(() -> codec.accept(new ByteArrayInputStream(input)));
           readStream(() -> codec.readAnswer(new ByteArrayInputStream(input)));
         }
+      }
+    },
+    CHANNEL_FRAMES(FEW, FrameFuzzing.examples()) {
+      @Override
+      void read(byte[] input) {
+        FrameFuzzing.read(input);
       }
     },
     LZW(DECOMPRESSED, lzw()) {

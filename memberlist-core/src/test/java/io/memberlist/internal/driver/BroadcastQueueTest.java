@@ -7,6 +7,7 @@ import io.memberlist.Delegate;
 import io.memberlist.broadcast.Broadcast;
 import io.memberlist.broadcast.TransmitLimitedQueue;
 import io.memberlist.broadcast.UniqueBroadcast;
+import io.memberlist.metrics.Metric;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -18,7 +19,7 @@ class BroadcastQueueTest {
 
   @RegisterExtension final Nodes nodes = new Nodes();
 
-  private final TransmitLimitedQueue queue = new TransmitLimitedQueue(1, () -> 2);
+  private final TransmitLimitedQueue queue = new TransmitLimitedQueue(1, () -> 2, () -> 3);
 
   private final Delegate queueing =
       new Delegate() {
@@ -36,6 +37,20 @@ class BroadcastQueueTest {
 
     @Override
     public void finished() {}
+  }
+
+  @Test
+  void whatAFullQueueDropsIsCounted() {
+    var alone = nodes.start("a", c -> c.delegate(queueing));
+
+    for (int i = 0; i < 5; i++) {
+      queue.queueBroadcast(new Message(new byte[1]));
+    }
+    alone.shutdown();
+    alone.start();
+    queue.queueBroadcast(new Message(new byte[1]));
+
+    assertThat(alone.statistics().get(Metric.BROADCASTS_DROPPED)).isEqualTo(3);
   }
 
   @Test

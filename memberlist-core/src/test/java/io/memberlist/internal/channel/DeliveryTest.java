@@ -1,0 +1,244 @@
+package io.memberlist.internal.channel;
+
+import static io.memberlist.NodeState.DEAD;
+import static io.memberlist.internal.channel.Member.numbers;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.memberlist.metrics.Metric;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Messages arrive once and in order over whatever path is left. */
+class DeliveryTest {
+
+  private final Network network = new Network(1);
+  private final Member a = network.join("a");
+  private final Member b = network.join("b");
+  private final Member c = network.join("c");
+
+  @Test
+  void aNodeThatSendsNothingHasNoPacketsAndNoTimers() {
+    a.learn("b", DEAD);
+
+    assertThat(network.isIdle()).isTrue();
+    assertThat(a.channel.backlog()).isZero();
+    assertThat(a.channel.flush(Duration.ZERO)).isTrue();
+  }
+
+  @Test
+  void aNodeFallsSilentAgainAfterItsMessages() {
+    a.send("x");
+    network.runSeconds(75);
+
+    assertThat(b.heard).containsExactly("a:x");
+    assertThat(a.heard).isEmpty();
+    assertThat(a.packets).as("a question, the message and a rest, for each of two").isEqualTo(6);
+    assertThat(network.isIdle()).isTrue();
+  }
+
+  @Test
+  void aMessageToAKnownMemberTakesOneTrip() {
+    a.send("first");
+    network.runSeconds(1);
+    long start = network.now;
+
+    a.send("second");
+    network.runUntil(() -> b.heard.size() == 2, ofSeconds(1));
+
+    assertThat(network.now - start).isEqualTo(Network.LATENCY);
+  }
+
+  @Test
+  void aBurstGoesInBatchesWithoutRepetition() {
+    a.sendNumbers(0, 50_000, 100);
+
+    assertThat(a.channel.backlog()).isEqualTo(50_000 * 104);
+    assertThat(a.channel.flush(ofSeconds(1))).isTrue();
+    assertThat(b.heard).isEqualTo(numbers("a", 0, 50_000));
+    assertThat(b.payloadReceived).isEqualTo(50_000 * 104);
+    assertThat(a.streams).isEqualTo(10);
+    assertThat(b.statistics.get(Metric.CHANNEL_RECEIVED)).isEqualTo(50_000);
+  }
+
+  @Test
+  void aSteadyFlowOpensAtMostAHundredStreamsASecond() {
+    for (int i = 0; i < 1000; i++) {
+      a.channel.send("b", new byte[10_000]);
+      network.runSeconds(0.001);
+    }
+    network.runSeconds(0.1);
+
+    assertThat(b.heard).hasSize(1000);
+    assertThat(a.streams).isLessThanOrEqualTo(101);
+  }
+
+  @Test
+  void theOrderHoldsAcrossAllWaysOfAddressing() {
+    var notC = a.channel.to(node -> !node.name().equals("c"));
+
+    a.send("1");
+    notC.send("2".getBytes(UTF_8));
+    a.channel.send(List.of("b", "c", "b"), "3".getBytes(UTF_8));
+    a.channel.send("a", "4".getBytes(UTF_8));
+    notC.send(new byte[0]);
+    network.runSeconds(1);
+
+    assertThat(a.heard).containsExactly("a:2", "a:4", "a:");
+    assertThat(b.heard).containsExactly("a:1", "a:2", "a:3", "a:");
+    assertThat(c.heard).containsExactly("a:1", "a:3");
+  }
+
+  static LongStream seeds() {
+    return LongStream.range(0, 12);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  void everySizeSurvivesLossRepetitionAndReordering(long seed) {
+    network.random.setSeed(seed);
+    network.loss = 0.3;
+    int[] sizes = {1, 100, 1150, 1300, 9000, 70_000};
+
+    for (int i = 0; i < 100; i++) {
+      a.sendNumbers(i, i + 1, sizes[network.random.nextInt(sizes.length)]);
+      network.runSeconds(network.random.nextInt(3) * 0.01);
+    }
+    network.runSeconds(20);
+
+    assertThat(b.heard).isEqualTo(numbers("a", 0, 100));
+    assertThat(c.heard).isEqualTo(b.heard);
+    assertThat(a.logged).isEmpty();
+  }
+
+  @ParameterizedTest(name = "packets {0}, streams {1}, link broken {2}")
+  @CsvSource({
+    "false,true,false",
+    "true,false,false",
+    "true,true,true",
+    "false,true,true",
+    "true,false,true"
+  })
+  void anyRemainingPathIsFound(boolean packets, boolean streams, boolean broken) {
+    network.cut((from, to) -> broken && from.equals("a") && to.equals("b"));
+    network.packetsBlocked = network.packetsBlocked.or((from, to) -> !packets);
+    network.streamsBlocked = network.streamsBlocked.or((from, to) -> !streams);
+
+    a.channel.send("b", "0".getBytes(UTF_8));
+    assertThat(network.runUntil(() -> b.heard.size() == 1, ofSeconds(4))).isTrue();
+    a.sendNumbers(1, 10_000, 100);
+
+    assertThat(a.channel.flush(ofSeconds(3))).isTrue();
+    assertThat(b.heard).isEqualTo(numbers("a", 0, 10_000));
+  }
+
+  @Test
+  void theRelayIsLeftOnceTheLinkHasHealed() {
+    network.cut((from, to) -> from.equals("a") && to.equals("b"));
+    a.channel.send("b", new byte[1]);
+    network.runSeconds(1);
+    network.heal();
+    a.channel.send("b", new byte[1]);
+    network.runSeconds(1);
+    long relayed = c.packets;
+
+    a.channel.send("b", new byte[1]);
+    network.runSeconds(1);
+
+    assertThat(b.heard).hasSize(3);
+    assertThat(c.packets).isEqualTo(relayed).isPositive();
+  }
+
+  @Test
+  void aRelayThatLosesItsChannelsIsNotTakenForTheReceiver() {
+    var d = network.join("d");
+    network.cut((from, to) -> to.equals("b") && (from.equals("a") || from.equals("d")));
+    a.send("0");
+    network.runSeconds(1);
+    c.withoutChannels = true;
+    network.cut((from, to) -> to.equals("b") && from.equals("a"));
+
+    a.channel.send("b", "1".getBytes(UTF_8));
+    network.runSeconds(1);
+
+    assertThat(b.heard).containsExactly("a:0", "a:1");
+    assertThat(a.refusals).isEmpty();
+    assertThat(d.heard).containsExactly("a:0");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3, 8, 50})
+  void whatWasSentDuringACutArrivesWithinASecondOfItsEnd(int seconds) {
+    network.isolate("b");
+    a.sendNumbers(0, 200, 10);
+    network.runSeconds(seconds);
+
+    network.heal();
+    network.runSeconds(1);
+
+    assertThat(b.heard).isEqualTo(numbers("a", 0, 200));
+  }
+
+  @Test
+  void silentMembersDelayNobody() {
+    IntStream.range(0, 50).forEach(i -> network.join("silent-" + i));
+    network.cut((from, to) -> to.startsWith("silent"));
+    a.send("0");
+    network.runSeconds(3);
+
+    a.sendNumbers(1, 10_000, 100);
+    network.runSeconds(0.05);
+
+    assertThat(b.heard).isEqualTo(numbers("a", 0, 10_000));
+  }
+
+  @Test
+  void aFullLaneSlowsTheSenderAndStillAdmitsOthers() {
+    b.withoutWorkers = true;
+    a.sendNumbers(0, 20_000, 1000);
+    network.runSeconds(1);
+    c.send("small");
+
+    assertThat(c.channel.flush(ofSeconds(1))).isTrue();
+    assertThat(a.channel.flush(ofSeconds(5))).isFalse();
+    assertThat(b.payloadReceived).isLessThan(11 << 20);
+
+    b.withoutWorkers = false;
+    network.runSeconds(1);
+    assertThat(b.heard.remove("c:small")).isTrue();
+    assertThat(b.heard).isEqualTo(numbers("a", 0, 20_000));
+  }
+
+  @Test
+  void aSenderWithoutAWorkerTriesAgain() {
+    a.withoutWorkers = true;
+    a.send("x");
+    network.runSeconds(1);
+    a.withoutWorkers = false;
+    network.runSeconds(1);
+
+    assertThat(b.heard).containsExactly("a:x");
+  }
+
+  @Test
+  void largeMessagesOfSeveralSendersTakeTurnsInTheReceiversMemory() {
+    network.backlogBytes = 100_000;
+    var small = network.join("small");
+    network.streamsBlocked = (from, to) -> true;
+
+    a.sendNumbers(0, 3, 70_000);
+    b.sendNumbers(0, 3, 70_000);
+    network.runSeconds(10);
+
+    assertThat(small.heard).filteredOn(m -> m.startsWith("a")).isEqualTo(numbers("a", 0, 3));
+    assertThat(small.heard).filteredOn(m -> m.startsWith("b")).isEqualTo(numbers("b", 0, 3));
+  }
+}
