@@ -421,6 +421,9 @@ final class Dissection {
           && error.get("hex") instanceof String hex) {
         fields.put("Error", errorText(HexFormat.of().parseHex(hex)));
       }
+      if (type == MessageType.PING || type == MessageType.ACK) {
+        explainFrame(fields, message.offset());
+      }
       if (!tree.rest().isEmpty()) {
         content.put("trailingBytes", tree.rest().length());
       }
@@ -429,6 +432,18 @@ final class Dissection {
     }
     if (supported) {
       judge(message);
+    }
+  }
+
+  private void explainFrame(Map<String, @Nullable Object> fields, int offset) {
+    if (fields.get("Chan") instanceof Map<?, ?> bytes
+        && bytes.get("hex") instanceof String hex
+        && !hex.isEmpty()) {
+      try {
+        fields.put("Chan", FrameTree.of(HexFormat.of().parseHex(hex)));
+      } catch (IllegalArgumentException e) {
+        problem(Refusal.BODY_MALFORMED, offset, "channel frame: " + e.getMessage());
+      }
     }
   }
 

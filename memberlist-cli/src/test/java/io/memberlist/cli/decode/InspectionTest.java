@@ -37,6 +37,31 @@ class InspectionTest {
                 List.of(Map.of("type", "ping", "fields", Map.of("Node", "b", "SeqNo", 1L)))));
   }
 
+  private static String withFrame(String type, String frame) {
+    var packet = type + "81 a44368616e c4" + "%02x".formatted(hex(frame).length) + frame;
+    return InspectionText.of(Dissection.ofPacket("", PLAIN, hex(packet)), null, false);
+  }
+
+  @Test
+  void theFramesOfChannelsAreExplained() {
+    var numbers = "%016x".repeat(7).formatted(1, 2, 3, 4, 5, 11, 6);
+
+    assertThat(withFrame("00", "03000162 0101" + numbers + "000161 000163 000000012a"))
+        .containsSubsequence(
+            "frame  forward",
+            "target  b",
+            "frame  data",
+            "sender  a",
+            "channel  c",
+            "activity  resting",
+            "offset  6",
+            "payload  hex 000000012a");
+    assertThat(withFrame("00", "0100" + numbers + "000161 0000")).contains("frame  hello");
+    assertThat(withFrame("02", "0202" + numbers.substring(0, 64)))
+        .containsSubsequence("frame  receipt", "status  not-open", "next  4");
+    assertThat(withFrame("02", "09")).contains("channel frame: unknown frame type 9");
+  }
+
   @Test
   void treeOfARefusal() {
     var inspection = Dissection.ofPacket("", PLAIN, hex("07 02 0002 0002 0808 6301"));

@@ -30,6 +30,8 @@ final class Peers {
   private final Backlog backlog;
   private final Map<String, Peer> inOrder = new LinkedHashMap<>();
   private final Map<String, Peer> byName = new ConcurrentHashMap<>();
+  private final List<Peer> relays = new ArrayList<>();
+  private long candidatesAt = Link.NEVER;
   private long version;
   private long nextExpiry = Long.MAX_VALUE;
 
@@ -120,20 +122,32 @@ final class Peers {
    * null and names a few members to ask.
    */
   @Nullable Peer pickRelay(Peer target, long now, Consumer<Peer> ask) {
-    var able = new ArrayList<Peer>();
+    if (candidatesAt != now) { // one scan serves all links of a round, of which thousands may ask
+      candidatesAt = now;
+      findRelays(target, now, ask);
+    }
+    if (relays.isEmpty()) {
+      return null;
+    }
+    int index = host.random().nextInt(relays.size());
+    var relay = relays.get(relays.get(index) == target ? (index + 1) % relays.size() : index);
+    return relay == target ? null : relay;
+  }
+
+  private void findRelays(Peer target, long now, Consumer<Peer> ask) {
+    relays.clear();
     var unknown = new ArrayList<Peer>();
     for (var peer : inOrder.values()) {
-      if (peer != target && peer.listed && !peer.route.isDoubtful(now)) {
+      if (peer.listed && (!peer.route.isSilent(now) || peer.route.lastStreamSucceeded)) {
         if (peer.support == Support.CHANNELS) {
-          able.add(peer);
-        } else if (peer.support == Support.UNKNOWN) {
+          relays.add(peer);
+        } else if (peer.support == Support.UNKNOWN && peer != target) {
           unknown.add(peer);
         }
       }
     }
-    for (int i = able.size(); i < RELAY_CANDIDATES && !unknown.isEmpty(); i++) {
+    for (int i = relays.size(); i < RELAY_CANDIDATES && !unknown.isEmpty(); i++) {
       ask.accept(unknown.remove(host.random().nextInt(unknown.size())));
     }
-    return able.isEmpty() ? null : able.get(host.random().nextInt(able.size()));
   }
 }

@@ -97,10 +97,11 @@ public final class BodySchema {
     };
   }
 
+  /** Returns the names of the fields that a body in array form has. */
   public List<String> names() {
     var texts = new ArrayList<String>();
-    for (byte[] name : names) {
-      texts.add(new String(name, StandardCharsets.US_ASCII));
+    for (int i = 0; i < goFields; i++) {
+      texts.add(new String(names[i], StandardCharsets.US_ASCII));
     }
     return texts;
   }
