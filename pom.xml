@@ -40,11 +40,7 @@
     <module>memberlist-spring-boot-ui</module>
     <module>memberlist-spring-boot-starter</module>
     <module>memberlist-spring-boot-starter-test</module>
-    <module>sample-app</module>
-    <module>verification/research</module>
     <module>memberlist-cli</module>
-    <module>verification/compatibility</module>
-    <module>verification/manual</module>
   </modules>
 
   <properties>
@@ -416,6 +412,21 @@
           </dependency>
         </dependencies>
       </dependencyManagement>
+    </profile>
+    <!-- the modules whose POMs need Spring Boot 4 -->
+    <profile>
+      <id>boot4</id>
+      <activation>
+        <property>
+          <name>!memberlist.boot3</name>
+        </property>
+      </activation>
+      <modules>
+        <module>sample-app</module>
+        <module>verification/research</module>
+        <module>verification/compatibility</module>
+        <module>verification/manual</module>
+      </modules>
     </profile>
     <!-- runs the tests that .ci/run has rewritten for Spring Boot 3.5, against the classes that were compiled for 4 -->
     <profile>
