@@ -31,6 +31,7 @@ public final class Pages {
           "coming-from.md",
           "testing.md",
           "cli.md",
+          "builds.md",
           "figures.md");
 
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\\n(.*?)^```$");
