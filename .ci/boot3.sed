@@ -5,3 +5,6 @@ s/boot\.cache\.metrics\./boot.actuate.metrics.cache./
 s/boot\.jackson\.autoconfigure\./boot.autoconfigure.jackson./
 s/boot\.web\.server\.context\./boot.web.context./
 s/boot\.web\.server\.(reactive|servlet)\.context\./boot.web.\1.context./
+s/\.on(Method|Constructor)Invocation\(/.on\1(/
+# A test method that follows this comment is left out.
+/^  \/\/ Only Spring 7 /,/^  }$/d

@@ -225,6 +225,18 @@
           <name>memberlist.boot3</name>
         </property>
       </activation>
+      <dependencyManagement>
+        <dependencies>
+          <!-- these tests are written for JUnit 6; those of the test starter run with Spring Boot's JUnit 5 -->
+          <dependency>
+            <groupId>org.junit</groupId>
+            <artifactId>junit-bom</artifactId>
+            <version>6.1.3</version>
+            <type>pom</type>
+            <scope>import</scope>
+          </dependency>
+        </dependencies>
+      </dependencyManagement>
       <dependencies>
         <dependency>
           <groupId>org.springframework.boot</groupId>
