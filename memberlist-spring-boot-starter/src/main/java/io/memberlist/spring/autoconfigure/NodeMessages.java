@@ -21,6 +21,11 @@ public interface NodeMessages {
   /** Returns the queue that supplies all messages to be gossiped. */
   TransmitLimitedQueue broadcastQueue();
 
+  /** Returns whether {@link #handle} is offered each message before a Delegate bean gets it. */
+  default boolean worksBesideDelegate() {
+    return false;
+  }
+
   /** Signals that the named Delegate bean handles messages, so the other methods are not called. */
   void replacedByDelegate(String bean);
 }

@@ -28,10 +28,12 @@ public final class ClusterEventCounts {
     UNKNOWN,
     /** Could not be read. */
     INVALID,
-    /** Could not be sent to a member. */
+    /** Could not be sent to a member, or its transaction ended in doubt. */
     UNSENT,
     /** Dropped because a queue was full. */
-    DROPPED;
+    DROPPED,
+    /** Not an event but a gap: this application was told that it may have missed some. */
+    MISSED;
 
     /** Returns the name used in metrics. */
     public String text() {

@@ -2,65 +2,88 @@ package io.memberlist.spring.cluster;
 
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
-import io.memberlist.NodeState;
-import io.memberlist.broadcast.ClusterBroadcast;
 import io.memberlist.broadcast.ClusterBroadcastOptions;
 import io.memberlist.broadcast.TransmitLimitedQueue;
 import io.memberlist.spring.autoconfigure.NodeMessages;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
-import io.memberlist.spring.discovery.ServiceTags;
-import java.time.Instant;
+import io.memberlist.spring.internal.transaction.Transactions;
 import java.util.List;
-import java.util.Set;
-import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanNameAware;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.util.Assert;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Sends and receives this node's cluster events. Received events are delivered on the user message
- * thread; local delivery and direct sends to members use a separate thread.
+ * Sends and receives this node's cluster events, on a channel. The listeners are called one at a
+ * time on a worker of the node. Only what versions without channels send may come in between.
  */
-public final class ClusterEvents implements ClusterEventPublisher, NodeMessages, AutoCloseable {
+public final class ClusterEvents
+    implements ClusterEventPublisher,
+        NodeMessages,
+        BeanNameAware,
+        SmartInitializingSingleton,
+        AutoCloseable {
 
-  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
-
-  private static final int MOST_SAID = 1000;
+  private static final int CONNECT_ATTEMPTS = 200;
+  private static final long CONNECT_PAUSE_MILLIS = 50;
 
   private final Supplier<Memberlist> memberlist;
   private final Supplier<ClusterEventTypes> types;
-  private final Supplier<List<ClusterEventCodec>> codecs;
-  private final ClusterBroadcastOptions options;
-  private final boolean locally;
   private final ApplicationEventPublisher publisher;
   private final ClusterEventCounts counts = new ClusterEventCounts();
-  private final ClusterBroadcast broadcast;
-  private final ThreadPoolExecutor background;
-
-  /** Event names and outcomes that have already been logged. */
-  private final Set<Object> said = ConcurrentHashMap.newKeySet();
-
-  private volatile boolean replaced;
-
-  /** Whether the node or a Delegate bean exchanges messages with this instance. */
-  private volatile boolean connected;
+  private final EventLosses losses = new EventLosses(counts);
+  private final Transactions transactions = new Transactions();
+  private final TransmitLimitedQueue noBroadcasts = new TransmitLimitedQueue(1, () -> 1, () -> 0);
+  private final EventWriter writer;
+  private final EventChannel.Parts parts;
+  private volatile @Nullable EventChannel channel;
+  private volatile @Nullable String beanName;
+  private volatile boolean used;
+  private volatile boolean closed;
 
   /**
    * Creates an instance without sending or receiving anything.
    *
-   * @param memberlist the node; looked up when it is needed
-   * @param types the types that may be received
-   * @param codecs the first that supports a type writes it
-   * @param options the broadcast limits
+   * @param memberlist the node; looked up for every event
+   * @param types the types that may be received; looked up once, at the first event
+   * @param codecs the first that supports a type writes it; looked up once, at the first event
+   * @param options the largest event, and the limits for members whose version has no channels
    * @param locally whether events published here are also delivered to local listeners
    * @param publisher publishes received events
-   * @param background runs direct sends and local delivery; its queue is bounded
    */
+  public ClusterEvents(
+      Supplier<Memberlist> memberlist,
+      Supplier<ClusterEventTypes> types,
+      Supplier<List<ClusterEventCodec>> codecs,
+      ClusterBroadcastOptions options,
+      boolean locally,
+      ApplicationEventPublisher publisher) {
+    this.memberlist = memberlist;
+    this.types = SingletonSupplier.of(types);
+    this.publisher = publisher;
+    Supplier<List<ClusterEventCodec>> knownCodecs = SingletonSupplier.of(codecs);
+    var listeners = new EventListeners(this, publisher, counts);
+    var reader = new EventReader(this.types, knownCodecs, listeners, counts, losses);
+    var old = new OldMembers(options, reader, counts);
+    this.writer = new EventWriter(this.types, knownCodecs, options.maxBytes());
+    this.parts =
+        new EventChannel.Parts(reader, listeners, old, losses, applicationName(publisher), locally);
+  }
+
+  /**
+   * Creates an instance with the given types and codecs.
+   *
+   * @deprecated {@code background} is not used; call the constructor without it
+   */
+  @Deprecated(since = "1.0")
   public ClusterEvents(
       Supplier<Memberlist> memberlist,
       ClusterEventTypes types,
@@ -75,11 +98,15 @@ public final class ClusterEvents implements ClusterEventPublisher, NodeMessages,
         SingletonSupplier.of(List.copyOf(codecs)),
         options,
         locally,
-        publisher,
-        background);
+        publisher);
   }
 
-  /** Like the other constructor, but looks up the types and codecs once, at the first event. */
+  /**
+   * Creates an instance that looks up the types and codecs at the first event.
+   *
+   * @deprecated {@code background} is not used; call the constructor without it
+   */
+  @Deprecated(since = "1.0")
   public ClusterEvents(
       Supplier<Memberlist> memberlist,
       Supplier<ClusterEventTypes> types,
@@ -88,285 +115,242 @@ public final class ClusterEvents implements ClusterEventPublisher, NodeMessages,
       boolean locally,
       ApplicationEventPublisher publisher,
       ThreadPoolExecutor background) {
-    this.memberlist = memberlist;
-    this.types = SingletonSupplier.of(types);
-    this.codecs = SingletonSupplier.of(codecs);
-    this.options = options;
-    this.locally = locally;
-    this.publisher = publisher;
-    this.background = background;
-    this.broadcast = new ClusterBroadcast(options, System::nanoTime, new Members());
+    this(memberlist, types, codecs, options, locally, publisher);
+  }
+
+  private static @Nullable String applicationName(ApplicationEventPublisher publisher) {
+    if (!(publisher instanceof ApplicationContext context)) {
+      return null;
+    }
+    var environment = context.getEnvironment();
+    return environment.getProperty(
+        "memberlist.discovery.service-id",
+        environment.getProperty("spring.application.name", "application"));
+  }
+
+  @Override
+  public void setBeanName(String name) {
+    beanName = name;
+  }
+
+  /** Opens the channel once the listeners exist, which is before the node starts. */
+  @Override
+  public void afterSingletonsInstantiated() {
+    tryConnect();
+    watchTransactions(false);
+  }
+
+  private void watchTransactions(boolean publishing) {
+    if (publisher instanceof ConfigurableApplicationContext context && context.isActive()) {
+      transactions.watch(context.getBeanFactory(), () -> publishing || mayPublish(context));
+    }
+  }
+
+  private boolean mayPublish(ConfigurableApplicationContext context) {
+    var name = beanName;
+    return (name != null && context.getBeanFactory().getDependentBeans(name).length > 0)
+        || context.getBeanNamesForType(CacheEvictions.class, false, false).length > 0
+        || types.get().size() > 0;
+  }
+
+  /** Returns the channel of the current node, which a supplier may have replaced. */
+  private EventChannel connect() {
+    var node = memberlist.get();
+    var open = channel;
+    return open != null && open.node() == node ? open : open(node);
+  }
+
+  private synchronized EventChannel open(Memberlist node) {
+    Assert.state(!closed, "the application has stopped, so nothing can be published");
+    var open = channel;
+    if (open == null || open.node() != node) {
+      if (open != null) {
+        open.close();
+      }
+      open = new EventChannel(node, parts);
+      channel = open;
+    }
+    return open;
+  }
+
+  /** Returns false if the node does not exist yet, or is a mock. */
+  private boolean tryConnect() {
+    try {
+      connect();
+      return true;
+    } catch (UnsupportedOperationException e) {
+      losses.warn(
+          "Cluster events are neither sent nor received: {}", String.valueOf(e.getMessage()));
+      return true;
+    } catch (RuntimeException e) {
+      return false;
+    }
+  }
+
+  /**
+   * Outside a context, the supplier may know a node only once {@code Memberlist.create} returns.
+   */
+  private void connectSoon(int attempts) {
+    if (beanName == null && !closed && !tryConnect() && attempts > 0) {
+      CompletableFuture.delayedExecutor(CONNECT_PAUSE_MILLIS, TimeUnit.MILLISECONDS)
+          .execute(() -> connectSoon(attempts - 1));
+    }
   }
 
   @Override
   public String publish(Object event) {
-    var name = ClusterEventTypes.nameOf(event.getClass());
-    var node = memberlist.get();
-    if (node.status() == Memberlist.Status.STOPPED) {
+    return publish(event, EventMessage.ALL, null);
+  }
+
+  @Override
+  public ClusterEventPublisher to(String application) {
+    Assert.hasText(application, "the name of the application must not be blank");
+    return new Targeted(this, application, null);
+  }
+
+  @Override
+  public ClusterEventPublisher to(Node member) {
+    return new Targeted(this, EventMessage.ONE_MEMBER, member.name());
+  }
+
+  private String publish(Object event, String target, @Nullable String member) {
+    var message = writer.write(event, target);
+    var bytes = writer.encode(message);
+    var open = connect();
+    if (open.node().status() == Memberlist.Status.STOPPED) {
       throw new IllegalStateException("the node is not running, so nothing can be published");
     }
-    if (replaced && !connected) {
-      throw new IllegalStateException(
-          "a Delegate bean owns the user messages; to use cluster events, it must pass messages to"
-              + " ClusterEvents.handle and call ClusterEvents.getBroadcasts");
+    if (!used) {
+      used = true;
+      watchTransactions(true);
     }
-    if (!connected && said.add(Outcome.UNSENT)) {
-      log.warn(
-          "Cluster events are not being sent because the Config or Memberlist bean has its own"
-              + " Delegate. That Delegate must pass messages to ClusterEvents.handle and return"
-              + " ClusterEvents.broadcastQueue()");
+    Transactions.afterCommit(
+        () -> send(open, event, message, bytes, member),
+        () -> unsent(message, "it is unknown whether its transaction committed"));
+    return message.id().toString();
+  }
+
+  private void send(
+      EventChannel open,
+      Object event,
+      EventMessage message,
+      byte[] bytes,
+      @Nullable String member) {
+    try {
+      open.send(event, message, bytes, member);
+    } catch (RuntimeException e) {
+      counts.count(Outcome.UNSENT, 1);
+      throw e;
     }
-    types.get().published(event.getClass());
-    var codec = codec(event.getClass());
-    var body = codec.write(event);
-    var envelope =
-        new Envelope(
-            UUID.randomUUID().toString(),
-            node.config().name(),
-            System.currentTimeMillis(),
-            name,
-            codec.name(),
-            body,
-            codec instanceof JsonClusterEventCodec json ? json.common(event, body) : null);
-    var message = envelope.encode();
-    if (message.length > options.maxBytes()) {
-      message = envelope.shortened().encode();
-    }
-    if (message.length > options.maxBytes()) {
-      throw new IllegalArgumentException(
-          "cluster event '%s' takes %s bytes; at most %s are allowed (memberlist.cluster-events.max-size)"
-              .formatted(name, message.length, options.maxBytes()));
-    }
-    var whole = message;
-    Runnable send = () -> send(event, envelope, whole);
-    if (event instanceof CacheEviction) {
-      AfterCommit.unlessRolledBack(send);
-    } else {
-      AfterCommit.run(send);
-    }
-    return envelope.id();
+    counts.count(Outcome.PUBLISHED, 1);
+  }
+
+  private void unsent(EventMessage message, String why) {
+    losses.lost(Outcome.UNSENT, 1, "Cluster event '{}' was not sent: {}", message.name(), why);
   }
 
   /**
-   * Sends an event at once, outside any transaction, to a member that has no channels. It never
-   * blocks, and does nothing unless the member is a Spring application.
+   * Sends an event at once, outside any transaction, to a member that has no channels. It blocks
+   * only while the node shuts down, and does nothing unless the member is a Spring application.
    *
    * @hidden
    */
   public void sendToOldMember(Node member, Object event) {
-    var node = memberlist.get();
-    var codec = codec(event.getClass());
-    var message =
-        new Envelope(
-                UUID.randomUUID().toString(),
-                node.config().name(),
-                System.currentTimeMillis(),
-                ClusterEventTypes.nameOf(event.getClass()),
-                codec.name(),
-                codec.write(event),
-                null)
-            .encode();
-    if (member.tags().containsKey(ServiceTags.APP)) {
-      inBackground(() -> new Members().send(node, member, message));
-    }
-  }
-
-  private void send(Object event, Envelope envelope, byte[] message) {
-    broadcast.publish(message);
-    counts.count(Outcome.PUBLISHED, 1);
-    if (locally) {
-      inBackground(() -> deliver(event, envelope, true));
-    }
-  }
-
-  private ClusterEventCodec codec(Class<?> type) {
-    return codecs.get().stream()
-        .filter(codec -> codec.supports(type))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "no ClusterEventCodec can write "
-                        + type.getName()
-                        + "; add Jackson or a ClusterEventCodec bean"));
+    var message = writer.write(event, EventMessage.ALL);
+    connect().sendToOldMember(member, message, message.encode().length);
   }
 
   /**
-   * Handles a user message if it is a cluster event. Call it from a Delegate that owns messages.
+   * Handles a user message if it is the cluster event of a version without channels. The starter
+   * calls this itself, unless the application's own {@code Config} has a delegate.
    *
    * @return false if the message is not a cluster event
    */
   @Override
   public boolean handle(byte[] message) {
-    connected = true;
     if (!Envelope.isOne(message)) {
       return false;
     }
-    Envelope envelope;
-    try {
-      envelope = Envelope.decode(message);
-    } catch (RuntimeException e) {
-      counts.count(Outcome.INVALID, 1);
-      if (said.add(Outcome.INVALID)) {
-        log.warn("Dropped a malformed cluster event: {}", e.toString());
-      }
-      return true;
-    }
-    if (broadcast.received(message)) {
-      receive(envelope);
-    } else {
-      counts.count(Outcome.DUPLICATE, 1);
-    }
+    parts.old().receive(message, this::relay);
     return true;
   }
 
-  private void receive(Envelope envelope) {
-    var type = types.get().named(envelope.name());
-    if (type.isEmpty()) {
-      counts.count(Outcome.UNKNOWN, 1);
-      if (isFirst(envelope)) {
-        log.info(
-            "Ignoring cluster event '{}' from {}: no listener accepts a type annotated with"
-                + " @ClusterEvent(\"{}\"), or that type is outside"
-                + " memberlist.cluster-events.base-packages. To receive it, add an @EventListener"
-                + " method for that type",
-            printable(envelope.name()),
-            printable(envelope.origin()),
-            printable(envelope.name()));
-      }
-      return;
-    }
-    Object event;
+  private void relay(byte[] envelope) {
     try {
-      event = read(envelope, type.get());
+      connect().relay(envelope);
     } catch (RuntimeException e) {
-      counts.count(Outcome.INVALID, 1);
-      if (isFirst(envelope)) {
-        log.warn(
-            "Dropped cluster event '{}' from {} because it could not be read as {}: {}."
-                + " Both applications need the same version of the type and of the starter, and"
-                + " Jackson must be present in both or in neither",
-            envelope.name(),
-            printable(envelope.origin()),
-            type.get().getName(),
-            e.getMessage());
-      }
-      return;
-    }
-    counts.count(Outcome.RECEIVED, 1);
-    deliver(event, envelope, false);
-  }
-
-  private Object read(Envelope envelope, Class<?> type) {
-    var codec =
-        codecs.get().stream()
-            .filter(each -> each.name().equals(envelope.codec()) && each.supports(type))
-            .findFirst()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "codec '" + printable(envelope.codec()) + "' is not available"));
-    var common = envelope.common();
-    return common != null && codec instanceof JsonClusterEventCodec json
-        ? json.readCommon(common, envelope.body(), type)
-        : codec.read(envelope.body(), type);
-  }
-
-  /** Whether this event name has yet to be logged. Bounded, because peers choose the names. */
-  private boolean isFirst(Envelope envelope) {
-    return said.size() < MOST_SAID && said.add(envelope.name());
-  }
-
-  /** Keeps peers from forging log lines. */
-  private static String printable(String text) {
-    return text.replaceAll("\\p{Cntrl}", "?");
-  }
-
-  private void deliver(Object event, Envelope envelope, boolean local) {
-    tell(event);
-    tell(
-        new ReceivedClusterEvent<>(
-            event, envelope.origin(), envelope.id(), Instant.ofEpochMilli(envelope.at()), local));
-  }
-
-  private void tell(Object event) {
-    try {
-      publisher.publishEvent(event);
-    } catch (RuntimeException | Error e) {
-      log.error("A listener of {} failed", event.getClass().getSimpleName(), e);
+      losses.warn("Could not pass on the cluster event of an older version: {}", e.toString());
     }
   }
 
+  @Override
+  public boolean worksBesideDelegate() {
+    return true;
+  }
+
+  /**
+   * Returns a queue that stays empty.
+   *
+   * @deprecated events are no longer gossiped, so a delegate need not return this
+   */
+  @Deprecated(since = "1.0")
   @Override
   public TransmitLimitedQueue broadcastQueue() {
-    connected = true;
-    return broadcast.queue();
+    connectSoon(CONNECT_ATTEMPTS);
+    return noBroadcasts;
   }
 
-  /** Returns the messages to piggyback on gossip. Call it from a Delegate that owns messages. */
+  /**
+   * Returns no messages.
+   *
+   * @deprecated events are no longer gossiped, so a delegate need not call this
+   */
+  @Deprecated(since = "1.0")
   public List<byte[]> getBroadcasts(int overhead, int limit) {
-    connected = true;
-    return broadcast.queue().getBroadcasts(overhead, limit);
+    connectSoon(0);
+    return List.of();
   }
 
+  /**
+   * Does nothing.
+   *
+   * @deprecated a {@code Delegate} bean no longer switches cluster events off
+   */
+  @Deprecated(since = "1.0")
   @Override
-  public void replacedByDelegate(String bean) {
-    if (!replaced) {
-      log.warn(
-          "Delegate bean '{}' owns the user messages, so cluster events are disabled unless it"
-              + " passes messages to ClusterEvents.handle and calls ClusterEvents.getBroadcasts",
-          bean);
-    }
-    replaced = true;
-  }
+  public void replacedByDelegate(String bean) {}
 
   /** Returns the event counts by outcome. */
   public ClusterEventCounts counts() {
     return counts;
   }
 
-  private void inBackground(Runnable task) {
-    try {
-      background.execute(task);
-    } catch (RejectedExecutionException e) {
-      counts.count(Outcome.DROPPED, 1);
-    }
-  }
-
   @Override
-  public void close() {
-    background.shutdownNow();
+  public synchronized void close() {
+    closed = true;
+    transactions.close();
+    var open = channel;
+    if (open != null) {
+      open.close();
+    }
   }
 
-  /** The node, as far as the broadcast needs it. */
-  private final class Members implements ClusterBroadcast.Cluster {
+  private record Targeted(ClusterEvents events, String target, @Nullable String member)
+      implements ClusterEventPublisher {
 
     @Override
-    public int numNodes() {
-      return memberlist.get().numMembers();
+    public String publish(Object event) {
+      return events.publish(event, target, member);
     }
 
     @Override
-    public void sendReliable(byte[] message) {
-      var node = memberlist.get();
-      var local = node.config().name();
-      node.members().stream()
-          .filter(member -> member.state() == NodeState.ALIVE && !member.name().equals(local))
-          .forEach(member -> inBackground(() -> send(node, member, message)));
-    }
-
-    private void send(Memberlist node, Node member, byte[] message) {
-      try {
-        node.sendReliable(member, message);
-      } catch (RuntimeException e) {
-        counts.count(Outcome.UNSENT, 1);
-        log.debug("A cluster event did not reach {}: {}", member.name(), e.toString());
-      }
+    public ClusterEventPublisher to(String application) {
+      return events.to(application);
     }
 
     @Override
-    public void dropped(long count) {
-      counts.count(Outcome.DROPPED, count);
+    public ClusterEventPublisher to(Node other) {
+      return events.to(other);
     }
   }
 }

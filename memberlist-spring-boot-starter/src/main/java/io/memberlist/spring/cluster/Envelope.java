@@ -1,12 +1,14 @@
 package io.memberlist.spring.cluster;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a cluster event travels, inside an ordinary user message:
+ * How a cluster event travels to and from versions without channels, inside an ordinary user
+ * message:
  *
  * <pre> 9d 4d 4c 45 01 | msgpack map {id, origin, at, name, codec, body, common} </pre>
  *
@@ -29,13 +31,12 @@ record Envelope(
     byte @Nullable [] common) {
 
   private static final byte[] MAGIC = {(byte) 0x9d, 0x4d, 0x4c, 0x45, 0x01};
+
+  /** The first key of a copy's map, the string "copy", and the type of its value, 16-bit binary. */
+  private static final byte[] COPY = {(byte) 0xa4, 'c', 'o', 'p', 'y', (byte) 0xc5};
+
   private static final int LONGEST_TEXT = 1024;
   private static final RecordClusterEventCodec RECORDS = new RecordClusterEventCodec();
-
-  /** Without what may be left out. */
-  Envelope shortened() {
-    return new Envelope(id, origin, at, name, codec, body, null);
-  }
 
   /** Whether a user message is one. */
   static boolean isOne(byte[] message) {
@@ -48,6 +49,28 @@ record Envelope(
     var message = Arrays.copyOf(MAGIC, MAGIC.length + fields.length);
     System.arraycopy(fields, 0, message, MAGIC.length, fields.length);
     return message;
+  }
+
+  /**
+   * Encodes the copy of an event that also travels on the channel. An extra field, which older
+   * versions skip, marks it as a copy and pads it to the given size.
+   */
+  byte[] encodeCopy(int leastBytes) {
+    var plain = encode();
+    int size = plain.length + COPY.length + Short.BYTES;
+    int padding = Math.max(0, leastBytes - size);
+    int fields = MAGIC.length + 1;
+    var copy = ByteBuffer.allocate(size + padding).put(MAGIC);
+    copy.put((byte) (plain[MAGIC.length] + 1)).put(COPY).putShort((short) padding);
+    copy.position(copy.position() + padding);
+    return copy.put(plain, fields, plain.length - fields).array();
+  }
+
+  /** Returns whether an envelope is such a copy, which a member with channels already has. */
+  static boolean isCopy(byte[] message) {
+    int start = MAGIC.length + 1;
+    return message.length >= start + COPY.length
+        && Arrays.equals(message, start, start + COPY.length, COPY, 0, COPY.length);
   }
 
   /**

@@ -4,9 +4,8 @@
  *
  * <p>Start at {@link io.memberlist.spring.cluster.ClusterEventPublisher} and {@link
  * io.memberlist.spring.cluster.MemberlistCoordinator}. A {@link
- * io.memberlist.spring.cluster.ClusterEventCodec} bean replaces the serialization of events. An
- * application with its own {@code Delegate} bean passes messages to {@link
- * io.memberlist.spring.cluster.ClusterEvents}.
+ * io.memberlist.spring.cluster.ClusterEventCodec} bean replaces the serialization of events. {@link
+ * io.memberlist.spring.cluster.ClusterEvents} is the publisher's implementation.
  */
 @NullMarked
 package io.memberlist.spring.cluster;

@@ -36,8 +36,7 @@ class OtherPropertiesTest {
     assertThat(
             violations(
                 "memberlist.suspicion-mult=0",
-                "memberlist.cluster-events.max-gossip-size=2KB",
-                "memberlist.cluster-events.max-size=1KB",
+                "memberlist.cluster-events.max-size=-1B",
                 "memberlist.cluster-events.duplicate-window=0",
                 "memberlist.cache-eviction.enabled=true",
                 "memberlist.coordinator.settle-time=-1s",
@@ -46,10 +45,7 @@ class OtherPropertiesTest {
                 "memberlist.discovery.management-port=-1"))
         .containsExactlyInAnyOrder(
             new Violation("memberlist.suspicion-mult", "0", "must be at least 1"),
-            new Violation(
-                "memberlist.cluster-events.max-size",
-                "1024B",
-                "must not be below memberlist.cluster-events.max-gossip-size, which is 2048B"),
+            new Violation("memberlist.cluster-events.max-size", "-1B", "must not be negative"),
             new Violation(
                 "memberlist.cluster-events.duplicate-window", "0s", "must be greater than 0"),
             new Violation(

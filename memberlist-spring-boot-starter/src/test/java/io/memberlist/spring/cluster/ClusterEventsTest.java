@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -69,7 +68,6 @@ class ClusterEventsTest {
   @ClusterEvent("price-changed")
   record PriceChanged(String sku, BigDecimal price) {}
 
-  /** One that is too long for the gossip. */
   @ClusterEvent("text-changed")
   record TextChanged(String text) {}
 
@@ -122,14 +120,13 @@ class ClusterEventsTest {
       assertThat(received.isLocal()).isEqualTo(each == a);
       assertThat(listener(each).messages).isEmpty();
     }
-    await().until(() -> count(b, Outcome.DUPLICATE) + count(c, Outcome.DUPLICATE) > 0);
     for (var each : List.of(a, b, c)) {
       assertThat(listener(each).prices).containsExactly(event);
     }
   }
 
   @Test
-  void aLongEventGoesToEachMemberByItself() {
+  void anApplicationNeedNotHearItsOwnEvents() {
     var a = start("a", "memberlist.cluster-events.publish-locally=false");
     var b = start("b", "memberlist.join.seeds=" + a.seed());
     await().until(() -> a.memberlist().numMembers() == 2);
@@ -198,20 +195,40 @@ class ClusterEventsTest {
     assertThat(a.context().getBeansOfType(ClusterEventPublisher.class)).isEmpty();
   }
 
-  /** Owns the messages. */
+  /** Knows nothing of cluster events. */
   static class OwnDelegate implements Delegate {}
 
   @Test
-  void aDelegateBeanSwitchesClusterEventsOff() {
+  void aDelegateBeanLeavesClusterEventsOn() {
     var a = start(List.of(Listener.class, OwnDelegate.class), "a");
+    var old = peers.join("old", a.seed());
+    var body = "{\"text\":\"old\"}".getBytes(StandardCharsets.UTF_8);
 
-    assertThatThrownBy(() -> publish(a, new PriceChanged("A-1", BigDecimal.ONE)))
-        .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("Delegate bean");
-    assertThat(a.context().getBean(ClusterEvents.class).handle(new byte[] {1})).isFalse();
+    publish(a, new TextChanged("new"));
+    old.sendReliable(
+        old.node("a").orElseThrow(),
+        new Envelope("1", "old", 0, "text-changed", "json", body, null).encode());
+
+    await().until(() -> listener(a).texts.size() == 2);
+    assertThat(listener(a).texts).map(TextChanged::text).containsExactlyInAnyOrder("new", "old");
+  }
+
+  @Tag("long")
+  @Test
+  void anApplicationThatDoesNotAnnounceItsNameCanStillBeAddressed() {
+    var a = start("a", "spring.application.name=orders", "memberlist.discovery.register=false");
+    var b = start("b", "memberlist.join.seeds=" + a.seed());
+    await().until(() -> b.memberlist().numMembers() == 2);
+    var publisher = b.context().getBean(ClusterEventPublisher.class);
+
+    publisher.to("billing").publish(new TextChanged("for others"));
+    publisher.to("orders").publish(new TextChanged("for a"));
+
+    await().until(() -> listener(a).texts.equals(List.of(new TextChanged("for a"))));
   }
 
   /** Owns the messages and hands those that are cluster events on. */
+  @SuppressWarnings("deprecation")
   static class SharingDelegate implements Delegate {
     private final ObjectProvider<ClusterEvents> events;
     final List<String> others = new CopyOnWriteArrayList<>();
@@ -240,7 +257,6 @@ class ClusterEventsTest {
     var b = start("b", "memberlist.join.seeds=" + a.seed());
     await().until(() -> a.memberlist().numMembers() == 2 && b.memberlist().numMembers() == 2);
     var event = new PriceChanged("A-1", BigDecimal.ONE);
-    a.context().getBean(ClusterEvents.class).getBroadcasts(0, 0);
 
     publish(b, event);
     await().until(() -> listener(a).prices.equals(List.of(event)));
@@ -249,29 +265,5 @@ class ClusterEventsTest {
 
     b.memberlist().sendReliable(b.memberlist().node("a").orElseThrow(), new byte[] {'x'});
     await().until(() -> a.context().getBean(SharingDelegate.class).others.equals(List.of("x")));
-  }
-
-  /** Keeps the thread that delivers the own events busy. */
-  static class Slow {
-    final CountDownLatch go = new CountDownLatch(1);
-
-    @EventListener
-    void on(TextChanged event) throws InterruptedException {
-      go.await();
-    }
-  }
-
-  @Tag("long")
-  @Test
-  void aListenerMayBlockAndWhatTheQueueCannotTakeIsDroppedAndCounted() {
-    // none travels by gossip, whose queue drops as well
-    var a = start(List.of(Slow.class), "a", "memberlist.cluster-events.max-gossip-size=0");
-    for (int i = 0; i < 1100; i++) {
-      publish(a, new TextChanged("x"));
-    }
-
-    assertThat(count(a, Outcome.PUBLISHED)).isEqualTo(1100);
-    assertThat(count(a, Outcome.DROPPED)).isBetween(1100L - 1024 - 1, 1100L - 1024);
-    a.context().getBean(Slow.class).go.countDown();
   }
 }

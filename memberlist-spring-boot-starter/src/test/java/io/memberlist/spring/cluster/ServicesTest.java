@@ -2,9 +2,10 @@ package io.memberlist.spring.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.memberlist.Config;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration;
+import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
+import io.memberlist.spring.test.ReactiveDatabase;
 import io.memberlist.spring.test.SharedEvent;
 import java.io.IOException;
 import java.net.URL;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +32,12 @@ import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
+import reactor.core.publisher.Mono;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -39,7 +46,6 @@ import tools.jackson.databind.json.JsonMapper;
 class ServicesTest {
 
   private static final String SNAKE = "spring.jackson.property-naming-strategy=SNAKE_CASE";
-  private static final int PACKET = 1400;
 
   private final ApplicationContextRunner runner =
       new ApplicationContextRunner()
@@ -135,21 +141,29 @@ class ServicesTest {
     return context.getBean(ClusterEvents.class);
   }
 
-  private static List<byte[]> sent(AssertableApplicationContext context) {
-    return events(context).getBroadcasts(2, PACKET);
+  private static long sent(AssertableApplicationContext context) {
+    return events(context).counts().get(Outcome.PUBLISHED);
   }
 
-  /** What goes out of a service when it publishes. */
+  private static EventWriter writer(AssertableApplicationContext context) {
+    return new EventWriter(
+        () -> context.getBean(ClusterEventTypes.class),
+        () -> List.of(context.getBean(ClusterEventCodec.class)),
+        Integer.MAX_VALUE);
+  }
+
+  /** What a service writes, in the envelope that {@code handle} delivers on the calling thread. */
   private List<byte[]> published(Object event, String... properties) {
     var messages = new ArrayList<byte[]>();
     runner
         .withPropertyValues(properties)
         .run(
             context -> {
-              events(context).publish(event);
-              messages.addAll(sent(context));
+              var writer = writer(context);
+              writer.write(event, EventMessage.ALL); // the first of a type takes another path
+              var bytes = writer.write(event, EventMessage.ALL).encode();
+              messages.add(EventMessage.decode(bytes).toEnvelope("a").encode());
             });
-    assertThat(messages).hasSize(1);
     return messages;
   }
 
@@ -280,25 +294,69 @@ class ServicesTest {
         .contains("WARN", "codec 'cbor' is not available");
   }
 
-  @Test
-  void aNodeThatTakesNoEventsAlongIsNamed(CapturedOutput output) {
-    var config = Config.local().name("own").bindAddr("127.0.0.1").bindPort(0).build();
-    runner.withBean(Config.class, () -> config).run(context -> events(context).publish(SOLD));
+  @ClusterEvent("counted")
+  record Counted(String text) {
+    static final AtomicInteger READS = new AtomicInteger();
 
-    assertThat(output).contains("Cluster events are not being sent");
+    @Override
+    public String text() {
+      READS.incrementAndGet();
+      return text;
+    }
   }
 
   @Test
-  void othersAreToldAfterTheCommitOrNotAtAll() {
+  void afterTheFirstOfItsTypeAnEventIsSerializedOnce() {
+    runner.run(
+        context -> {
+          events(context).publish(new Counted("first"));
+          Counted.READS.set(0);
+          events(context).publish(new Counted("second"));
+          assertThat(Counted.READS).hasValue(1);
+        });
+  }
+
+  @EnableTransactionManagement
+  static class Sales {
+    private final ClusterEventPublisher publisher;
+
+    Sales(ClusterEventPublisher publisher) {
+      this.publisher = publisher;
+    }
+
+    @Transactional
+    public Mono<Void> sell(Mono<Void> outcome) {
+      publisher.publish(SOLD);
+      return ReactiveDatabase.query().doOnSuccess(nothing -> publisher.publish(SOLD)).then(outcome);
+    }
+  }
+
+  @Test
+  void aReactiveTransactionSendsOnlyIfItCommits() {
+    runner
+        .withBean(ReactiveDatabase.class)
+        .withUserConfiguration(Sales.class)
+        .run(
+            context -> {
+              var sales = context.getBean(Sales.class);
+              sales.sell(Mono.error(new ArithmeticException())).onErrorComplete().block();
+              assertThat(sent(context)).isZero();
+              sales.sell(Mono.empty()).block();
+              assertThat(sent(context)).isEqualTo(2);
+            });
+  }
+
+  @Test
+  void othersAreToldAfterTheCommitOrNotAtAll(CapturedOutput output) {
     var transaction = new TransactionTemplate(new NoDatabase());
     runner.run(
         context -> {
           transaction.executeWithoutResult(
               status -> {
                 events(context).publish(SOLD);
-                assertThat(sent(context)).isEmpty();
+                assertThat(sent(context)).isZero();
               });
-          assertThat(sent(context)).hasSize(1);
+          assertThat(sent(context)).isOne();
         });
     runner.run(
         context -> {
@@ -307,7 +365,17 @@ class ServicesTest {
                 events(context).publish(SOLD);
                 status.setRollbackOnly();
               });
-          assertThat(sent(context)).isEmpty();
+          transaction.executeWithoutResult(
+              status -> {
+                events(context).publish(SOLD);
+                TransactionSynchronizationManager.getSynchronizations()
+                    .forEach(
+                        each -> each.afterCompletion(TransactionSynchronization.STATUS_UNKNOWN));
+                status.setRollbackOnly();
+              });
+          assertThat(output).contains("unknown whether its transaction committed");
+          assertThat(events(context).counts().get(Outcome.UNSENT)).isOne();
+          assertThat(sent(context)).isZero();
         });
   }
 

@@ -15,7 +15,7 @@ final class ReleasedVersion {
 
   private static final Path VERSIONS = Path.of("src", "test", "resources", "released-versions");
   private static final Path BUILD_SCRIPT = Path.of("..", "..", ".ci", "build-release");
-  private static final Map<String, String> JARS = new ConcurrentHashMap<>();
+  private static final Map<String, Path> JARS = new ConcurrentHashMap<>();
 
   private ReleasedVersion() {}
 
@@ -27,16 +27,21 @@ final class ReleasedVersion {
 
   /** Returns the command that starts the release, and fails the test if it cannot be built. */
   static List<String> commandLine(String version) {
-    Externals.GIT.require();
-    return Programs.onJava(JARS.computeIfAbsent(version, ReleasedVersion::build));
+    return Programs.onJava(jars(version).resolve("memberlist-cli.jar").toString());
   }
 
-  private static String build(String version) {
+  /** Returns the folder with the jars of the release, and fails the test if it cannot be built. */
+  static Path jars(String version) {
+    Externals.GIT.require();
+    return JARS.computeIfAbsent(version, ReleasedVersion::build);
+  }
+
+  private static Path build(String version) {
     var result = ExternalProcess.run(List.of("bash", BUILD_SCRIPT.toString(), version));
     assertThat(result.exitCode()).as("the build of %s:%n%s", version, result.output()).isZero();
     var lines = result.output().lines().toList();
     var jar = Path.of(lines.get(lines.size() - 1), "memberlist-cli.jar");
     assertThat(jar).isRegularFile();
-    return jar.toString();
+    return jar.getParent();
   }
 }

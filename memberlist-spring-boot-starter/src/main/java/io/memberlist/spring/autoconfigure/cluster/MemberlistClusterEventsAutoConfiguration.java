@@ -17,9 +17,6 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -44,7 +41,7 @@ import org.springframework.core.InfrastructureProxy;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
-import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Auto-configuration for cluster-wide application events and cache eviction. */
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
@@ -62,8 +59,6 @@ public final class MemberlistClusterEventsAutoConfiguration {
   @ConditionalOnSwitch(value = "memberlist.cluster-events.enabled", byDefault = true)
   @EnableConfigurationProperties(MemberlistClusterEventsProperties.class)
   static class Events {
-
-    private static final int MOST_WAITING = 1024;
 
     /**
      * Binds its property directly, because AOT processing creates this bean without binding any
@@ -97,40 +92,31 @@ public final class MemberlistClusterEventsAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean(ClusterEventPublisher.class)
+    @SuppressWarnings("deprecation") // members of older versions still need those properties
     ClusterEvents memberlistClusterEvents(
         ObjectProvider<Memberlist> memberlist,
         ObjectProvider<ClusterEventTypes> types,
         ObjectProvider<ClusterEventCodec> codecs,
         MemberlistClusterEventsProperties properties,
         ApplicationContext context) {
+      int maxBytes = Math.toIntExact(properties.getMaxSize().toBytes());
       var options =
           new ClusterBroadcastOptions(
               ClusterBroadcastOptions.DEFAULT.retransmitMult(),
-              Math.toIntExact(properties.getMaxGossipSize().toBytes()),
-              Math.toIntExact(properties.getMaxSize().toBytes()),
+              (int) Math.min(properties.getMaxGossipSize().toBytes(), maxBytes),
+              maxBytes,
               properties.getDuplicateWindow(),
               ClusterBroadcastOptions.DEFAULT.maxRemembered());
 
       return new ClusterEvents(
-          memberlist::getObject,
+          SingletonSupplier.of(memberlist::getObject),
           types::getObject,
           () ->
               Stream.concat(codecs.orderedStream(), Stream.of(new RecordClusterEventCodec()))
                   .toList(),
           options,
           properties.isPublishLocally(),
-          context,
-          background());
-    }
-
-    /** A single thread that exits when idle. Tasks that overflow its queue are rejected. */
-    private static ThreadPoolExecutor background() {
-      var threads = new CustomizableThreadFactory("memberlist-cluster-events-");
-      threads.setDaemon(true);
-      var queue = new LinkedBlockingQueue<Runnable>(MOST_WAITING);
-      var executor = new ThreadPoolExecutor(1, 1, 10, TimeUnit.SECONDS, queue, threads);
-      executor.allowCoreThreadTimeOut(true);
-      return executor;
+          context);
     }
   }
 

@@ -7,11 +7,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.DeprecatedConfigurationProperty;
 import org.springframework.util.unit.DataSize;
 
 /** Properties {@code memberlist.cluster-events.*}: application events for all members. */
 @ConfigurationProperties("memberlist.cluster-events")
 public class MemberlistClusterEventsProperties implements CheckedProperties {
+
+  private static final String UNUSED =
+      "Events travel on a channel. Remove this property once no member runs an older version.";
 
   /** Whether events are sent to and received from other members. */
   private boolean enabled = true;
@@ -22,16 +26,13 @@ public class MemberlistClusterEventsProperties implements CheckedProperties {
    */
   private List<String> basePackages = new ArrayList<>();
 
-  /**
-   * Encoded events up to this size travel by gossip, and larger ones are sent to each member
-   * directly.
-   */
+  /** Size up to which members of versions without channels gossip an event. */
   private DataSize maxGossipSize = DataSize.ofKilobytes(1);
 
-  /** Largest encoded event. */
+  /** Largest encoded event. No event above 20 MB can be sent. */
   private DataSize maxSize = DataSize.ofMegabytes(1);
 
-  /** How long events are remembered, so that each is delivered once. */
+  /** How long the events of versions without channels are remembered, to deliver each once. */
   private Duration duplicateWindow = Duration.ofMinutes(5);
 
   /** Whether the application also receives its own events. */
@@ -53,10 +54,13 @@ public class MemberlistClusterEventsProperties implements CheckedProperties {
     this.basePackages = basePackages;
   }
 
+  @Deprecated(since = "1.0")
+  @DeprecatedConfigurationProperty(reason = UNUSED, since = "1.0")
   public DataSize getMaxGossipSize() {
     return maxGossipSize;
   }
 
+  @Deprecated(since = "1.0")
   public void setMaxGossipSize(DataSize maxGossipSize) {
     this.maxGossipSize = maxGossipSize;
   }
@@ -69,10 +73,13 @@ public class MemberlistClusterEventsProperties implements CheckedProperties {
     this.maxSize = maxSize;
   }
 
+  @Deprecated(since = "1.0")
+  @DeprecatedConfigurationProperty(reason = UNUSED, since = "1.0")
   public Duration getDuplicateWindow() {
     return duplicateWindow;
   }
 
+  @Deprecated(since = "1.0")
   public void setDuplicateWindow(Duration duplicateWindow) {
     this.duplicateWindow = duplicateWindow;
   }
@@ -91,11 +98,8 @@ public class MemberlistClusterEventsProperties implements CheckedProperties {
     if (maxGossipSize.isNegative()) {
       wrong.refuse("max-gossip-size", maxGossipSize, "must not be negative");
     }
-    if (maxSize.compareTo(maxGossipSize) < 0) {
-      wrong.refuse(
-          "max-size",
-          maxSize,
-          "must not be below memberlist.cluster-events.max-gossip-size, which is " + maxGossipSize);
+    if (maxSize.isNegative()) {
+      wrong.refuse("max-size", maxSize, "must not be negative");
     } else if (maxSize.toBytes() > Integer.MAX_VALUE) {
       wrong.refuse("max-size", maxSize, "must be at most " + Integer.MAX_VALUE + "B");
     }

@@ -2,6 +2,7 @@ package io.memberlist.spring.internal.delegate;
 
 import io.memberlist.Delegate;
 import io.memberlist.broadcast.TransmitLimitedQueue;
+import io.memberlist.spring.autoconfigure.NodeMessages;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -13,8 +14,11 @@ import org.jspecify.annotations.Nullable;
 public final class ApplicationDelegate implements Delegate {
 
   private final DelegateBean<Delegate> bean;
+  private final List<NodeMessages> handlers;
 
-  ApplicationDelegate(DelegateBean<Delegate> bean) {
+  /** The handlers take their own messages before the bean sees them. */
+  ApplicationDelegate(DelegateBean<Delegate> bean, List<NodeMessages> handlers) {
+    this.handlers = handlers;
     this.bean = bean;
   }
 
@@ -35,7 +39,9 @@ public final class ApplicationDelegate implements Delegate {
 
   @Override
   public void notifyMsg(byte[] message) {
-    bean.run("notifyMsg", target -> target.notifyMsg(message));
+    if (handlers.stream().noneMatch(handler -> handler.handle(message))) {
+      bean.run("notifyMsg", target -> target.notifyMsg(message));
+    }
   }
 
   @Override

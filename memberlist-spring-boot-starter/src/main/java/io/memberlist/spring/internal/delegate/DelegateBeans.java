@@ -71,8 +71,11 @@ public final class DelegateBeans {
     }
     var bean =
         new DelegateBean<>(Delegate.class, target, beanFactory.getBeansOfType(Delegate.class));
-    handlers.forEach(handler -> handler.replacedByDelegate(bean.name()));
-    return new ApplicationDelegate(bean);
+    handlers.stream()
+        .filter(handler -> !handler.worksBesideDelegate())
+        .forEach(handler -> handler.replacedByDelegate(bean.name()));
+    return new ApplicationDelegate(
+        bean, handlers.stream().filter(NodeMessages::worksBesideDelegate).toList());
   }
 
   /**

@@ -1,0 +1,260 @@
+package io.memberlist.spring.cluster;
+
+import io.memberlist.Memberlist;
+import io.memberlist.Node;
+import io.memberlist.channel.Audience;
+import io.memberlist.channel.Channel;
+import io.memberlist.channel.ChannelHandler;
+import io.memberlist.channel.Gap;
+import io.memberlist.channel.NodeWatcher;
+import io.memberlist.channel.Refusal;
+import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
+import io.memberlist.spring.discovery.ServiceTags;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** The channel of cluster events on one node: who gets an event, and what arrives. */
+final class EventChannel {
+
+  static final String NAME = "memberlist.events";
+
+  /** How long a stopping node waits for its listeners and for members of older versions. */
+  private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(3);
+
+  private static final int MOST_AUDIENCES = 1000;
+
+  /**
+   * What does not depend on the node.
+   *
+   * @param application the application's name, for a node that does not announce one
+   * @param locally whether the application hears its own events
+   */
+  record Parts(
+      EventReader reader,
+      EventListeners listeners,
+      OldMembers old,
+      EventLosses losses,
+      @Nullable String application,
+      boolean locally) {}
+
+  private record Announced(Node node, @Nullable String application) {}
+
+  private final Memberlist node;
+  private final String name;
+  private final Parts parts;
+  private final OldMemberQueues oldQueues;
+  private final Channel channel;
+  private final LocalEvents local;
+  private final Map<String, Audience> audiences = new ConcurrentHashMap<>();
+  private volatile @Nullable Announced announced;
+  private volatile @Nullable Long stopDeadline;
+  private volatile boolean watching;
+
+  /** Until an event has a target, what Go members refuse need not be read. */
+  private volatile boolean targeted;
+
+  EventChannel(Memberlist node, Parts parts) {
+    this.node = node;
+    this.name = node.config().name();
+    this.parts = parts;
+    this.oldQueues = new OldMemberQueues(node, parts.losses);
+    this.channel = Objects.requireNonNull(node.channel(NAME, new Handler()), "channel");
+    this.local = new LocalEvents(name, channel, parts.listeners, parts.losses);
+  }
+
+  Memberlist node() {
+    return node;
+  }
+
+  /**
+   * Sends an event to its target. The lock gives the local listeners the order that others see.
+   *
+   * @param member the only receiver, or null
+   */
+  synchronized void send(
+      Object event, EventMessage message, byte[] bytes, @Nullable String member) {
+    watch();
+    boolean here;
+    if (member != null) {
+      targeted = true;
+      here = member.equals(name);
+      if (!here) {
+        channel.send(member, bytes);
+      }
+    } else if (message.target().equals(EventMessage.ALL)) {
+      channel.send(bytes);
+      here = parts.locally;
+    } else {
+      targeted = true;
+      audience(message.target()).send(bytes);
+      here = parts.locally && isInstanceOf(message.target());
+    }
+    if (here) {
+      local.add(event, message.id(), message.at(), bytes.length);
+    }
+  }
+
+  /** Passes on what a member of an older version has gossiped. */
+  void relay(byte[] envelope) {
+    watch();
+    channel.send(envelope);
+  }
+
+  void sendToOldMember(Node member, EventMessage message, int size) {
+    if (parts.old.isApplication(member, node)) {
+      watch();
+      oldQueues.add(member.name(), size, () -> parts.old.encode(message.toEnvelope(name)));
+      flushIfStopping();
+    }
+  }
+
+  /** A stopping node waits for its handlers, but knows nothing of the threads for old members. */
+  private void flushIfStopping() {
+    var end = stopDeadline;
+    if (end != null) {
+      oldQueues.flush(Duration.ofNanos(end - System.nanoTime()));
+    }
+  }
+
+  /** A watcher costs a thread, so a node that sends nothing has none. */
+  private void watch() {
+    if (!watching) {
+      watching = true;
+      channel.watch(new Watcher());
+    }
+  }
+
+  /** A member that announces no name gets the event too, and decides for itself. */
+  private Audience audience(String application) {
+    var audience = audiences.get(application);
+    if (audience != null) {
+      return audience;
+    }
+    if (!isInstanceOf(application)
+        && node.members().stream().noneMatch(each -> announces(each, application))) {
+      parts.losses.warn(
+          "A cluster event is addressed to application '{}', but no member announces that name",
+          application);
+    }
+    if (audiences.size() >= MOST_AUDIENCES) {
+      audiences.clear();
+    }
+    audience =
+        channel.to(
+            each ->
+                !each.name().equals(name)
+                    && application.equalsIgnoreCase(
+                        each.tags().getOrDefault(ServiceTags.APP, application)));
+    audiences.put(application, audience);
+    return audience;
+  }
+
+  private static boolean announces(Node member, String application) {
+    return application.equalsIgnoreCase(member.tags().get(ServiceTags.APP));
+  }
+
+  private boolean isInstanceOf(String application) {
+    var self = node.node(name).orElse(null);
+    var known = announced;
+    if (self != null && (known == null || !known.node.equals(self))) {
+      known = new Announced(self, self.tags().getOrDefault(ServiceTags.APP, parts.application));
+      announced = known;
+    }
+    return application.equalsIgnoreCase(known == null ? parts.application : known.application);
+  }
+
+  void close() {
+    channel.close();
+    local.close();
+    oldQueues.close();
+  }
+
+  private final class Handler implements ChannelHandler {
+
+    @Override
+    public void received(String sender, byte[] bytes) {
+      if (Envelope.isOne(bytes)) {
+        parts.old.receive(bytes, alreadySentToAll -> {});
+        return;
+      }
+      EventMessage message;
+      try {
+        message = EventMessage.decode(bytes);
+      } catch (RuntimeException e) {
+        parts.reader.malformed(e);
+        return;
+      }
+      if (message.target().isBlank() || isInstanceOf(message.target())) {
+        parts.reader.receive(message.toEnvelope(sender));
+      }
+    }
+
+    @Override
+    public void missed(Gap gap) {
+      parts.listeners.missed(gap.sender(), gap.cause());
+    }
+
+    @Override
+    public void refused(Node member, Refusal reason, Iterable<byte[]> messages) {
+      boolean old = reason == Refusal.NO_CHANNELS && parts.old.isApplication(member, node);
+      if (!old && !targeted) {
+        return;
+      }
+      for (var bytes : messages) {
+        var message = Envelope.isOne(bytes) ? null : EventMessage.decode(bytes);
+        if (message != null && !message.target().equals(EventMessage.ALL)) {
+          refusedTarget(member, reason, message, old);
+        } else if (old) {
+          oldQueues.add(
+              member.name(),
+              bytes.length,
+              message == null ? () -> bytes : () -> forOldMember(bytes));
+        }
+      }
+      flushIfStopping();
+    }
+
+    private byte[] forOldMember(byte[] bytes) {
+      return parts.old.encode(EventMessage.decode(bytes).toEnvelope(name));
+    }
+
+    private void refusedTarget(Node member, Refusal reason, EventMessage message, boolean old) {
+      if (old
+          || message.target().equals(EventMessage.ONE_MEMBER)
+          || announces(member, message.target())) {
+        parts.losses.lost(
+            Outcome.UNSENT,
+            1,
+            "Member {} did not get cluster event '{}', which has a target: {}",
+            member.name(),
+            message.name(),
+            reason == Refusal.NO_CHANNELS
+                ? "it is a Go program, or runs an older version that would pass it on to everybody"
+                : "it has no cluster events; see memberlist.cluster-events.enabled");
+      }
+    }
+  }
+
+  private final class Watcher implements NodeWatcher {
+
+    @Override
+    public void started() {
+      stopDeadline = null;
+      local.resume();
+    }
+
+    @Override
+    public void stopping() {
+      long end = System.nanoTime() + FLUSH_TIMEOUT.toNanos();
+      stopDeadline = end;
+      boolean more = true;
+      while (more && end - System.nanoTime() > 0) {
+        more = local.deliverNext();
+      }
+      flushIfStopping();
+    }
+  }
+}

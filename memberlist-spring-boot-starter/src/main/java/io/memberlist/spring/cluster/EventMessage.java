@@ -1,0 +1,102 @@
+package io.memberlist.spring.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.ByteBuffer;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a cluster event travels on its channel. Numbers are big-endian. A text has a length of two
+ * bytes, and the two forms of the event have one of four. Later versions may append fields.
+ *
+ * <pre> 01 | id (16) | at (8) | target | name | codec | body | common, or the length -1 </pre>
+ *
+ * @param at when it was published, in milliseconds since 1970
+ * @param target {@link #ALL}, {@link #ONE_MEMBER} or the name of an application
+ * @param name the name of the type
+ * @param body the event as its application writes it
+ * @param common the event as every application reads it; empty if that is the body, null if there
+ *     is no such form
+ */
+record EventMessage(
+    UUID id,
+    long at,
+    String target,
+    String name,
+    String codec,
+    byte[] body,
+    byte @Nullable [] common) {
+
+  static final String ALL = "";
+
+  /** No application can be addressed by a blank name. */
+  static final String ONE_MEMBER = " ";
+
+  private static final byte VERSION = 1;
+  private static final int FIXED_BYTES = 1 + 3 * Long.BYTES + 3 * Short.BYTES + 2 * Integer.BYTES;
+  private static final int LONGEST_TEXT = 4096;
+
+  EventMessage withoutCommon() {
+    return new EventMessage(id, at, target, name, codec, body, null);
+  }
+
+  /** Returns the same event in the form that members without channels read. */
+  Envelope toEnvelope(String origin) {
+    return new Envelope(id.toString(), origin, at, name, codec, body, common);
+  }
+
+  byte[] encode() {
+    var texts = new byte[][] {target.getBytes(UTF_8), name.getBytes(UTF_8), codec.getBytes(UTF_8)};
+    int size = FIXED_BYTES + body.length + (common == null ? 0 : common.length);
+    for (var text : texts) {
+      size += checked(text.length, LONGEST_TEXT);
+    }
+    var out = ByteBuffer.allocate(size).put(VERSION);
+    out.putLong(id.getMostSignificantBits()).putLong(id.getLeastSignificantBits()).putLong(at);
+    for (var text : texts) {
+      out.putShort((short) text.length).put(text);
+    }
+    out.putInt(body.length).put(body);
+    return (common == null ? out.putInt(-1) : out.putInt(common.length).put(common)).array();
+  }
+
+  /**
+   * Reads a message from the network.
+   *
+   * @throws RuntimeException if it is malformed
+   */
+  static EventMessage decode(byte[] message) {
+    var in = ByteBuffer.wrap(message);
+    if (in.get() != VERSION) {
+      throw new IllegalArgumentException("unknown version " + message[0]);
+    }
+    var id = new UUID(in.getLong(), in.getLong());
+    long at = in.getLong();
+    var target = text(in);
+    var name = text(in);
+    var codec = text(in);
+    var body = bytes(in, in.getInt());
+    int common = in.getInt();
+    return new EventMessage(
+        id, at, target, name, codec, body, common == -1 ? null : bytes(in, common));
+  }
+
+  private static String text(ByteBuffer in) {
+    return new String(bytes(in, checked(in.getShort(), LONGEST_TEXT)), UTF_8);
+  }
+
+  private static byte[] bytes(ByteBuffer in, int length) {
+    var bytes = new byte[checked(length, in.remaining())];
+    in.get(bytes);
+    return bytes;
+  }
+
+  private static int checked(int length, int limit) {
+    if (length < 0 || length > limit) {
+      throw new IllegalArgumentException(
+          "a field of a cluster event has %s bytes; at most %s fit".formatted(length, limit));
+    }
+    return length;
+  }
+}

@@ -1,0 +1,114 @@
+package io.memberlist.spring.cluster;
+
+import static io.memberlist.spring.cluster.EventLosses.printable;
+
+import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Deserializes the events of other members, and hands them to the listeners. */
+final class EventReader {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
+
+  /** Peers choose the names. */
+  private static final int MOST_IGNORED = 1000;
+
+  private record Format(Class<?> type, String codec) {}
+
+  private final Supplier<ClusterEventTypes> types;
+  private final Supplier<List<ClusterEventCodec>> codecs;
+  private final EventListeners listeners;
+  private final ClusterEventCounts counts;
+  private final EventLosses losses;
+  private final Map<Format, ClusterEventCodec> readers = new ConcurrentHashMap<>();
+  private final Set<String> ignored = ConcurrentHashMap.newKeySet();
+
+  EventReader(
+      Supplier<ClusterEventTypes> types,
+      Supplier<List<ClusterEventCodec>> codecs,
+      EventListeners listeners,
+      ClusterEventCounts counts,
+      EventLosses losses) {
+    this.types = types;
+    this.codecs = codecs;
+    this.listeners = listeners;
+    this.counts = counts;
+    this.losses = losses;
+  }
+
+  void receive(Envelope envelope) {
+    var type = types.get().named(envelope.name()).orElse(null);
+    if (type == null) {
+      ignore(envelope);
+      return;
+    }
+    Object event;
+    try {
+      event = read(envelope, type);
+    } catch (RuntimeException e) {
+      losses.lost(
+          Outcome.INVALID,
+          1,
+          "Dropped cluster event '{}' from {} because it could not be read as {}: {}."
+              + " Both applications need the same version of the type and of the starter, and"
+              + " Jackson must be present in both or in neither",
+          envelope.name(),
+          envelope.origin(),
+          type.getName(),
+          String.valueOf(e.getMessage()));
+      return;
+    }
+    counts.count(Outcome.RECEIVED, 1);
+    listeners.deliver(event, envelope.origin(), envelope.id(), envelope.at(), false);
+  }
+
+  void malformed(RuntimeException problem) {
+    losses.lost(
+        Outcome.INVALID,
+        1,
+        "Dropped a malformed cluster event: {}: {}",
+        problem.getClass().getSimpleName(),
+        String.valueOf(problem.getMessage()));
+  }
+
+  private void ignore(Envelope envelope) {
+    counts.count(Outcome.UNKNOWN, 1);
+    if (ignored.size() < MOST_IGNORED && ignored.add(envelope.name())) {
+      log.info(
+          "Ignoring cluster event '{}' from {}: no listener accepts a type annotated with"
+              + " @ClusterEvent(\"{}\"), or that type is outside"
+              + " memberlist.cluster-events.base-packages. To receive it, add an @EventListener"
+              + " method for that type",
+          printable(envelope.name()),
+          printable(envelope.origin()),
+          printable(envelope.name()));
+    }
+  }
+
+  private Object read(Envelope envelope, Class<?> type) {
+    var format = new Format(type, envelope.codec());
+    var codec = readers.get(format);
+    if (codec == null) {
+      codec = find(format);
+      readers.put(format, codec);
+    }
+    var common = envelope.common();
+    return common != null && codec instanceof JsonClusterEventCodec json
+        ? json.readCommon(common, envelope.body(), type)
+        : codec.read(envelope.body(), type);
+  }
+
+  private ClusterEventCodec find(Format format) {
+    return codecs.get().stream()
+        .filter(each -> each.name().equals(format.codec) && each.supports(format.type))
+        .findFirst()
+        .orElseThrow(
+            () -> new IllegalArgumentException("codec '" + format.codec + "' is not available"));
+  }
+}

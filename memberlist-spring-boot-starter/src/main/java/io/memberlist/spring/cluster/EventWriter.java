@@ -1,0 +1,125 @@
+package io.memberlist.spring.cluster;
+
+import io.memberlist.channel.Channel;
+import java.lang.reflect.Modifier;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.springframework.core.ResolvableType;
+import org.springframework.util.function.SingletonSupplier;
+
+/** Serializes the events that this application publishes. */
+final class EventWriter {
+
+  private static final byte[] THE_SAME = {};
+
+  private final Supplier<ClusterEventTypes> types;
+  private final Supplier<List<ClusterEventCodec>> codecs;
+  private final int maxBytes;
+  private final Map<Class<?>, Type> known = new ConcurrentHashMap<>();
+
+  /** Ids count up from one random UUID, because a secure random number for each is slow. */
+  private final Supplier<UUID> firstId = SingletonSupplier.of(UUID::randomUUID);
+
+  private final AtomicLong written = new AtomicLong();
+
+  EventWriter(
+      Supplier<ClusterEventTypes> types, Supplier<List<ClusterEventCodec>> codecs, int maxBytes) {
+    this.types = types;
+    this.codecs = codecs;
+    this.maxBytes = maxBytes;
+  }
+
+  EventMessage write(Object event, String target) {
+    var type = known.get(event.getClass());
+    if (type == null) {
+      type = new Type(event.getClass());
+      known.put(event.getClass(), type);
+    }
+    var first = firstId.get();
+    long low = first.getLeastSignificantBits() ^ written.getAndIncrement();
+    return type.write(event, new UUID(first.getMostSignificantBits(), low), target);
+  }
+
+  /** Returns the bytes to send, without the second form of the event if only that makes it fit. */
+  byte[] encode(EventMessage message) {
+    int limit = Math.min(maxBytes, Channel.MAX_MESSAGE_BYTES);
+    var bytes = message.encode();
+    if (bytes.length > limit) {
+      bytes = message.withoutCommon().encode();
+    }
+    if (bytes.length > limit) {
+      throw new IllegalArgumentException(
+          "cluster event '%s' takes %s bytes; at most %s are allowed (%s)"
+              .formatted(
+                  message.name(),
+                  bytes.length,
+                  limit,
+                  limit == maxBytes
+                      ? "memberlist.cluster-events.max-size"
+                      : "the limit of a channel, whatever memberlist.cluster-events.max-size is"));
+    }
+    return bytes;
+  }
+
+  /** What is looked up once for each class of events. */
+  private final class Type {
+    private final String name;
+    private final ClusterEventCodec codec;
+    private final boolean plain;
+
+    /** Whether the application's JSON of this plain type has proved to be the common form. */
+    private volatile boolean standard;
+
+    Type(Class<?> type) {
+      name = ClusterEventTypes.nameOf(type);
+      types.get().published(type);
+      codec =
+          codecs.get().stream()
+              .filter(each -> each.supports(type))
+              .findFirst()
+              .orElseThrow(
+                  () ->
+                      new IllegalArgumentException(
+                          "no ClusterEventCodec can write "
+                              + type.getName()
+                              + "; add Jackson or a ClusterEventCodec bean"));
+      plain = codec instanceof JsonClusterEventCodec && isPlain(type);
+    }
+
+    EventMessage write(Object event, UUID id, String target) {
+      long now = System.currentTimeMillis();
+      if (!(codec instanceof JsonClusterEventCodec json)) {
+        return new EventMessage(id, now, target, name, codec.name(), codec.write(event), null);
+      }
+      var body = standard ? json.writeCommon(event) : null;
+      if (body != null) {
+        return new EventMessage(id, now, target, name, json.name(), body, THE_SAME);
+      }
+      body = json.write(event);
+      var common = json.common(event, body);
+      standard = plain && common != null && common.length == 0;
+      return new EventMessage(id, now, target, name, json.name(), body, common);
+    }
+  }
+
+  /**
+   * Returns whether all fields are values that need none of the application's Jackson modules. Only
+   * then does the first event of a type tell how the later ones can be written.
+   */
+  private static boolean isPlain(Class<?> type) {
+    var values = new RecordClusterEventCodec();
+    for (var owner = type; owner != null; owner = owner.getSuperclass()) {
+      for (var field : owner.getDeclaredFields()) {
+        if (!Modifier.isStatic(field.getModifiers())
+            && !values.supportsValue(ResolvableType.forField(field))) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+}

@@ -1,0 +1,222 @@
+package io.memberlist.spring.cluster;
+
+import static io.memberlist.spring.cluster.EventMember.note;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.memberlist.Memberlist;
+import io.memberlist.Tags;
+import io.memberlist.broadcast.ClusterBroadcastOptions;
+import io.memberlist.channel.Channel;
+import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
+import io.memberlist.spring.cluster.EventMember.Note;
+import io.memberlist.spring.discovery.ServiceTags;
+import io.memberlist.spring.test.Peers;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+/** What the starter adds to the promise of a channel, between real nodes. */
+@ExtendWith(OutputCaptureExtension.class)
+class EventDeliveryTest {
+
+  private final Peers peers = new Peers();
+  private final List<Memberlist> nodes = new ArrayList<>();
+
+  @AfterEach
+  void end() {
+    peers.close();
+  }
+
+  private Memberlist node(String name, String application) {
+    var meta = Tags.encode(Map.of(ServiceTags.APP, application));
+    return peers.start(name, config -> config.delegate(Peers.metadata(meta)));
+  }
+
+  private void join(Memberlist node) {
+    nodes.forEach(other -> node.join(List.of(other.localNode().addressText())));
+    nodes.add(node);
+    await().until(() -> nodes.stream().allMatch(each -> each.numMembers() == nodes.size()));
+  }
+
+  private EventMember member(String name, String application) {
+    var member = new EventMember(node(name, application));
+    join(member.node);
+    return member;
+  }
+
+  private static void awaitHeard(EventMember member, Object... expected) {
+    await().until(() -> member.heard().contains(expected[expected.length - 1]));
+    assertThat(member.heard()).isEqualTo(List.of(expected));
+  }
+
+  @Test
+  void allListenersSeeConcurrentPublishersInOneOrderWhateverTheSize() {
+    var a = member("a", "orders");
+    var b = member("b", "orders");
+
+    IntStream.range(0, 3000)
+        .parallel()
+        .forEach(i -> a.events.publish(new Note(i, "x".repeat(i % 10 == 0 ? 3000 : 10))));
+
+    await().until(() -> a.heard().size() >= 3000 && b.heard().size() >= 3000);
+    assertThat(b.heard()).isEqualTo(a.heard()).doesNotHaveDuplicates();
+  }
+
+  @Tag("long")
+  @Test
+  void aBurstOf100000WaitsForListenersThatAreBusy() {
+    var a = member("a", "orders");
+    var b = member("b", "orders");
+    var free = new CompletableFuture<Void>();
+    a.listener = note -> free.join();
+    b.listener = a.listener;
+
+    IntStream.range(0, 100_000).forEach(i -> a.events.publish(new Note(i, "x".repeat(100))));
+    free.complete(null);
+
+    var all = IntStream.range(0, 100_000).boxed().toArray();
+    awaitHeard(a, all);
+    awaitHeard(b, all);
+  }
+
+  @Test
+  void aTargetIsTheOnlyReceiver() {
+    var a = member("a", "orders");
+    var b = member("b", "orders");
+    var c = member("c", "billing");
+
+    a.events.to("Orders").publish(note(1));
+    a.events.to("billing").publish(note(2));
+    a.events.to(b.node.localNode()).publish(note(3));
+    a.events.to(a.node.localNode()).publish(note(4));
+    a.events.publish(note(5));
+
+    awaitHeard(a, 1, 4, 5);
+    awaitHeard(b, 1, 3, 5);
+    awaitHeard(c, 2, 5);
+  }
+
+  @Test
+  void aTargetThatCannotHearIsNamed(CapturedOutput output) {
+    var a = member("a", "orders");
+    join(node("deaf", "billing"));
+
+    a.events.to("odrers").publish(note(1));
+    a.events.to("billing").publish(note(2));
+
+    await().until(() -> output.getAll().contains("Member deaf did not get cluster event 'note'"));
+    assertThat(a.count(Outcome.UNSENT)).isOne();
+    assertThat(output).contains("addressed to application 'odrers', but no member");
+    assertThatThrownBy(() -> a.events.to(" ")).hasMessageContaining("must not be blank");
+  }
+
+  @Test
+  void aListenerThatFallsFarBehindItsOwnEventsIsTold(CapturedOutput output) {
+    var a = member("a", "orders");
+    var free = new CompletableFuture<Void>();
+    a.listener = note -> free.join();
+    a.events.publish(note(0));
+    awaitHeard(a, 0);
+    var large = "x".repeat(12 << 20);
+
+    IntStream.rangeClosed(1, 3).forEach(i -> a.events.publish(new Note(i, large)));
+    free.complete(null);
+
+    awaitHeard(a, 0, "a DROPPED", 2, 3);
+    assertThat(a.count(Outcome.DROPPED)).isOne();
+    assertThat(a.count(Outcome.MISSED)).isOne();
+    assertThat(output).contains("The listeners of a are 32 MiB behind");
+    assertThatThrownBy(() -> a.events.publish(new Note(4, "x".repeat(Channel.MAX_MESSAGE_BYTES))))
+        .hasMessageContaining("at most 20971520 are allowed");
+  }
+
+  @Test
+  void aNodeThatHasLeftDeliversWhatItPublishesUntilItStops() {
+    var a = member("a", "orders");
+    var b = member("b", "orders");
+    a.node.leave(Duration.ofSeconds(30));
+
+    IntStream.range(0, 2000).forEach(i -> a.events.publish(note(i)));
+    a.node.shutdown();
+
+    var all = IntStream.range(0, 2000).boxed().toArray();
+    awaitHeard(a, all);
+    awaitHeard(b, all);
+    assertThatThrownBy(() -> a.events.publish(note(0))).hasMessageContaining("not running");
+  }
+
+  @Test
+  void aLateJoinerGetsNoReplayAndARestartIsAGap() {
+    var a = member("a", "orders");
+    a.events.publish(note(1));
+    awaitHeard(a, 1);
+    var b = member("b", "orders");
+    a.events.publish(note(2));
+    awaitHeard(b, 2);
+
+    b.node.shutdown();
+    b.node.start();
+
+    awaitHeard(b, 2, "b RESTARTED");
+  }
+
+  @Test
+  void malformedMessagesAreCountedAndDoNotStopTheRest() {
+    var a = member("a", "orders");
+    var stranger = node("stranger", "orders");
+    var channel = stranger.channel(EventChannel.NAME, (sender, message) -> {});
+    join(stranger);
+    var whole =
+        new EventMessage(new UUID(1, 2), 0, "", "note", "record", new byte[] {-128}, null).encode();
+
+    for (int length = 0; length <= whole.length; length++) {
+      channel.send(Arrays.copyOf(whole, length));
+    }
+
+    awaitHeard(a, 0);
+    assertThat(a.count(Outcome.INVALID)).isEqualTo(whole.length);
+  }
+
+  /** A plain Java program wires the events to its delegate, and has its node only afterwards. */
+  @Test
+  @SuppressWarnings("deprecation")
+  void anInstanceThatIsWiredByHandReceivesWithoutEverPublishing() {
+    var a = member("a", "orders");
+    var node = new AtomicReference<Memberlist>();
+    var heard = new CopyOnWriteArrayList<Object>();
+    var events =
+        new ClusterEvents(
+            node::get,
+            new ClusterEventTypes(List.of(Note.class)),
+            List.of(new RecordClusterEventCodec()),
+            ClusterBroadcastOptions.DEFAULT,
+            true,
+            heard::add,
+            null);
+    events.broadcastQueue();
+    node.set(node("b", "orders"));
+    join(node.get());
+
+    await()
+        .until(
+            () -> {
+              a.events.publish(note(1));
+              return heard.contains(note(1));
+            });
+  }
+}

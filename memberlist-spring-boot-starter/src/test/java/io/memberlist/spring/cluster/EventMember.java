@@ -1,0 +1,57 @@
+package io.memberlist.spring.cluster;
+
+import io.memberlist.Memberlist;
+import io.memberlist.broadcast.ClusterBroadcastOptions;
+import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Cluster events on one node, without the cost of an application context. */
+final class EventMember {
+
+  @ClusterEvent("note")
+  record Note(int number, String text) {}
+
+  final Memberlist node;
+  final ClusterEvents events;
+  volatile Consumer<Note> listener = note -> {};
+
+  /** The number of each note, and the sender and cause of each gap. */
+  private final List<Object> heard = Collections.synchronizedList(new ArrayList<>());
+
+  EventMember(Memberlist node) {
+    this.node = node;
+    this.events =
+        new ClusterEvents(
+            () -> node,
+            () -> new ClusterEventTypes(List.of(Note.class)),
+            () -> List.of(new RecordClusterEventCodec()),
+            ClusterBroadcastOptions.DEFAULT.withMaxBytes(Integer.MAX_VALUE),
+            true,
+            this::hear);
+    events.afterSingletonsInstantiated();
+  }
+
+  private void hear(Object event) {
+    if (event instanceof Note note) {
+      heard.add(note.number());
+      listener.accept(note);
+    } else if (event instanceof ClusterEventsMissedEvent missed) {
+      heard.add(missed.getSender() + " " + missed.getCause());
+    }
+  }
+
+  static Note note(int number) {
+    return new Note(number, "");
+  }
+
+  List<Object> heard() {
+    return List.copyOf(heard);
+  }
+
+  long count(Outcome outcome) {
+    return events.counts().get(outcome);
+  }
+}
