@@ -44,3 +44,35 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} refuses a sender with a different label or key; its log names the address"
+
+      - alert: MemberlistMessagesDropped
+        expr: >-
+          sum without (reason) (increase(memberlist_channel_dropped_total[10m])) > 0
+          or
+          increase(memberlist_broadcasts_dropped_total[10m]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} dropped messages that a member had yet to get"
+
+      - alert: MemberlistMessagesMissed
+        expr: increase(memberlist_channel_gaps_total{cause="dropped"}[10m]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has missed messages; its log names the sender"
+
+      - alert: MemberlistMessagesMissed
+        # These gaps follow a crash or a restart, and often nothing is missing.
+        expr: increase(memberlist_channel_gaps_total{cause!="dropped"}[10m]) > 0
+        labels:
+          severity: info
+        annotations:
+          summary: "{{ $labels.instance }} may have missed messages: {{ $labels.cause }}"
+
+      - alert: MemberlistClusterEventsLost
+        expr: increase(memberlist_cluster_events_total{outcome=~"unsent|invalid|dropped"}[10m]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} lost cluster events: {{ $labels.outcome }}"

@@ -72,3 +72,39 @@ tests:
           - exp_labels: {instance: a, severity: warning}
             exp_annotations:
               summary: a refuses a sender with a different label or key; its log names the address
+
+  - name: every loss of messages raises an alert, and their delivery raises none
+    interval: 1m
+    input_series:
+      - series: memberlist_channel_dropped_total{instance="a", reason="expired"}
+        values: 0 5 5
+      - series: memberlist_broadcasts_dropped_total{instance="b"}
+        values: 0 5 5
+      - series: memberlist_channel_gaps_total{instance="a", cause="dropped"}
+        values: 0 1 1
+      - series: memberlist_channel_gaps_total{instance="b", cause="sender_failed"}
+        values: 0 1 1
+      - series: memberlist_cluster_events_total{instance="a", outcome="unsent"}
+        values: 0 1 1
+      - series: memberlist_cluster_events_total{instance="b", outcome="received"}
+        values: 0 9 99
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: MemberlistMessagesDropped
+        exp_alerts:
+          - exp_labels: {instance: a, severity: warning}
+            exp_annotations: {summary: a dropped messages that a member had yet to get}
+          - exp_labels: {instance: b, severity: warning}
+            exp_annotations: {summary: b dropped messages that a member had yet to get}
+      - eval_time: 2m
+        alertname: MemberlistMessagesMissed
+        exp_alerts:
+          - exp_labels: {instance: a, cause: dropped, severity: warning}
+            exp_annotations: {summary: a has missed messages; its log names the sender}
+          - exp_labels: {instance: b, cause: sender_failed, severity: info}
+            exp_annotations: {summary: "b may have missed messages: sender_failed"}
+      - eval_time: 2m
+        alertname: MemberlistClusterEventsLost
+        exp_alerts:
+          - exp_labels: {instance: a, outcome: unsent, severity: warning}
+            exp_annotations: {summary: "a lost cluster events: unsent"}

@@ -20,6 +20,7 @@ public final class Pages {
   static final List<String> ALL =
       List.of(
           "spring-boot.md",
+          "events.md",
           "configuration.md",
           "monitoring.md",
           "deployment.md",
