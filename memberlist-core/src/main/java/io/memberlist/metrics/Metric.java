@@ -85,6 +85,7 @@ public enum Metric {
   CHANNEL_SENT("memberlist.channel.sent", COUNTER),
   CHANNEL_RECEIVED("memberlist.channel.received", COUNTER),
   CHANNEL_BACKLOG("memberlist.channel.backlog", GAUGE, "bytes", null, null, null),
+  CHANNEL_BUSY("memberlist.channel.busy", COUNTER),
   CHANNEL_DROPPED_FULL("memberlist.channel.dropped", COUNTER, "reason", "full"),
   CHANNEL_DROPPED_EXPIRED("memberlist.channel.dropped", COUNTER, "reason", "expired"),
   CHANNEL_DROPPED_STOPPED("memberlist.channel.dropped", COUNTER, "reason", "stopped"),
@@ -180,6 +181,8 @@ public enum Metric {
       case REJOIN_REJECTIONS -> "Times that a former member's address did not answer to its name";
       case CHANNEL_SENT -> "Messages sent on channels, each counted once";
       case CHANNEL_RECEIVED -> "Messages handed to the handlers of channels";
+      case CHANNEL_BUSY ->
+          "Times that this node told a sender to wait, because a handler was behind";
       case CHANNEL_BACKLOG -> "Size of the channel messages that wait for confirmation";
       case CHANNEL_DROPPED_FULL, CHANNEL_DROPPED_EXPIRED, CHANNEL_DROPPED_STOPPED ->
           "Channel messages dropped before a member confirmed them, counted for each member";

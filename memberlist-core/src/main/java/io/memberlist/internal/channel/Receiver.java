@@ -71,6 +71,11 @@ final class Receiver {
       host.log().log(Level.WARN, text);
       return new Receipt(Status.BUSY, session, now, data.link(), 0);
     }
+    if (receipt.status() == Status.BUSY) {
+      host.count(Metric.CHANNEL_BUSY, 1);
+      var text = " makes its senders wait, because messages arrive faster than they are handled";
+      host.log().log(Level.INFO, "Channel " + data.channel() + text);
+    }
     afterChange();
     return receipt;
   }

@@ -210,6 +210,8 @@ class DeliveryTest {
     assertThat(c.channel.flush(ofSeconds(1))).isTrue();
     assertThat(a.channel.flush(ofSeconds(5))).isFalse();
     assertThat(b.payloadReceived).isLessThan(11 << 20);
+    assertThat(b.statistics.get(Metric.CHANNEL_BUSY)).isPositive();
+    assertThat(b.logged.get(0)).startsWith("INFO Channel c makes its senders wait");
 
     b.withoutWorkers = false;
     network.runSeconds(1);
