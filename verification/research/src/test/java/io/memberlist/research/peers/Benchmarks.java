@@ -11,9 +11,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 
 /** What the benchmarks beside other libraries have in common. */
-final class Benchmarks {
+public final class Benchmarks {
 
-  static final int FIRST_PORT = Integer.getInteger("peers.port", 20_000);
+  public static final int FIRST_PORT = Integer.getInteger("peers.port", 20_000);
   static final boolean WRITE_DOCS = "write".equals(System.getProperty("docs"));
 
   private Benchmarks() {}
@@ -46,7 +46,7 @@ final class Benchmarks {
   /**
    * Prints a table, and with {@code -Ddocs=write} puts it between its marks on the figures page.
    */
-  static void report(String mark, String table) throws IOException {
+  public static void report(String mark, String table) throws IOException {
     System.out.println(table);
     if (WRITE_DOCS) {
       var page = Path.of("../../docs/figures.md");

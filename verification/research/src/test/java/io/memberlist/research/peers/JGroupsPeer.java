@@ -5,18 +5,12 @@ import org.jgroups.JChannel;
 import org.jgroups.Message;
 import org.jgroups.Receiver;
 
-/** A member of JGroups with the stack for TCP that it ships, kept on loopback. */
+/** A member of JGroups. */
 record JGroupsPeer(JChannel channel) implements Host.Peer {
 
   static Host.Peer start(int port, int seedPort, AtomicLong received) throws Exception {
-    System.setProperty("jgroups.bind_addr", "127.0.0.1");
-    System.setProperty("jgroups.tcpping.initial_hosts", "127.0.0.1[" + seedPort + "]");
-    System.setProperty("jgroups.tcp.port_range", "0");
-    var channel = new JChannel("tcp.xml").name("n" + port);
-    var transport = channel.getProtocolStack().getTransport();
-    transport.setBindPort(port);
-    transport.getMessageStats().enable(true);
-    transport.disableDiagnostics(); // they would listen to multicast
+    var channel = JGroupsStack.onLoopback(port, seedPort);
+    channel.getProtocolStack().getTransport().getMessageStats().enable(true);
     channel.setReceiver(
         new Receiver() {
           @Override

@@ -1,0 +1,161 @@
+package io.memberlist.research.topics;
+
+import io.memberlist.research.peers.Benchmarks;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.text.NumberFormat;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Measures cluster events, channels and cache evictions, one system at a time. With {@code
+ * -Ddocs=write} the results of a whole run replace their tables in {@code docs/figures.md}.
+ *
+ * <p>{@code -Dchannels.rows=events,latency} selects rows, {@code -Dchannels.members=3} the cluster
+ * sizes, and {@code -Dchannels.seconds=0.2} shortens the rounds.
+ */
+class ChannelsBenchmark {
+
+  private static final String ALL_ROWS = "events,bytes,latency,tenfold,evictions,loss,receivers";
+  private static final String ALL_SIZES = "3,8";
+  private static final List<String> ROWS = setting("channels.rows", ALL_ROWS);
+  private static final List<String> SIZES = setting("channels.members", ALL_SIZES);
+  private static final String SECONDS = System.getProperty("channels.seconds", "1");
+  private static final double MIB = 1 << 20;
+
+  private final StringBuilder compared =
+      new StringBuilder(
+          "| | members | this library | the other | ratio |\n|---|---|---|---|---|\n");
+  private final StringBuilder alone = new StringBuilder("| | |\n|---|---|\n");
+
+  private static List<String> setting(String name, String otherwise) {
+    return List.of(System.getProperty(name, otherwise).split(","));
+  }
+
+  @Test
+  void compare() throws Exception {
+    if (!List.of(ALL_ROWS.split(",")).containsAll(ROWS)) {
+      throw new IllegalArgumentException("channels.rows=" + ROWS + ": choose from " + ALL_ROWS);
+    }
+    for (var members : SIZES) {
+      events(members);
+      bytes(members);
+    }
+    if (ROWS.contains("evictions")) {
+      var result = TrialProcess.launch(EvictionTrial.class);
+      row(
+          "10,000 evictions among 3 instances that have just started: from the first call until the"
+              + " last / until no entry is stale, s",
+          result.get("evicting"),
+          result.get("stale"));
+    }
+    if (ROWS.contains("loss")) {
+      loss();
+    }
+    if (ROWS.contains("receivers")) {
+      receivers(100);
+      receivers(1000);
+    }
+    var tables = compared + "\n" + alone;
+    if (String.join(",", ROWS).equals(ALL_ROWS) && String.join(",", SIZES).equals(ALL_SIZES)) {
+      Benchmarks.report("channels", tables);
+    } else {
+      System.out.println(tables);
+    }
+  }
+
+  private void events(String members) throws Exception {
+    var measures = new ArrayList<String>();
+    if (ROWS.contains("events")) {
+      measures.add("rate");
+    }
+    if (ROWS.contains("latency")) {
+      measures.add("latency");
+    }
+    var theirs = trial(Contender.HAZELCAST, members, measures);
+    if (ROWS.contains("tenfold") && members.equals(SIZES.get(0))) {
+      measures.add("tenfold");
+    }
+    var ours = trial(Contender.EVENTS, members, measures);
+    ratio("Spring events a second, beside Hazelcast's topic", members, "rate", ours, theirs);
+    ratio("one event alone, ms, beside Hazelcast's topic", members, "latency", ours, theirs);
+    if (measures.contains("tenfold")) {
+      row(
+          "ten times the events at that rate, among %s: times as long".formatted(members),
+          ours.get("tenfoldSeconds") / ours.get("onceSeconds"));
+      row(
+          "the heap of all of them after the events / after ten times as many, MiB",
+          ours.get("onceHeap") / MIB,
+          ours.get("tenfoldHeap") / MIB);
+    }
+  }
+
+  private void bytes(String members) throws Exception {
+    if (ROWS.contains("bytes")) {
+      var theirs = trial(Contender.JGROUPS, members, List.of("rate"));
+      var ours = trial(Contender.CHANNEL, members, List.of("rate"));
+      ratio("messages a second on a channel, beside JGroups", members, "rate", ours, theirs);
+    }
+  }
+
+  private static Map<String, Double> trial(
+      Contender contender, String members, List<String> measures) throws Exception {
+    if (measures.isEmpty()) {
+      return Map.of();
+    }
+    var args = Stream.concat(Stream.of(contender.name(), members, SECONDS), measures.stream());
+    return TrialProcess.launch(TopicTrial.class, args.toArray(String[]::new));
+  }
+
+  private void loss() {
+    var topic = new SimulatedTopic(100, 0.3);
+    var single = IntStream.range(0, 21).mapToDouble(i -> topic.publish(1).seconds()).toArray();
+    row(
+        "simulated, 100 members at 30 % packet loss: until all have one message (median) / 10,000,"
+            + " s",
+        TopicTrial.median(single), topic.publish(10_000).seconds());
+  }
+
+  private void receivers(int count) {
+    var topic = new SimulatedTopic(count + 1, 0);
+    var one = topic.publish(1);
+    var burst = topic.publish(1000);
+    var title = "simulated, " + text(count) + " receivers: ";
+    row(title + "packets / kB that one message costs its sender", one.packets(), one.bytes() / 1e3);
+    row(
+        title + "packets / writes to streams / kB sent / kB of backlog for 1,000 at once",
+        burst.packets(),
+        burst.streamWrites(),
+        burst.bytes() / 1e3,
+        burst.backlog() / 1e3);
+  }
+
+  private void ratio(
+      String title,
+      String members,
+      String measure,
+      Map<String, Double> ours,
+      Map<String, Double> theirs) {
+    if (theirs.containsKey(measure)) {
+      double a = ours.get(measure);
+      double b = theirs.get(measure);
+      compared.append(
+          "| %s | %s | %s | %s | %s |\n".formatted(title, members, text(a), text(b), text(a / b)));
+    }
+  }
+
+  private void row(String title, double... values) {
+    var texts = IntStream.range(0, values.length).mapToObj(i -> text(values[i])).toList();
+    alone.append("| %s | %s |\n".formatted(title, String.join(" / ", texts)));
+  }
+
+  private static String text(double value) {
+    var format = NumberFormat.getInstance(Locale.US);
+    return format.format(BigDecimal.valueOf(value).round(new MathContext(3)));
+  }
+}

@@ -1,0 +1,20 @@
+package io.memberlist.research.topics;
+
+import java.nio.ByteBuffer;
+
+/** A cluster in this process, whose first member publishes numbered messages to the others. */
+@FunctionalInterface
+interface Topic {
+
+  int MESSAGE_BYTES = 100;
+
+  void publish(long number) throws Exception;
+
+  static byte[] message(long number) {
+    return ByteBuffer.allocate(MESSAGE_BYTES).putLong(number).array();
+  }
+
+  static long number(byte[] message) {
+    return ByteBuffer.wrap(message).getLong();
+  }
+}

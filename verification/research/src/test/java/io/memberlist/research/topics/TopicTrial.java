@@ -1,0 +1,115 @@
+package io.memberlist.research.topics;
+
+import java.lang.management.ManagementFactory;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * A process that measures one contender. The arguments are the contender, the number of members,
+ * the seconds of a round, and any of "rate", "latency" and "tenfold".
+ */
+final class TopicTrial {
+
+  /** The publisher waits while a listener is this many messages behind. */
+  private static final int WINDOW = 50_000;
+
+  private static final int STRIDE = 500;
+  private static final int WARM_UP_ROUNDS = 5;
+  private static final int ROUNDS = 5;
+  private static final int SINGLE_MESSAGES_A_SECOND = 50;
+
+  private final Subscribers subscribers = new Subscribers();
+  private final Topic topic;
+  private final long roundNanos;
+  private long published;
+
+  private TopicTrial(Contender contender, int members, double seconds) throws Exception {
+    topic = contender.start(members, subscribers);
+    roundNanos = (long) (seconds * 1e9);
+  }
+
+  public static void main(String[] args) {
+    TrialProcess.run(
+        () ->
+            new TopicTrial(
+                    Contender.valueOf(args[0]),
+                    Integer.parseInt(args[1]),
+                    Double.parseDouble(args[2]))
+                .measure(List.of(args)));
+  }
+
+  private void measure(List<String> rows) throws Exception {
+    double rate = medianRate(WARM_UP_ROUNDS);
+    if (rows.contains("rate")) {
+      rate = medianRate(ROUNDS);
+      TrialProcess.result("rate", rate);
+    }
+    if (rows.contains("tenfold")) {
+      long count = (long) (rate * roundNanos / 1e9);
+      publishFixedCount("once", count);
+      publishFixedCount("tenfold", 10 * count);
+    }
+    if (rows.contains("latency")) {
+      TrialProcess.result("latency", medianLatency());
+    }
+  }
+
+  private double medianRate(int rounds) throws Exception {
+    var rates = new double[rounds];
+    for (int i = 0; i < rounds; i++) {
+      long before = published;
+      long start = System.nanoTime();
+      while (System.nanoTime() - start < roundNanos) {
+        publishStride();
+      }
+      subscribers.awaitReceived(published);
+      rates[i] = (published - before) * 1e9 / (System.nanoTime() - start);
+    }
+    return median(rates);
+  }
+
+  private void publishStride() throws Exception {
+    subscribers.awaitReceived(published - WINDOW);
+    for (int i = 0; i < STRIDE; i++) {
+      topic.publish(published++);
+    }
+  }
+
+  private void publishFixedCount(String name, long count) throws Exception {
+    long start = System.nanoTime();
+    for (long end = published + count; published < end; ) {
+      publishStride();
+    }
+    subscribers.awaitReceived(published);
+    TrialProcess.result(name + "Seconds", (System.nanoTime() - start) / 1e9);
+    System.gc();
+    TrialProcess.result(
+        name + "Heap", ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
+  }
+
+  /** A flood does not compile the code for single messages, so two rounds of them come first. */
+  private double medianLatency() throws Exception {
+    subscribers.timeArrivals(true);
+    for (long start = System.nanoTime(); System.nanoTime() - start < 2 * roundNanos; ) {
+      publishOne();
+    }
+    var millis = new double[(int) Math.ceil(2 * SINGLE_MESSAGES_A_SECOND * roundNanos / 1e9)];
+    for (int i = 0; i < millis.length; i++) {
+      Thread.sleep(1000 / SINGLE_MESSAGES_A_SECOND);
+      millis[i] = publishOne() / 1e6;
+    }
+    return median(millis);
+  }
+
+  private long publishOne() throws Exception {
+    long start = System.nanoTime();
+    topic.publish(published++);
+    subscribers.awaitReceived(published);
+    return subscribers.lastArrival() - start;
+  }
+
+  static double median(double[] values) {
+    Arrays.sort(values);
+    return values[values.length / 2];
+  }
+}

@@ -1,0 +1,5 @@
+/**
+ * Measures cluster events and channels beside Hazelcast's topic and JGroups. Start at {@code
+ * ChannelsBenchmark}.
+ */
+package io.memberlist.research.topics;
