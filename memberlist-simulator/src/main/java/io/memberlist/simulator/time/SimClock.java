@@ -114,7 +114,7 @@ public final class SimClock {
     long end = now + limit.toNanos();
     while (!condition.getAsBoolean()) {
       if (events.nextAt() > end) {
-        now = end;
+        now = Math.max(now, end); // An event that blocks may have run beyond the limit.
         return false;
       }
       step();

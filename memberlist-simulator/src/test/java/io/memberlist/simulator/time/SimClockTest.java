@@ -61,6 +61,14 @@ class SimClockTest {
   }
 
   @Test
+  void timeDoesNotRunBackWhenAnEventHasBlockedBeyondALimit() {
+    clock.at(10, () -> clock.run(ofMillis(5)));
+
+    assertThat(clock.runUntil(() -> false, ofMillis(1))).isFalse();
+    assertThat(clock.now()).isEqualTo(10 + 5_000_000);
+  }
+
+  @Test
   void aDriftingClockIsReadAndReversedExactly() {
     for (long drift : new long[] {0, 50_000_000, -50_000_000, 1, -1}) {
       var drifting = new DriftingClock(1_000, Long.MAX_VALUE - 5_000_000_000L, drift);
