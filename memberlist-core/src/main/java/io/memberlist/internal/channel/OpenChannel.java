@@ -135,7 +135,9 @@ final class OpenChannel implements Channel {
 
   @Override
   public boolean isRunning() {
-    return running() != null;
+    var current = running();
+    var sender = current == null ? null : current.session.senderIfUsed();
+    return current != null && (sender == null || !sender.isClosing());
   }
 
   @Override

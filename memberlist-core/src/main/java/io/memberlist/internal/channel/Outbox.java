@@ -31,6 +31,9 @@ final class Outbox {
   /** When the newest message was sent that a member without a link may lack for good. */
   private long forgottenAt = Link.NEVER;
 
+  /** The number of the newest chunk that has left the history. */
+  private long forgottenNumber;
+
   Outbox(String channel, Peers peers, Backlog backlog, int backlogBytes, Consumer<Link> onChange) {
     this.channel = channel;
     this.peers = peers;
@@ -133,12 +136,24 @@ final class Outbox {
     }
     if (!missed.isEmpty() || forgottenAt != Link.NEVER) {
       var link = linkTo(peer);
+      // A gap can only precede a link's chunks, so those that are older than the gap must go.
+      for (var old = link.oldest();
+          old != null && old.number < forgottenNumber;
+          old = link.oldest()) {
+        link.dropOldest();
+      }
       link.catchUp(missed);
       link.lostAt = Math.max(link.lostAt, forgottenAt);
     }
   }
 
-  void forgot(long sentAt) {
+  /** Notes that a chunk has left the history. */
+  void forgot(Chunk chunk) {
+    forgottenNumber = chunk.number;
+    forgot(chunk.sentAt);
+  }
+
+  private void forgot(long sentAt) {
     forgottenAt = Math.max(forgottenAt, sentAt);
   }
 

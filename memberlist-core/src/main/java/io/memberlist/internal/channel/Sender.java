@@ -41,6 +41,7 @@ final class Sender {
   private final Map<Link, Metric> drops = new LinkedHashMap<>();
   private List<Runnable> afterUnlock = new ArrayList<>();
   private boolean membersLoaded;
+  private volatile boolean closing;
   private boolean closed;
 
   private final Queue<Runnable> inputs = new ConcurrentLinkedQueue<>();
@@ -57,10 +58,10 @@ final class Sender {
     dispatcher = new Dispatcher(session, peers, this::afterUnlock, this::submit);
   }
 
-  /** Accepts a message, or returns false if the node has stopped. */
+  /** Accepts a message, or returns false if the links have been ended. */
   boolean send(String channel, Recipients to, byte[] message) {
     synchronized (this) {
-      if (closed) {
+      if (closing || closed) {
         return false;
       }
       var outbox = outboxes.get(channel);
@@ -200,8 +201,16 @@ final class Sender {
         || (link.unsettled && link.hasUnreportedGap());
   }
 
-  /** Ends all links, and returns a future for the confirmation of that. */
+  boolean isClosing() {
+    return closing;
+  }
+
+  /**
+   * Ends all links, and returns a future for the confirmation of that. No more messages are
+   * accepted, because a receiver that has confirmed the end would not notice their loss.
+   */
   CompletableFuture<@Nullable Void> closeLinks() {
+    closing = true;
     var done = new CompletableFuture<@Nullable Void>();
     submit(
         () -> {
