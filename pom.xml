@@ -367,7 +367,7 @@
       <id>published</id>
       <activation>
         <property>
-          <name>!memberlist.build</name>
+          <name>!building-memberlist</name>
         </property>
       </activation>
       <properties>
@@ -418,7 +418,7 @@
       <id>boot4</id>
       <activation>
         <property>
-          <name>!memberlist.boot3</name>
+          <name>!testing-memberlist-on-boot3</name>
         </property>
       </activation>
       <modules>
@@ -433,7 +433,7 @@
       <id>boot3</id>
       <activation>
         <property>
-          <name>memberlist.boot3</name>
+          <name>testing-memberlist-on-boot3</name>
         </property>
       </activation>
       <properties>

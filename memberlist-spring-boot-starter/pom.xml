@@ -175,7 +175,7 @@
       <id>boot4</id>
       <activation>
         <property>
-          <name>!memberlist.boot3</name>
+          <name>!testing-memberlist-on-boot3</name>
         </property>
       </activation>
       <dependencies>
@@ -222,7 +222,7 @@
       <id>boot3</id>
       <activation>
         <property>
-          <name>memberlist.boot3</name>
+          <name>testing-memberlist-on-boot3</name>
         </property>
       </activation>
       <dependencyManagement>
