@@ -4,20 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Memberlist;
 import java.io.File;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Cluster events between real applications, half way through an upgrade. */
 @Tag("extended")
@@ -29,6 +36,22 @@ class EventUpgradeTest {
 
   private final Memberlist seed = Applications.seed();
   private final List<ExternalProcess> all = new ArrayList<>();
+
+  @TempDir private Path folder;
+
+  @BeforeEach
+  void compileTheApplication() throws IOException {
+    var libraries = Files.createDirectory(folder.resolve("lib"));
+    try (var sample = FileSystems.newFileSystem(SampleProcess.requireJar());
+        var jars = Files.list(sample.getPath("BOOT-INF/lib"))) {
+      for (var jar : jars.toList()) {
+        Files.copy(jar, libraries.resolve(jar.getFileName().toString()));
+      }
+    }
+    var source = Path.of("src", "test", "resources", "EventApplication.java").toString();
+    String[] arguments = {"-proc:none", "-cp", classPath(false), "-d", folder.toString(), source};
+    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
+  }
 
   @AfterEach
   void end() {
@@ -85,9 +108,8 @@ class EventUpgradeTest {
         List.of(
             "-Xmx128m",
             "-cp",
-            name.startsWith("old") ? releasedClassPath() : System.getProperty("java.class.path"),
-            EventApplication.class.getName(),
-            "--spring.config.name=none",
+            classPath(name.startsWith("old")),
+            "example.EventApplication",
             "--spring.application.name=orders",
             "--server.address=127.0.0.1",
             "--server.port=0",
@@ -98,22 +120,17 @@ class EventUpgradeTest {
     return new ExternalProcess(name, command);
   }
 
-  /** This test's classes and libraries, with the released jars in place of the project's. */
-  private static String releasedClassPath() {
-    var entries = new ArrayList<String>();
-    for (var entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
-      var file = new File(entry).getName();
-      if (file.contains("test") && !file.endsWith(".jar")
-          || file.endsWith(".jar") && !file.matches("(memberlist|sample-app).*")) {
-        entries.add(entry);
-      }
+  /** The application and the sample's libraries, for an old one with the released jars. */
+  private String classPath(boolean old) {
+    var files = new ArrayList<>(List.of(folder.resolve("lib").toFile().listFiles()));
+    if (old) {
+      files.removeIf(jar -> jar.getName().startsWith("memberlist-"));
+      Stream.of(ReleasedVersion.jars(WITHOUT_CHANNELS).toFile().listFiles())
+          .filter(jar -> jar.getName().matches("memberlist-(core|spring-boot-(starter|ui))-\\d.*"))
+          .forEach(files::add);
     }
-    for (var jar : ReleasedVersion.jars(WITHOUT_CHANNELS).toFile().listFiles()) {
-      if (jar.getName().matches("memberlist-(core|spring-boot-(starter|ui))-\\d.*")) {
-        entries.add(jar.getPath());
-      }
-    }
-    return String.join(File.pathSeparator, entries);
+    files.add(folder.toFile());
+    return files.stream().map(File::getPath).collect(Collectors.joining(File.pathSeparator));
   }
 
   private static CompletableFuture<HttpResponse<Void>> get(ExternalProcess process, String path) {

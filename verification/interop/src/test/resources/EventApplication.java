@@ -1,4 +1,4 @@
-package io.memberlist.interop;
+package example;
 
 import io.memberlist.Memberlist;
 import io.memberlist.spring.cluster.ClusterEvent;
