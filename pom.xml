@@ -77,6 +77,7 @@
     <!-- the oldest line that the starter runs on, and its release train -->
     <spring-boot3.version>3.5.16</spring-boot3.version>
     <spring-cloud3.version>2025.0.0</spring-cloud3.version>
+    <spring-retry.version>2.0.13</spring-retry.version>
     <msgpack.version>0.9.12</msgpack.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <picocli.version>4.7.7</picocli.version>

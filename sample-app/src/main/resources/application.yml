@@ -2,6 +2,9 @@ spring:
   application.name: sample
   # members are known without asking anybody, so nothing needs a cache
   cloud.loadbalancer.cache.enabled: false
+  cloud.loadbalancer.retry:
+    max-retries-on-next-service-instance: 2
+    retryable-status-codes: 503
 
 server:
   port: 8080

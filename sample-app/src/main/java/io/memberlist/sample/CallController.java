@@ -30,8 +30,8 @@ class CallController {
   }
 
   /** No member offers the service; the message names it. */
-  @ExceptionHandler
-  ResponseEntity<String> unknown(IllegalStateException e) {
+  @ExceptionHandler({IllegalArgumentException.class, IllegalStateException.class})
+  ResponseEntity<String> unknown(RuntimeException e) {
     return answer(HttpStatus.SERVICE_UNAVAILABLE, String.valueOf(e.getMessage()));
   }
 

@@ -1,25 +1,47 @@
 package io.memberlist.sample;
 
+import java.net.http.HttpClient;
 import java.time.Duration;
+import java.util.Set;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
+import org.springframework.cloud.client.loadbalancer.LoadBalancedRetryContext;
+import org.springframework.cloud.client.loadbalancer.LoadBalancedRetryFactory;
+import org.springframework.cloud.client.loadbalancer.LoadBalancedRetryPolicy;
+import org.springframework.cloud.client.loadbalancer.ServiceInstanceChooser;
+import org.springframework.cloud.loadbalancer.blocking.retry.BlockingLoadBalancedRetryPolicy;
+import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.http.client.SimpleClientHttpRequestFactory;
+import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.web.client.RestClient;
 
-/** HTTP clients to whom a host is the name of a service. */
+/** A client that calls services by name, and repeats an idempotent call on another instance. */
 @Configuration(proxyBeanMethods = false)
 class ClientConfiguration {
-
-  private static final Duration CONNECT = Duration.ofSeconds(2);
-  private static final Duration READ = Duration.ofSeconds(10);
 
   @Bean
   @LoadBalanced
   RestClient.Builder loadBalanced() {
-    var requests = new SimpleClientHttpRequestFactory();
-    requests.setConnectTimeout(CONNECT);
-    requests.setReadTimeout(READ);
+    var http = HttpClient.newBuilder().connectTimeout(Duration.ofMillis(500)).build();
+    var requests = new JdkClientHttpRequestFactory(http);
+    requests.setReadTimeout(Duration.ofSeconds(1));
     return RestClient.builder().requestFactory(requests);
+  }
+
+  /** Without this bean, Spring Cloud repeats GET but not the other idempotent methods. */
+  @Bean
+  LoadBalancedRetryFactory repeatIdempotentCalls(LoadBalancerClientFactory clients) {
+    var idempotent = Set.of("GET", "HEAD", "OPTIONS", "PUT", "DELETE");
+    return new LoadBalancedRetryFactory() {
+      @Override
+      public LoadBalancedRetryPolicy createRetryPolicy(String name, ServiceInstanceChooser unused) {
+        return new BlockingLoadBalancedRetryPolicy(clients.getProperties(name)) {
+          @Override
+          public boolean canRetry(LoadBalancedRetryContext call) {
+            return idempotent.contains(call.getRequest().getMethod().name());
+          }
+        };
+      }
+    };
   }
 }

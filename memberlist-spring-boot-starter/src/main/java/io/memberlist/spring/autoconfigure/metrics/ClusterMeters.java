@@ -4,6 +4,7 @@ import io.memberlist.Memberlist;
 import io.memberlist.spring.cluster.ClusterEventCounts;
 import io.memberlist.spring.cluster.ClusterEvents;
 import io.memberlist.spring.cluster.MemberlistCoordinator;
+import io.memberlist.spring.discovery.Instances;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
@@ -59,6 +60,15 @@ final class ClusterMeters implements MeterBinder, AutoCloseable {
                           : 0)
               .description("1 if this node is the coordinator, otherwise 0");
       clusterMeters.put(gauge.tags(tags).register(registry), registry);
+    }
+    if (beans.containsBean("memberlistInstances")) {
+      var counter =
+          FunctionCounter.builder(
+                  "memberlist.discovery.last.resort",
+                  beans.getBean(Instances.class),
+                  Instances::lastResortCalls)
+              .description("Calls sent to the last address of an instance that fell silent");
+      clusterMeters.put(counter.tags(tags).register(registry), registry);
     }
   }
 

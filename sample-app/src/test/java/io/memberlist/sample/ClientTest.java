@@ -1,0 +1,115 @@
+package io.memberlist.sample;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.sun.net.httpserver.HttpServer;
+import io.memberlist.Config;
+import io.memberlist.Delegate;
+import io.memberlist.Memberlist;
+import io.memberlist.Tags;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.http.HttpMethod;
+import org.springframework.web.client.RestClient;
+
+/** The manual's client, which is the sample's, against instances that fail in three ways. */
+class ClientTest {
+
+  private final List<AutoCloseable> started = new ArrayList<>();
+  private final AtomicInteger unavailable = new AtomicInteger();
+
+  @AfterEach
+  void end() throws Exception {
+    for (var each : started) {
+      each.close();
+    }
+  }
+
+  @Test
+  void theManualShowsThisClient() throws IOException {
+    var source =
+        Files.readString(Path.of("src/main/java/io/memberlist/sample/ClientConfiguration.java"));
+
+    assertThat(Files.readString(Path.of("../docs/calls.md")))
+        .containsIgnoringWhitespaces(source.substring(source.indexOf("@Configuration")));
+  }
+
+  @Tag("long")
+  @Test
+  void idempotentCallsAreRepeatedAndOthersAreNot() throws IOException {
+    var caller = Sample.start("caller", "--memberlist.discovery.avoid-after-failure=1h");
+    started.add(caller);
+    var hanging = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    started.add(hanging);
+    int working = server(204, new AtomicInteger());
+    int refusing = server(503, unavailable);
+    offer(caller, "get", working, hanging.getLocalPort(), 1);
+    offer(caller, "put", working, refusing, 1);
+    offer(caller, "post", refusing, server(503, unavailable));
+    var client = caller.bean(RestClient.Builder.class).build();
+
+    for (int call = 0; call < 4; call++) {
+      assertThat(call(client, HttpMethod.GET, "get")).isEqualTo(204);
+      assertThat(call(client, HttpMethod.PUT, "put")).isEqualTo(204);
+    }
+    assertThat(unavailable.getAndSet(0)).as("calls to an instance that answers 503").isOne();
+
+    assertThat(call(client, HttpMethod.POST, "post")).isEqualTo(503);
+    assertThat(unavailable).hasValue(1);
+  }
+
+  private static int call(RestClient client, HttpMethod method, String service) {
+    return client
+        .method(method)
+        .uri("http://" + service + "/")
+        .exchangeForRequiredValue((request, response) -> response.getStatusCode().value());
+  }
+
+  private int server(int status, AtomicInteger calls) throws IOException {
+    var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          calls.incrementAndGet();
+          exchange.sendResponseHeaders(status, -1);
+          exchange.close();
+        });
+    server.start();
+    started.add(() -> server.stop(0));
+    return server.getAddress().getPort();
+  }
+
+  /** Adds a member for each port. Nothing listens on port 1. */
+  private void offer(Sample caller, String service, int... ports) {
+    for (int port : ports) {
+      var tags = Tags.encode(Map.of("boot.app", service, "boot.port", "" + port));
+      var delegate =
+          new Delegate() {
+            @Override
+            public byte[] nodeMeta(int limit) {
+              return tags;
+            }
+          };
+      var config = Config.lan().name(service + port).bindAddr("127.0.0.1").bindPort(0);
+      var member = Memberlist.create(config.delegate(delegate).build());
+      started.add(member);
+      member.join(List.of(caller.address()));
+    }
+    await()
+        .until(
+            () -> caller.bean(DiscoveryClient.class).getInstances(service).size() == ports.length);
+  }
+}
