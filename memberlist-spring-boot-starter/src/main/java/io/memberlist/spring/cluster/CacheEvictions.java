@@ -1,68 +1,85 @@
 package io.memberlist.spring.cluster;
 
 import io.memberlist.Internal;
-import java.lang.reflect.Proxy;
-import java.util.ArrayList;
-import java.util.Collection;
+import io.memberlist.Memberlist;
+import io.memberlist.Node;
+import io.memberlist.channel.Gap;
+import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
+import io.memberlist.spring.internal.cache.CacheAnnotations;
+import io.memberlist.spring.internal.cache.CacheNames;
+import io.memberlist.spring.internal.cache.Eviction;
+import io.memberlist.spring.internal.cache.EvictionChannel;
+import io.memberlist.spring.internal.cache.Outbox;
+import io.memberlist.spring.internal.cache.SharedCaches;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
-import org.springframework.cache.interceptor.CacheAspectSupport;
-import org.springframework.cache.interceptor.CachePutOperation;
+import org.springframework.cache.interceptor.AbstractCacheInvoker;
 import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.context.event.EventListener;
-import org.springframework.core.InfrastructureProxy;
 
 /**
- * Repeats cache evictions on all other members, by wrapping every {@link CacheManager} bean.
- * {@code @CachePut} evicts the key on the others; storing a value after a cache miss does not.
- * Within a transaction the eviction is sent after the commit, so that the others cannot reload the
- * old value. An eviction that cannot be sent still takes effect locally.
+ * Repeats cache evictions on all other members, by giving every cache manager, resolver and shared
+ * cache a proxy. {@code @CachePut} evicts the key on the others; storing a value after a cache miss
+ * does not. Within a transaction the eviction is sent after the commit, so that the others cannot
+ * reload the old value.
  *
  * @hidden
  */
 @Internal
 public final class CacheEvictions
-    implements BeanPostProcessor, BeanFactoryAware, SmartInitializingSingleton {
+    implements BeanPostProcessor, BeanFactoryAware, SmartInitializingSingleton, DisposableBean {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
-  /**
-   * Cache methods to repeat elsewhere. A key that is absent here may be cached on another member.
-   */
-  private static final Set<String> REMOVALS =
-      Set.of("evict", "evictIfPresent", "clear", "invalidate");
+  private record Clear(String cache, Gap.Cause cause) {}
 
-  private final Set<String> names;
   private final Supplier<ClusterEventPublisher> publisher;
   private final Supplier<Iterable<CacheManager>> managers;
+  private final SharedCaches caches;
+  private final CacheAnnotations annotations;
+  private final Outbox outbox = new Outbox();
+  private final Map<Clear, Long> clears = new ConcurrentHashMap<>();
   private @Nullable BeanFactory beans;
+  private @Nullable EvictionChannel channel;
+
+  /** Whether the start has found that nothing can be sent. */
+  private volatile boolean off;
+
+  /** Null until all beans exist. */
+  private volatile @Nullable ClusterEventPublisher events;
 
   /**
    * Creates the post-processor.
    *
    * @param names of the caches that members have in common
-   * @param publisher publishes the evictions; looked up when it is needed
-   * @param managers all cache managers; looked up when they are needed
+   * @param publisher reaches members without channels; one of the application's own gets all
+   *     evictions. It is looked up when all beans exist
+   * @param managers all cache managers; looked up when all beans exist
    */
   public CacheEvictions(
       Set<String> names,
       Supplier<ClusterEventPublisher> publisher,
       Supplier<Iterable<CacheManager>> managers) {
-    this.names = Set.copyOf(names);
     this.publisher = publisher;
     this.managers = managers;
+    this.caches =
+        new SharedCaches(
+            CacheNames.asMeant(names),
+            eviction -> AfterCommit.unlessRolledBack(() -> send(eviction)));
+    this.annotations = new CacheAnnotations(caches);
   }
 
   @Override
@@ -70,142 +87,132 @@ public final class CacheEvictions
     this.beans = beans;
   }
 
-  /** Runs once all beans exist, before any annotated method has used a cache. */
+  @Override
+  public Object postProcessAfterInitialization(Object bean, String beanName) {
+    return bean instanceof CacheResolver resolver && !(bean instanceof CacheManager)
+        ? annotations.intercept(resolver)
+        : caches.intercept(bean);
+  }
+
+  /** Runs before the node starts, so that the channel misses nothing. */
   @Override
   public void afterSingletonsInstantiated() {
-    if (beans == null) {
+    if (beans == null || events != null) {
       return;
     }
-    var known = new ArrayList<CacheManager>();
-    managers.get().forEach(known::add);
-    if (known.isEmpty()) {
+    managers.get().forEach(caches::add);
+    var aspects = beans.getBeanProvider(AbstractCacheInvoker.class).stream().toList();
+    if (aspects.isEmpty() && !managers.get().iterator().hasNext()) {
       log.warn(
           "memberlist.cache-eviction.enabled is true, but there is no CacheManager: add"
               + " @EnableCaching and spring-boot-starter-cache");
+      off = true;
       return;
     }
-    if (beans.getBeanProvider(ClusterEventPublisher.class).getIfAvailable() == null) {
+    var found = findPublisher();
+    if (found == null) {
       log.warn(
           "memberlist.cache-eviction.enabled is true, but evictions cannot reach other members"
               + " without cluster events: set memberlist.cluster-events.enabled=true");
+      off = true;
       return;
     }
-    for (var name : names) {
-      if (known.stream().allMatch(manager -> manager.getCache(name) == null)) {
-        log.warn(
-            "Unknown cache '{}' in memberlist.cache-eviction.caches; available caches: {}",
-            name,
-            known.stream().flatMap(manager -> manager.getCacheNames().stream()).toList());
-      }
-    }
-    tellReplacements(beans.getBeanProvider(CacheAspectSupport.class).stream().toList());
-  }
-
-  private void tellReplacements(List<CacheAspectSupport> aspects) {
     if (aspects.isEmpty()) {
       log.info(
           "@CacheEvict has no effect without @EnableCaching; only evictions made through the Cache"
               + " API are sent to other members");
     }
     for (var aspect : aspects) {
-      aspect.afterSingletonsInstantiated(); // finds its caches, unless it has done so before
-      var resolver = aspect.getCacheResolver();
-      if (resolver != null) {
-        aspect.setCacheResolver(tellingReplacements(resolver));
-      }
+      annotations.install(aspect, beans);
+    }
+    CacheNames.check(caches, beans);
+    var node = beans.getBeanProvider(Memberlist.class).getIfUnique();
+    if (node != null && found instanceof ClusterEvents own) {
+      channel = new EvictionChannel(node, caches, outbox, new Listener(own));
+    }
+    events = found;
+  }
+
+  private @Nullable ClusterEventPublisher findPublisher() {
+    try {
+      return publisher.get();
+    } catch (BeansException e) {
+      return null;
     }
   }
 
-  private CacheResolver tellingReplacements(CacheResolver target) {
-    return context -> {
-      var caches = target.resolveCaches(context);
-      return context.getOperation() instanceof CachePutOperation
-          ? caches.stream().map(cache -> telling(cache, Set.of("put"))).toList()
-          : caches;
-    };
+  private void send(Eviction eviction) {
+    if (off) {
+      return;
+    }
+    var known = events;
+    if (known instanceof ClusterEvents own) {
+      own.counts().count(Outcome.PUBLISHED, 1);
+    }
+    if (known == null || channel != null) {
+      outbox.send(eviction);
+      return;
+    }
+    try {
+      known.publish(CacheEviction.of(eviction));
+    } catch (IllegalStateException e) {
+      log.warn("Could not send an eviction from cache '{}': {}", eviction.cache(), e.toString());
+    }
+  }
+
+  /** Applies the eviction of a member without channels. */
+  @EventListener
+  void on(ReceivedClusterEvent<CacheEviction> received) {
+    var cache = received.getEvent().cache();
+    if (received.isLocal() || !caches.names().contains(cache)) {
+      return;
+    }
+    var key = received.getEvent().keyText();
+    if (key == null) {
+      caches.clear(cache);
+    } else if (!caches.evict(cache, key)) {
+      caches.search(cache, List.of(key));
+    }
+  }
+
+  /** Returns the names of the shared caches. */
+  public Set<String> names() {
+    return caches.names();
+  }
+
+  /** Returns how often a cache was cleared here because evictions may have been missing. */
+  public long clears(String cache, Gap.Cause cause) {
+    return clears.getOrDefault(new Clear(cache, cause), 0L);
   }
 
   @Override
-  public Object postProcessAfterInitialization(Object bean, String beanName) {
-    return bean instanceof CacheManager manager && !(bean instanceof TellingManager)
-        ? new TellingManager(manager)
-        : bean;
-  }
-
-  /** Wraps a shared cache so that calls to these methods evict on the other members. */
-  private Cache telling(Cache cache, Set<String> methods) {
-    var name = cache.getName();
-    if (!names.contains(name)) {
-      return cache;
-    }
-    return (Cache)
-        Proxy.newProxyInstance(
-            Cache.class.getClassLoader(),
-            new Class<?>[] {Cache.class, InfrastructureProxy.class},
-            (proxy, method, arguments) -> {
-              if (method.getDeclaringClass() == InfrastructureProxy.class) {
-                return cache;
-              }
-              var result = AopUtils.invokeJoinpointUsingReflection(cache, method, arguments);
-              if (methods.contains(method.getName())) {
-                tell(
-                    arguments == null
-                        ? CacheEviction.ofAll(name)
-                        : CacheEviction.of(name, arguments[0]));
-              }
-              return result;
-            });
-  }
-
-  private void tell(CacheEviction eviction) {
-    try {
-      publisher.get().publish(eviction);
-    } catch (IllegalStateException | BeansException e) {
-      log.debug(
-          "Could not send an eviction from cache '{}' to other members: {}",
-          eviction.cache(),
-          e.toString());
+  public void destroy() {
+    if (channel != null) {
+      channel.close();
     }
   }
 
-  /** Evicts from the unwrapped cache, so that the eviction is not broadcast again. */
-  @EventListener
-  void on(ReceivedClusterEvent<CacheEviction> received) {
-    var eviction = received.getEvent();
-    if (received.isLocal() || !names.contains(eviction.cache())) {
-      return;
-    }
-    for (var manager : managers.get()) {
-      var cache =
-          manager instanceof TellingManager own ? own.target.getCache(eviction.cache()) : null;
-      if (cache != null) {
-        eviction.read().ifPresentOrElse(cache::evict, cache::clear);
-      }
-    }
-  }
+  private final class Listener implements EvictionChannel.Listener {
 
-  private final class TellingManager implements CacheManager {
+    private final ClusterEvents own;
 
-    private final CacheManager target;
-
-    TellingManager(CacheManager target) {
-      this.target = target;
+    Listener(ClusterEvents own) {
+      this.own = own;
     }
 
     @Override
-    public @Nullable Cache getCache(String name) {
-      var cache = target.getCache(name);
-      return cache == null ? null : telling(cache, REMOVALS);
+    public void received() {
+      own.counts().count(Outcome.RECEIVED, 1);
     }
 
     @Override
-    public Collection<String> getCacheNames() {
-      return target.getCacheNames();
+    public void cleared(String cache, Gap.Cause cause) {
+      clears.merge(new Clear(cache, cause), 1L, Long::sum);
     }
 
     @Override
-    public void resetCaches() {
-      target.resetCaches();
+    public void refused(Node member, Eviction eviction) {
+      own.sendToOldMember(member, CacheEviction.of(eviction));
     }
   }
 }

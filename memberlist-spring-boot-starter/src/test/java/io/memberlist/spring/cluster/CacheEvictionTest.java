@@ -7,22 +7,18 @@ import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration;
 import io.memberlist.spring.test.TestApplication;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.math.BigDecimal;
-import java.math.BigInteger;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.cache.metrics.CacheMeterBinderProvider;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -39,6 +35,7 @@ import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.EventListener;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** With whole applications: what one removes from its cache, the others remove as well. */
@@ -111,8 +108,33 @@ class CacheEvictionTest {
     }
 
     @Bean
+    SlowListener slowListener() {
+      return new SlowListener();
+    }
+
+    @Bean
     Prices prices() {
       return new Prices();
+    }
+  }
+
+  @ClusterEvent("slow")
+  record Slow(String text) {}
+
+  static class SlowListener {
+    private volatile Runnable work = () -> {};
+
+    void hold(CompletableFuture<Void> entered, CompletableFuture<Void> released) {
+      work =
+          () -> {
+            entered.complete(null);
+            released.join();
+          };
+    }
+
+    @EventListener
+    void on(Slow event) {
+      work.run();
     }
   }
 
@@ -242,7 +264,7 @@ class CacheEvictionTest {
 
   @Test
   void aKeyThatCannotBeWrittenClearsTheWholeCacheThere() {
-    var key = List.of("a", "list");
+    var key = new Object();
     fill(a, key, "other");
     fill(b, key, "other");
 
@@ -251,6 +273,19 @@ class CacheEvictionTest {
     await().until(() -> !has(b, "other"));
     assertThat(has(a, key)).isFalse();
     assertThat(has(a, "other")).isTrue();
+  }
+
+  private record Sku(String name, LocalDate day) {}
+
+  @Test
+  void aCompositeKeyEvictsOneEntry() {
+    var key = new SimpleKey(new Sku("tea", LocalDate.EPOCH), List.of(DayOfWeek.MONDAY));
+    fill(b, key, "other");
+
+    cache(a, "prices").evict(key);
+
+    await().until(() -> !has(b, key));
+    assertThat(has(b, "other")).isTrue();
   }
 
   @Test
@@ -267,14 +302,44 @@ class CacheEvictionTest {
   }
 
   @Test
-  void withoutARunningNodeTheCacheItselfStillWorks() {
+  void aSlowListenerDoesNotDelayEvictions() {
+    var entered = new CompletableFuture<Void>();
+    var released = new CompletableFuture<Void>();
+    b.context().getBean(SlowListener.class).hold(entered, released);
+    fill(b, "A-1");
+    try {
+      a.context().getBean(ClusterEventPublisher.class).publish(new Slow("event"));
+      await().until(entered::isDone);
+
+      cache(a, "prices").evict("A-1");
+
+      await().until(() -> !has(b, "A-1"));
+    } finally {
+      released.complete(null);
+    }
+  }
+
+  @Test
+  void aClearAfterAGapIsLoggedAndCounted(CapturedOutput output) {
     try (var alone = start("alone")) {
+      var clears =
+          alone
+              .context()
+              .getBean(MeterRegistry.class)
+              .get("memberlist.cache.clears")
+              .tags("cache", "prices", "cause", "restarted")
+              .functionCounter();
+      assertThat(clears.count()).isZero();
       alone.memberlist().shutdown();
-      fill(alone, "A-1");
-
+      fill(alone, "A-1", "A-2");
       cache(alone, "prices").evict("A-1");
+      assertThat(has(alone, "A-1")).as("evicted without a running node").isFalse();
 
-      assertThat(has(alone, "A-1")).isFalse();
+      alone.memberlist().start();
+
+      await().until(() -> output.toString().contains("Cleared cache 'prices'"));
+      assertThat(clears.count()).isOne();
+      assertThat(has(alone, "A-2")).isFalse();
     }
   }
 
@@ -296,37 +361,5 @@ class CacheEvictionTest {
     var manager = a.context().getBean(CacheManager.class);
     assertThat(manager.getCacheNames()).containsExactlyInAnyOrder("prices", "own");
     assertThat(manager.getCache("none")).isNull();
-    manager.resetCaches();
-    assertThat(cache.get("k")).isNull();
-  }
-
-  static Stream<Object> keys() {
-    return Stream.of(
-        "text",
-        'c',
-        true,
-        (byte) 1,
-        (short) 2,
-        3,
-        4L,
-        1.5f,
-        2.5d,
-        BigInteger.TEN,
-        new BigDecimal("1.50"),
-        UUID.fromString("00000000-0000-0001-0000-000000000002"),
-        SimpleKey.EMPTY);
-  }
-
-  @ParameterizedTest
-  @MethodSource("keys")
-  void commonKeysTravelAsTheyAre(Object key) {
-    assertThat(CacheEviction.of("c", key).read()).contains(key);
-  }
-
-  @Test
-  void whatCannotBeReadMeansTheWholeCache() {
-    assertThat(new CacheEviction("c", "int", "no number").read()).isEmpty();
-    assertThat(new CacheEviction("c", "java.lang.Runtime", "x").read()).isEmpty();
-    assertThat(CacheEviction.of("c", "x".repeat(2000)).read()).isEmpty();
   }
 }

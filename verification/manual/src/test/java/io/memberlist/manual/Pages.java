@@ -21,6 +21,7 @@ public final class Pages {
       List.of(
           "spring-boot.md",
           "events.md",
+          "caches.md",
           "configuration.md",
           "monitoring.md",
           "deployment.md",

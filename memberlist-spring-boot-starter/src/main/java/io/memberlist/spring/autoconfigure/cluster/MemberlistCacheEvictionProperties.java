@@ -3,6 +3,7 @@ package io.memberlist.spring.autoconfigure.cluster;
 import io.memberlist.ConfigException.Violation;
 import io.memberlist.spring.autoconfigure.CheckedProperties;
 import io.memberlist.spring.autoconfigure.PropertyViolations;
+import io.memberlist.spring.internal.cache.CacheNames;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,7 +16,7 @@ public class MemberlistCacheEvictionProperties implements CheckedProperties {
   /** Whether removals from local caches are repeated on all other members. */
   private boolean enabled = false;
 
-  /** Names of the caches whose evictions are broadcast. */
+  /** Exact names of the caches whose evictions are repeated on all other members. */
   private Set<String> caches = new LinkedHashSet<>();
 
   public boolean isEnabled() {
@@ -37,7 +38,7 @@ public class MemberlistCacheEvictionProperties implements CheckedProperties {
   @Override
   public List<Violation> violations() {
     var wrong = new PropertyViolations("memberlist.cache-eviction.");
-    return enabled && caches.isEmpty()
+    return enabled && CacheNames.asMeant(caches).isEmpty()
         ? wrong.refuse("caches", "(empty)", "must name at least one cache").all()
         : wrong.all();
   }

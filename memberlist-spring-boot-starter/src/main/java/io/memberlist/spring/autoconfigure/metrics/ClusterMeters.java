@@ -1,6 +1,8 @@
 package io.memberlist.spring.autoconfigure.metrics;
 
 import io.memberlist.Memberlist;
+import io.memberlist.channel.Gap;
+import io.memberlist.spring.cluster.CacheEvictions;
 import io.memberlist.spring.cluster.ClusterEventCounts;
 import io.memberlist.spring.cluster.ClusterEvents;
 import io.memberlist.spring.cluster.MemberlistCoordinator;
@@ -11,6 +13,7 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -45,6 +48,19 @@ final class ClusterMeters implements MeterBinder, AutoCloseable {
                 .description("Cluster events, by outcome");
         clusterMeters.put(
             counter.tags(tags.and("outcome", outcome.text())).register(registry), registry);
+      }
+    }
+    var evictions = beans.getBeanProvider(CacheEvictions.class).getIfUnique();
+    if (evictions != null) {
+      for (var cache : evictions.names()) {
+        for (var cause : Gap.Cause.values()) {
+          var counter =
+              FunctionCounter.builder(
+                      "memberlist.cache.clears", evictions, bean -> bean.clears(cache, cause))
+                  .description("Clears of a cache that may have missed evictions")
+                  .tags(tags.and("cache", cache, "cause", cause.name().toLowerCase(Locale.ROOT)));
+          clusterMeters.put(counter.register(registry), registry);
+        }
       }
     }
     var coordinator = beans.getBeanProvider(MemberlistCoordinator.class).getIfUnique();

@@ -1,0 +1,203 @@
+package io.memberlist.spring.internal.cache;
+
+import java.lang.reflect.Method;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.PropertyAccessorFactory;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.interceptor.AbstractCacheInvoker;
+import org.springframework.cache.interceptor.AbstractCacheResolver;
+import org.springframework.cache.interceptor.CacheAspectSupport;
+import org.springframework.cache.interceptor.CacheOperation;
+import org.springframework.cache.interceptor.CacheOperationInvocationContext;
+import org.springframework.cache.interceptor.CacheOperationSource;
+import org.springframework.cache.interceptor.CachePutOperation;
+import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.cache.interceptor.SimpleCacheResolver;
+import org.springframework.core.NativeDetector;
+import org.springframework.util.ReflectionUtils;
+import org.springframework.util.StringUtils;
+
+/**
+ * Stands between Spring's caching annotations and their caches, for two reasons. A cache cannot
+ * tell the put of {@code @CachePut}, which outdates the value elsewhere, from the put after a miss,
+ * which does not. And a resolver may return caches that belong to no manager bean.
+ */
+public final class CacheAnnotations {
+
+  private static final String JCACHE = "org.springframework.cache.jcache.interceptor.";
+
+  private final SharedCaches caches;
+
+  /** Creates an instance that changes nothing yet. */
+  public CacheAnnotations(SharedCaches caches) {
+    this.caches = caches;
+  }
+
+  /** Returns a proxy of a resolver that hands out the proxies of shared caches. */
+  public CacheResolver intercept(CacheResolver resolver) {
+    if (resolver instanceof Intercepted) {
+      return resolver;
+    }
+    if (resolver instanceof AbstractCacheResolver managed) {
+      try {
+        caches.add(managed.getCacheManager());
+      } catch (IllegalStateException e) {
+        // A resolver without a manager has its caches noted when it returns them.
+      }
+    }
+    var proxies = caches.proxies();
+    return Proxies.of(
+        CacheResolver.class,
+        resolver,
+        call -> {
+          var result = call.proceed();
+          return call.name().equals("resolveCaches")
+                  && result instanceof Collection<?> resolved
+                  && call.arguments()[0] instanceof CacheOperationInvocationContext<?> context
+              ? resolved(resolved, proxies, isPut(context.getOperation()))
+              : result;
+        });
+  }
+
+  private List<Cache> resolved(Collection<?> resolved, UnaryOperator<Cache> proxies, boolean put) {
+    return resolved.stream()
+        .map(cache -> proxies.apply((Cache) cache))
+        .map(cache -> put ? caches.replacing(cache) : cache)
+        .toList();
+  }
+
+  private static boolean isPut(Object operation) {
+    return operation instanceof CachePutOperation
+        || operation.getClass().getName().startsWith(JCACHE + "CachePutOperation");
+  }
+
+  /** Intercepts the resolvers of an aspect. Call it once all beans exist. */
+  public void install(AbstractCacheInvoker aspect, BeanFactory beans) {
+    if (aspect instanceof CacheAspectSupport spring) {
+      installInSpring(spring, beans);
+    } else if (aspect.getClass().getName().contains("JCache") && !NativeDetector.inNativeImage()) {
+      installInJCache(aspect);
+    }
+  }
+
+  private void installInSpring(CacheAspectSupport aspect, BeanFactory beans) {
+    aspect.afterSingletonsInstantiated(); // The aspect finds its resolver here, unless it has one.
+    var usual = intercept(Objects.requireNonNull(aspect.getCacheResolver()));
+    var operations = new Operations(Objects.requireNonNull(aspect.getCacheOperationSource()));
+    var named = new ConcurrentHashMap<String, CacheResolver>();
+    aspect.setCacheResolver(
+        context -> {
+          var manager = operations.hiddenManagers.get(context.getOperation());
+          var resolver =
+              manager == null
+                  ? usual
+                  : named.computeIfAbsent(manager, name -> resolverOf(name, beans));
+          return resolver.resolveCaches(context);
+        });
+    aspect.setCacheOperationSource(operations);
+    // An annotated method that ran during the start has remembered the previous resolver.
+    var forget =
+        Objects.requireNonNull(
+            ReflectionUtils.findMethod(CacheAspectSupport.class, "clearMetadataCache"));
+    ReflectionUtils.makeAccessible(forget);
+    ReflectionUtils.invokeMethod(forget, aspect);
+  }
+
+  private CacheResolver resolverOf(String manager, BeanFactory beans) {
+    return intercept(
+        new SimpleCacheResolver(
+            BeanFactoryAnnotationUtils.qualifiedBeanOfType(beans, CacheManager.class, manager)));
+  }
+
+  /** Uses names instead of types, because JCache is optional and its operations are not public. */
+  private void installInJCache(AbstractCacheInvoker aspect) {
+    var properties = PropertyAccessorFactory.forBeanPropertyAccess(aspect);
+    var source = Objects.requireNonNull(properties.getPropertyValue("cacheOperationSource"));
+    var operations = new ConcurrentHashMap<Object, Object>();
+    properties.setPropertyValue(
+        "cacheOperationSource",
+        Proxies.of(
+            Object.class,
+            source,
+            call -> {
+              var result = call.proceed();
+              return result != null && call.name().equals("getCacheOperation")
+                  ? operations.computeIfAbsent(result, this::interceptJCacheOperation)
+                  : result;
+            }));
+  }
+
+  private Object interceptJCacheOperation(Object operation) {
+    var resolvers = new ConcurrentHashMap<CacheResolver, CacheResolver>();
+    return Proxies.of(
+        Object.class,
+        operation,
+        call -> {
+          var result = call.proceed();
+          return result instanceof CacheResolver resolver
+              ? resolvers.computeIfAbsent(resolver, this::intercept)
+              : result;
+        });
+  }
+
+  /**
+   * Hides the manager that a {@code @CachePut} names from the aspect, which would otherwise create
+   * a resolver for it that nothing can intercept.
+   */
+  private static final class Operations implements CacheOperationSource {
+
+    private final CacheOperationSource source;
+    private final Map<CacheOperation, CacheOperation> puts = new ConcurrentHashMap<>();
+    private final Map<Object, String> hiddenManagers = new ConcurrentHashMap<>();
+
+    Operations(CacheOperationSource source) {
+      this.source = source;
+    }
+
+    @Override
+    public boolean isCandidateClass(Class<?> type) {
+      return source.isCandidateClass(type);
+    }
+
+    @Override
+    public @Nullable Collection<CacheOperation> getCacheOperations(
+        Method method, @Nullable Class<?> type) {
+      var operations = source.getCacheOperations(method, type);
+      return operations == null || operations.stream().noneMatch(Operations::namesManager)
+          ? operations
+          : operations.stream()
+              .map(
+                  each -> namesManager(each) ? puts.computeIfAbsent(each, this::hideManager) : each)
+              .toList();
+    }
+
+    private static boolean namesManager(CacheOperation operation) {
+      return operation instanceof CachePutOperation
+          && StringUtils.hasText(operation.getCacheManager())
+          && !StringUtils.hasText(operation.getCacheResolver());
+    }
+
+    private CacheOperation hideManager(CacheOperation put) {
+      var builder = new CachePutOperation.Builder();
+      // Operations are compared by their text, and a method may put into two managers.
+      builder.setName(put.getName() + " in " + put.getCacheManager());
+      builder.setCacheNames(put.getCacheNames().toArray(String[]::new));
+      builder.setKey(put.getKey());
+      builder.setKeyGenerator(put.getKeyGenerator());
+      builder.setCondition(put.getCondition());
+      builder.setUnless(Objects.requireNonNullElse(((CachePutOperation) put).getUnless(), ""));
+      var copy = builder.build();
+      hiddenManagers.put(copy, put.getCacheManager());
+      return copy;
+    }
+  }
+}

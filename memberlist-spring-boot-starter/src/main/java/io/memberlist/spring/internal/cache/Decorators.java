@@ -1,0 +1,48 @@
+package io.memberlist.spring.internal.cache;
+
+import org.springframework.cache.Cache;
+import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
+import org.springframework.util.ClassUtils;
+
+/** Looks through Spring's transaction-aware caches. Works without spring-context-support. */
+final class Decorators {
+
+  private static final boolean PRESENT =
+      ClassUtils.isPresent(
+          "org.springframework.cache.transaction.TransactionAwareCacheDecorator",
+          Decorators.class.getClassLoader());
+
+  private Decorators() {}
+
+  /** Returns the cache behind all decorators and proxies, which outlives them. */
+  static Cache unwrap(Cache cache) {
+    if (cache instanceof Intercepted proxy) {
+      return unwrap((Cache) proxy.getWrappedObject());
+    }
+    var target = PRESENT ? Transactional.target(cache) : cache;
+    return target == cache ? cache : unwrap(target);
+  }
+
+  /**
+   * Removes the proxy behind a decorator, which would send a second eviction after the commit. The
+   * proxy in front is the one to keep: a decorator does nothing if a commit's outcome is unknown.
+   */
+  static Cache withoutInnerProxy(Cache cache) {
+    return PRESENT && Transactional.target(cache) instanceof Intercepted
+        ? Transactional.decorate(unwrap(cache))
+        : cache;
+  }
+
+  private static final class Transactional {
+
+    static Cache target(Cache cache) {
+      return cache.getClass() == TransactionAwareCacheDecorator.class
+          ? ((TransactionAwareCacheDecorator) cache).getTargetCache()
+          : cache;
+    }
+
+    static Cache decorate(Cache cache) {
+      return new TransactionAwareCacheDecorator(cache);
+    }
+  }
+}

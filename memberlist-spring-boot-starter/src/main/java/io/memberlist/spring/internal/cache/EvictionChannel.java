@@ -1,0 +1,215 @@
+package io.memberlist.spring.internal.cache;
+
+import io.memberlist.Memberlist;
+import io.memberlist.Node;
+import io.memberlist.channel.Channel;
+import io.memberlist.channel.ChannelHandler;
+import io.memberlist.channel.Gap;
+import io.memberlist.channel.NodeWatcher;
+import io.memberlist.channel.Refusal;
+import io.memberlist.spring.internal.cache.CacheMessage.Evict;
+import io.memberlist.spring.internal.cache.CacheMessage.LastHeard;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries evictions between members, and clears a cache when some may be missing. The channel is
+ * its own, so that no listener of the application delays an eviction.
+ */
+public final class EvictionChannel implements AutoCloseable {
+
+  /** Learns what happens on the channel, on the channel's thread. */
+  public interface Listener {
+    /** Says that another member's eviction has arrived. */
+    default void received() {}
+
+    /** Says that a cache was cleared because evictions may be missing. */
+    default void cleared(String cache, Gap.Cause cause) {}
+
+    /** Returns an eviction that a member without channels has to get in another way. */
+    default void refused(Node member, Eviction eviction) {}
+  }
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
+
+  /** The gaps of several senders arrive together when a cut ends, and should cause one clear. */
+  private static final Duration GATHER = Duration.ofMillis(250);
+
+  private static final Duration BETWEEN_CLEARS = Duration.ofSeconds(1);
+  private static final Duration BETWEEN_SEARCHES = Duration.ofMillis(200);
+
+  /** An eviction is recent for this long, or for ten probe intervals if those take longer. */
+  private static final Duration SHORTLY = Duration.ofSeconds(10);
+
+  private final Memberlist node;
+  private final LocalCaches caches;
+  private final Outbox outbox;
+  private final Listener listener;
+  private final Senders senders;
+  private final Channel channel;
+  private final Channel reports;
+  private final Witness witness;
+  private final Batches<Gap> clears;
+  private final Batches<KeyText> searches;
+
+  /** When each cache was last cleared for a gap, or the node started. */
+  private final Map<String, Long> freshAt = new HashMap<>();
+
+  private boolean malformedLogged;
+
+  /** Opens the channel, through which the outbox sends from now on. */
+  public EvictionChannel(Memberlist node, LocalCaches caches, Outbox outbox, Listener listener) {
+    this.node = node;
+    this.caches = caches;
+    this.outbox = outbox;
+    this.listener = listener;
+    var probes = node.config().probeInterval().multipliedBy(10);
+    var shortly = probes.compareTo(SHORTLY) > 0 ? probes : SHORTLY;
+    this.senders = new Senders(shortly);
+    var handler = new Handler();
+    try {
+      this.channel = node.channel("memberlist.caches", handler);
+      this.reports =
+          node.channel(
+              "memberlist.caches.reports",
+              (sender, bytes) -> channel.execute(() -> handler.received(sender, bytes)));
+      this.witness = new Witness(node, reports, senders, shortly.multipliedBy(6));
+      this.clears = new Batches<>(channel, GATHER, BETWEEN_CLEARS, this::clear);
+      this.searches = new Batches<>(channel, Duration.ZERO, BETWEEN_SEARCHES, caches::search);
+    } finally {
+      handler.constructed.complete(true);
+    }
+    outbox.connect(channel);
+    channel.watch(handler);
+  }
+
+  private void apply(Eviction eviction) {
+    var key = eviction.key();
+    if (key == null) {
+      caches.clear(eviction.cache());
+    } else if (!caches.evict(eviction.cache(), key)) {
+      searches.add(eviction.cache(), key);
+    }
+  }
+
+  private void clear(String cache, List<Gap> gaps) {
+    freshAt.put(cache, channel.nanoTime());
+    caches.clear(cache);
+    var gap = gaps.get(0);
+    listener.cleared(cache, gap.cause());
+    var sender = gap.sender().replaceAll("\\p{Cntrl}", "?");
+    log.warn(
+        "Cleared cache '{}', which may have missed evictions: {}",
+        cache,
+        switch (gap.cause()) {
+          case DROPPED -> "this instance was out of reach of " + sender + ", or too slow for it";
+          case SENDER_FAILED -> sender + " went away while it was evicting";
+          case NOT_OPEN -> sender + " sent them before this instance was listening";
+          case RESTARTED -> "the node was stopped for a while";
+        });
+  }
+
+  private void senderFailed(Gap gap) {
+    for (var cache : senders.evictingBeforeFailure(gap.sender(), channel.nanoTime())) {
+      clears.add(cache, gap);
+    }
+    witness.senderFailed(gap.sender());
+  }
+
+  /** Clears a cache that lacks the reported eviction, and was not empty since. */
+  private void compare(LastHeard last) {
+    long at = channel.nanoTime() - last.ageNanos();
+    if (!last.gone().equals(node.config().name())
+        && !senders.has(last.gone(), last.cache(), last.id())
+        && at - freshAt.getOrDefault(last.cache(), at) >= 0) {
+      senders.heard(last.gone(), last.cache(), last.id(), at);
+      clears.add(last.cache(), new Gap(last.gone(), Gap.Cause.SENDER_FAILED));
+    }
+  }
+
+  @Override
+  public void close() {
+    channel.close();
+    reports.close();
+  }
+
+  private final class Handler implements ChannelHandler, NodeWatcher {
+
+    /** A node that is already running may deliver before the constructor has set the fields. */
+    final CompletableFuture<Boolean> constructed = new CompletableFuture<>();
+
+    @Override
+    public void received(String sender, byte[] bytes) {
+      constructed.join();
+      CacheMessage message;
+      try {
+        message = CacheMessage.decode(bytes);
+      } catch (IOException e) {
+        if (!malformedLogged) {
+          malformedLogged = true;
+          log.warn("Ignoring malformed cache evictions: {}", e.toString());
+        }
+        return;
+      }
+      if (message instanceof Evict) {
+        listener.received();
+      }
+      if (!caches.names().contains(message.cache())) {
+        return;
+      }
+      if (message instanceof Evict evict) {
+        senders.heard(sender, evict.cache(), evict.id(), channel.nanoTime());
+        apply(evict.eviction());
+      } else if (message instanceof LastHeard last) {
+        compare(last);
+      }
+    }
+
+    @Override
+    public void missed(Gap gap) {
+      constructed.join();
+      if (gap.cause() == Gap.Cause.SENDER_FAILED) {
+        senderFailed(gap);
+      } else {
+        caches.names().forEach(cache -> clears.add(cache, gap));
+      }
+    }
+
+    @Override
+    public void refused(Node member, Refusal reason, Iterable<byte[]> messages) {
+      if (reason != Refusal.NO_CHANNELS) {
+        return;
+      }
+      for (var message : messages) {
+        try {
+          if (CacheMessage.decode(message) instanceof Evict evict) {
+            listener.refused(member, evict.eviction());
+          }
+        } catch (IOException e) {
+          throw new IllegalStateException("this node wrote the message", e);
+        }
+      }
+    }
+
+    @Override
+    public void started() {
+      senders.clear();
+      caches.names().forEach(cache -> freshAt.put(cache, channel.nanoTime()));
+      witness.started();
+      clears.restart();
+      searches.restart();
+      outbox.flush();
+    }
+
+    @Override
+    public void membersChanged() {
+      witness.membersChanged();
+    }
+  }
+}

@@ -1,0 +1,277 @@
+package io.memberlist.spring.internal.cache;
+
+import java.lang.reflect.Array;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanUtils;
+import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Writes and reads the keys of one cache.
+ *
+ * <p>An enum or a record travels with a hash of its class name without the package. The reader
+ * looks that up among the classes that it has {@linkplain #learn learnt} from local keys, so a peer
+ * can neither load a class nor create an object of a class that is not already a key here.
+ */
+final class KeyCodec {
+
+  /** Says that no local key is known to contain the enum or record that a received key has. */
+  static final class UnknownTypeException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    UnknownTypeException() {
+      super(null, null, false, false);
+    }
+  }
+
+  /** At three bytes a character, a key of this length still fits {@code writeUTF}. */
+  private static final int LONGEST_TEXT = 16 * 1024;
+
+  private static final int DEEPEST = 16;
+
+  private static final Map<String, Class<?>> PRIMITIVE_ARRAYS =
+      Map.of(
+          "boolean[]", boolean.class,
+          "byte[]", byte.class,
+          "char[]", char.class,
+          "short[]", short.class,
+          "int[]", int.class,
+          "long[]", long.class,
+          "float[]", float.class,
+          "double[]", double.class);
+
+  /** {@code SimpleKey} has no accessor for its arguments. */
+  private static final Field ARGUMENTS = field(SimpleKey.class, "params");
+
+  private static final ClassValue<List<Field>> COMPONENTS =
+      new ClassValue<>() {
+        @Override
+        protected List<Field> computeValue(Class<?> type) {
+          return Arrays.stream(type.getRecordComponents())
+              .map(component -> field(type, component.getName()))
+              .toList();
+        }
+      };
+
+  private final Set<Class<?>> learnt = ConcurrentHashMap.newKeySet();
+  private final Map<String, Set<Class<?>>> types = new ConcurrentHashMap<>();
+
+  /** Returns null unless a reader would arrive at an equal key. */
+  @Nullable KeyText write(Object key) {
+    try {
+      learn(key);
+      var text = write(key, 0);
+      return text.text().length() <= LONGEST_TEXT && key.equals(read(text)) ? text : null;
+    } catch (RuntimeException e) {
+      return null;
+    }
+  }
+
+  private static KeyText write(@Nullable Object key, int depth) {
+    checkDepth(depth);
+    if (key == null) {
+      return new KeyText("null", "");
+    }
+    var plain = PlainKeys.write(key);
+    if (plain != null) {
+      return plain;
+    }
+    var parts = new ArrayList<KeyText>();
+    if (key instanceof Enum<?> constant) {
+      parts.add(new KeyText(hash(constant.getDeclaringClass()), constant.name()));
+    } else if (key instanceof Record) {
+      parts.add(new KeyText(hash(key.getClass()), ""));
+    }
+    for (var part : parts(key)) {
+      parts.add(write(part, depth + 1));
+    }
+    return KeyText.of(kind(key), parts);
+  }
+
+  private static String kind(Object key) {
+    if (key instanceof SimpleKey) {
+      return key.equals(SimpleKey.EMPTY) ? "none" : "arguments";
+    } else if (key instanceof Enum) {
+      return "enum";
+    } else if (key instanceof Record) {
+      return "record";
+    } else if (key instanceof List) {
+      return "list";
+    } else if (key instanceof Set) {
+      return "set";
+    } else if (key instanceof Map) {
+      return "map";
+    } else if (key instanceof Optional) {
+      return "optional";
+    } else if (key.getClass().isArray()) {
+      return key instanceof Object[] ? "array" : key.getClass().getSimpleName();
+    }
+    throw new IllegalArgumentException("unknown kind of key");
+  }
+
+  /** Returns the values that a composite key consists of, and none for any other key. */
+  private static Collection<?> parts(Object key) {
+    if (key instanceof SimpleKey) {
+      return parts(Objects.requireNonNull(ReflectionUtils.getField(ARGUMENTS, key)));
+    } else if (key instanceof Record) {
+      var values = new ArrayList<@Nullable Object>();
+      COMPONENTS.get(key.getClass()).forEach(f -> values.add(ReflectionUtils.getField(f, key)));
+      return values;
+    } else if (key instanceof List || key instanceof Set) {
+      return (Collection<?>) key;
+    } else if (key instanceof Map<?, ?> map) {
+      return map.entrySet().stream().map(e -> Arrays.asList(e.getKey(), e.getValue())).toList();
+    } else if (key instanceof Optional<?> optional) {
+      return optional.stream().toList();
+    } else if (key.getClass().isArray()) {
+      return IntStream.range(0, Array.getLength(key)).mapToObj(i -> Array.get(key, i)).toList();
+    }
+    return List.of();
+  }
+
+  /** Remembers the enums and records in a local key. It never throws. */
+  void learn(Object key) {
+    try {
+      learn(key, 0);
+    } catch (RuntimeException e) {
+      // A key that cannot be taken apart cannot be written either, so its eviction is a clear.
+    }
+  }
+
+  private void learn(@Nullable Object key, int depth) {
+    if (key == null || key instanceof String || key instanceof Number) {
+      return;
+    }
+    checkDepth(depth);
+    var type = key instanceof Enum<?> constant ? constant.getDeclaringClass() : key.getClass();
+    if ((key instanceof Enum || key instanceof Record) && !learnt.contains(type)) {
+      types.computeIfAbsent(hash(type), hash -> ConcurrentHashMap.newKeySet()).add(type);
+      learnt.add(type);
+    }
+    for (var part : parts(key)) {
+      learn(part, depth + 1);
+    }
+  }
+
+  /**
+   * Reads a key.
+   *
+   * @throws UnknownTypeException if it contains an enum or record that has not been learnt
+   * @throws RuntimeException if it cannot be read for another reason
+   */
+  Object read(KeyText key) {
+    return Objects.requireNonNull(read(key, 0));
+  }
+
+  private @Nullable Object read(KeyText key, int depth) {
+    checkDepth(depth);
+    return switch (key.kind()) {
+      case "null" -> null;
+      case "none" -> SimpleKey.EMPTY;
+      case "arguments" -> new SimpleKey(values(key.parts(), depth));
+      case "array" -> values(key.parts(), depth);
+      case "list" -> new ArrayList<>(Arrays.asList(values(key.parts(), depth)));
+      case "set" -> new HashSet<>(Arrays.asList(values(key.parts(), depth)));
+      case "optional" -> Arrays.stream(values(key.parts(), depth)).findFirst();
+      case "map" -> map(values(key.parts(), depth));
+      case "enum" -> constant(key.parts().get(0));
+      case "record" -> record(key.parts(), depth);
+      default -> {
+        var element = PRIMITIVE_ARRAYS.get(key.kind());
+        yield element == null ? PlainKeys.read(key) : array(element, values(key.parts(), depth));
+      }
+    };
+  }
+
+  private @Nullable Object[] values(List<KeyText> parts, int depth) {
+    return parts.stream().map(part -> read(part, depth + 1)).toArray();
+  }
+
+  private static Object array(Class<?> element, @Nullable Object[] values) {
+    var array = Array.newInstance(element, values.length);
+    for (int i = 0; i < values.length; i++) {
+      Array.set(array, i, values[i]);
+    }
+    return array;
+  }
+
+  private static Object map(@Nullable Object[] entries) {
+    var map = new HashMap<Object, Object>();
+    for (var each : entries) {
+      var entry = (List<?>) Objects.requireNonNull(each);
+      map.put(entry.get(0), entry.get(1));
+    }
+    return map;
+  }
+
+  private Object constant(KeyText name) {
+    for (var constant : type(name).getEnumConstants()) {
+      if (((Enum<?>) constant).name().equals(name.text())) {
+        return constant;
+      }
+    }
+    throw new UnknownTypeException();
+  }
+
+  private Object record(List<KeyText> parts, int depth) {
+    var type = type(parts.get(0));
+    var parameters =
+        Arrays.stream(type.getRecordComponents())
+            .map(RecordComponent::getType)
+            .toArray(Class<?>[]::new);
+    var values = values(parts.subList(1, parts.size()), depth);
+    if (values.length != parameters.length) {
+      throw new IllegalArgumentException(type.getName() + " has other components on the sender");
+    }
+    try {
+      Constructor<?> canonical = ReflectionUtils.accessibleConstructor(type, parameters);
+      return BeanUtils.instantiateClass(canonical, values);
+    } catch (NoSuchMethodException e) {
+      throw new IllegalArgumentException(e);
+    }
+  }
+
+  private Class<?> type(KeyText name) {
+    var known = List.copyOf(types.getOrDefault(name.kind(), Set.of()));
+    if (known.isEmpty()) {
+      throw new UnknownTypeException();
+    }
+    if (known.size() > 1) {
+      throw new IllegalArgumentException("keys of one cache have the same class name: " + known);
+    }
+    return known.get(0);
+  }
+
+  /** Leaves out the package, so that a class can move between versions of an application. */
+  private static String hash(Class<?> type) {
+    var name = type.getName();
+    return Integer.toHexString(name.substring(name.lastIndexOf('.') + 1).hashCode());
+  }
+
+  private static void checkDepth(int depth) {
+    if (depth > DEEPEST) {
+      throw new IllegalArgumentException("the key is nested too deeply");
+    }
+  }
+
+  private static Field field(Class<?> type, String name) {
+    var field = Objects.requireNonNull(ReflectionUtils.findField(type, name), name);
+    ReflectionUtils.makeAccessible(field);
+    return field;
+  }
+}

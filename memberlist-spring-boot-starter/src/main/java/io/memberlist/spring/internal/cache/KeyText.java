@@ -1,0 +1,35 @@
+package io.memberlist.spring.internal.cache;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A cache key as it travels.
+ *
+ * @param kind a word from a fixed list, never a class name
+ * @param text the value, or the parts of a composite key, each as {@code kind:length:text}
+ */
+public record KeyText(String kind, String text) {
+
+  static KeyText of(String kind, List<KeyText> parts) {
+    var text = new StringBuilder();
+    for (var part : parts) {
+      text.append(part.kind).append(':').append(part.text.length()).append(':').append(part.text);
+    }
+    return new KeyText(kind, text.toString());
+  }
+
+  /** Throws a {@code RuntimeException} if the text does not consist of parts. */
+  List<KeyText> parts() {
+    var parts = new ArrayList<KeyText>();
+    int at = 0;
+    while (at < text.length()) {
+      int kindEnd = text.indexOf(':', at);
+      int start = text.indexOf(':', kindEnd + 1) + 1;
+      int end = start + Integer.parseInt(text, kindEnd + 1, start - 1, 10);
+      parts.add(new KeyText(text.substring(at, kindEnd), text.substring(start, end)));
+      at = end;
+    }
+    return parts;
+  }
+}

@@ -1,0 +1,83 @@
+package io.memberlist.spring.internal.cache;
+
+import io.memberlist.channel.Channel;
+import io.memberlist.spring.internal.cache.CacheMessage.Evict;
+import io.memberlist.spring.internal.cache.CacheMessage.Id;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Numbers and sends the evictions of this instance. It keeps them while the node is not running,
+ * because an application changes data before its node starts and while it restarts. Thread-safe.
+ */
+public final class Outbox {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
+
+  /** The most evictions from one cache that wait for the node, before a clear replaces them. */
+  static final int MOST_WAITING = 10_000;
+
+  private final Map<String, Set<Eviction>> waiting = new LinkedHashMap<>();
+  private @Nullable Channel channel;
+  private long run;
+  private long number;
+
+  /** Creates an outbox, which keeps evictions until an {@link EvictionChannel} takes it. */
+  public Outbox() {}
+
+  synchronized void connect(Channel channel) {
+    this.channel = channel;
+  }
+
+  /** Sends an eviction to all other members, without blocking. */
+  public synchronized void send(Eviction eviction) {
+    if (!trySend(eviction)) {
+      keep(eviction);
+    }
+  }
+
+  /** Sends what has waited for the node. */
+  synchronized void flush() {
+    var all = List.copyOf(waiting.values());
+    waiting.clear();
+    all.forEach(evictions -> evictions.forEach(this::send));
+  }
+
+  private boolean trySend(Eviction eviction) {
+    if (channel == null || !channel.isRunning()) {
+      return false;
+    }
+    try {
+      if (number == 0) {
+        run = channel.random().nextLong();
+      }
+      channel.send(new Evict(new Id(run, ++number), eviction).encode());
+      return true;
+    } catch (IllegalStateException stoppedMeanwhile) {
+      return false;
+    }
+  }
+
+  private void keep(Eviction eviction) {
+    var clear = new Eviction(eviction.cache(), null);
+    var kept = waiting.computeIfAbsent(eviction.cache(), unused -> new LinkedHashSet<>());
+    if (!kept.contains(clear)) {
+      kept.add(eviction);
+    }
+    if (kept.size() > MOST_WAITING) {
+      log.warn(
+          "More than {} evictions from cache '{}' are waiting for the node to start; the other"
+              + " members will clear that cache instead",
+          MOST_WAITING,
+          eviction.cache());
+      kept.clear();
+      kept.add(clear);
+    }
+  }
+}

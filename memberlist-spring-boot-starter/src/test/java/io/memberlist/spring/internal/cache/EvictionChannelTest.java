@@ -1,0 +1,264 @@
+package io.memberlist.spring.internal.cache;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Random;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** In virtual time: no cache stays stale, and none is cleared without a reason. */
+class EvictionChannelTest {
+
+  private Shop shop;
+
+  private void start(long seed) {
+    shop = new Shop(seed, "a", "b", "c");
+  }
+
+  @AfterEach
+  void end() {
+    shop.close();
+  }
+
+  /** Waits until all list each other, and then for the two seconds that the manual promises. */
+  private void assertFreshSoonAfterContact() {
+    int running = shop.running().size();
+    shop.cluster.awaitUntil(
+        () -> shop.running().stream().allMatch(i -> i.node.memberlist().numMembers() == running),
+        ofSeconds(600));
+    shop.run(ofSeconds(2));
+    assertThat(shop.stale()).as("seed %d", shop.cluster.seed()).isEmpty();
+  }
+
+  @Test
+  void tenThousandEvictionsAtOnceArriveWithinASecond() {
+    start(1);
+    for (int i = 0; i < 10_000; i++) {
+      shop.get("a").change();
+    }
+    assertThat(shop.stale()).containsOnlyKeys("b", "c");
+
+    shop.run(ofSeconds(1));
+
+    assertThat(shop.stale()).isEmpty();
+    assertThat(shop.clears).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3, 20, 120})
+  void anInstanceIsFreshTwoSecondsAfterACut(int seconds) {
+    start(seconds);
+    shop.run(ofSeconds(1), "a", "b", "c");
+    shop.cluster.partition("c");
+    shop.run(ofSeconds(seconds), "a", "b", "c");
+    assertThat(shop.stale()).containsKey("c");
+    if (seconds <= 3) {
+      assertThat(shop.clears).isEmpty();
+    }
+    shop.clears.clear();
+    shop.cluster.heal();
+
+    assertFreshSoonAfterContact();
+    if (seconds < 60) {
+      assertThat(shop.clears).isEmpty();
+    } else {
+      assertThat(shop.clears).contains("c prices DROPPED", "c stock DROPPED");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3, 20, 120})
+  void anInstanceIsFreshTwoSecondsAfterAPause(int seconds) {
+    start(seconds);
+    shop.get("c").node.pause(ofSeconds(seconds));
+    shop.run(ofSeconds(seconds), "a", "b");
+
+    assertFreshSoonAfterContact();
+    assertThat(shop.clears).allMatch(clear -> clear.startsWith("c ") && seconds > 60);
+  }
+
+  @Test
+  void theGapsOfManySendersAreCoalesced() {
+    shop = new Shop(1, "a", "b", "c", "d", "e", "f", "g", "h");
+    shop.get("h").node.pause(ofSeconds(70));
+    shop.run(ofSeconds(1), "a", "b", "c", "d", "e", "f", "g");
+    shop.run(ofSeconds(69));
+
+    assertFreshSoonAfterContact();
+    assertThat(shop.clears).filteredOn("h prices DROPPED"::equals).hasSizeBetween(1, 2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aRollingRestartUnderLoadClearsNothing(boolean newNames) {
+    start(1);
+    var names = new String[] {"a", "b", "c"};
+    for (int i = 0; i < names.length; i++) {
+      shop.run(ofSeconds(3), names);
+      var old = shop.get(names[i]);
+      old.node.memberlist().leave(ofSeconds(5));
+      old.change(); // A request that the web server drains.
+      old.node.memberlist().shutdown();
+      names[i] += newNames ? "2" : "";
+      if (newNames) {
+        shop.start(names[i]);
+      } else {
+        old.node.restart();
+      }
+    }
+    shop.run(ofSeconds(3), names);
+
+    assertFreshSoonAfterContact();
+    shop.run(ofSeconds(90));
+    // The kit restarts a node within its process, whose caches outlive it.
+    assertThat(shop.clears).allMatch(clear -> !newNames && clear.endsWith("RESTARTED"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aFailedInstanceClearsOnlyWhatItWasEvicting(boolean machineStays) {
+    start(1);
+    shop.run(ofSeconds(3), "a");
+    shop.cluster.partition("a");
+    shop.get("a").change();
+    shop.run(ofMillis(100));
+    end("a", machineStays);
+    shop.cluster.heal();
+
+    assertFreshSoonAfterContact();
+    shop.run(ofSeconds(90));
+    assertThat(shop.clears)
+        .containsExactlyInAnyOrder("b prices SENDER_FAILED", "c prices SENDER_FAILED");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aFailedInstanceThatHadBeenQuietClearsNothing(boolean machineStays) {
+    start(1);
+    shop.run(ofSeconds(1), "a");
+    shop.run(ofSeconds(15), "b");
+    end("a", machineStays);
+    shop.run(ofSeconds(90));
+
+    assertThat(shop.clears).isEmpty();
+  }
+
+  private void end(String name, boolean machineStays) {
+    if (machineStays) {
+      shop.get(name).node.kill();
+    } else {
+      shop.get(name).node.powerOff();
+    }
+  }
+
+  @Test
+  void anInstanceThatCrashesAndReturnsAtOnceStillCausesTheClear() {
+    start(1);
+    shop.run(ofSeconds(3), "a");
+    shop.cluster.partition("a");
+    shop.get("a").change();
+    shop.run(ofMillis(100));
+    shop.get("a").node.powerOff();
+    shop.cluster.heal();
+    shop.get("a").node.restart();
+    shop.run(ofSeconds(10)); // No member is declared dead, so only its silence tells.
+
+    assertFreshSoonAfterContact();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1, false", "20, 1, false", "1, 20, false", "20, 120, false", "20, 20, true"})
+  void anInstanceLearnsFromTheOthersWhatASenderEvictedBeforeItsEnd(
+      int evictingSeconds, int laterSeconds, boolean graceful) {
+    start(1);
+    shop.cluster.partition("c");
+    shop.run(ofSeconds(evictingSeconds), "a");
+    if (graceful) {
+      shop.get("a").node.memberlist().close();
+    } else {
+      shop.get("a").node.kill();
+    }
+    shop.run(ofSeconds(laterSeconds));
+    shop.cluster.heal();
+
+    assertFreshSoonAfterContact();
+    assertThat(shop.clears).contains("c prices SENDER_FAILED").noneMatch(c -> c.contains("stock"));
+  }
+
+  @Test
+  void aLongCutOfAnInstanceThatOnlyReadsClearsNothingOnTheOthers() {
+    start(1);
+    shop.run(ofSeconds(1), "a", "b");
+    shop.cluster.partition("c");
+    shop.run(ofSeconds(120), "a", "b");
+    shop.cluster.heal();
+
+    assertFreshSoonAfterContact();
+    assertThat(shop.clears).allMatch(clear -> clear.startsWith("c "));
+  }
+
+  @Test
+  void aNewcomerIsNotClearedForWhatAFailedInstanceEvictedBeforeItsStart() {
+    start(1);
+    shop.run(ofSeconds(1), "a");
+    shop.run(ofSeconds(15));
+    shop.start("d");
+    shop.run(ofSeconds(2));
+    shop.get("a").node.kill();
+    shop.run(ofSeconds(60));
+
+    assertThat(shop.clears).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, Outbox.MOST_WAITING + 1})
+  void aNodeThatWasStoppedClearsItsCachesAndSendsWhatItEvictedMeanwhile(int evictions) {
+    start(1);
+    shop.get("a").node.memberlist().leave(ofSeconds(5));
+    shop.get("a").node.memberlist().shutdown();
+    shop.run(ofSeconds(1), "b");
+    for (int i = 0; i < evictions; i++) {
+      shop.get("a").change();
+    }
+    shop.get("a").node.restart();
+
+    assertFreshSoonAfterContact();
+    assertThat(shop.clears).containsExactlyInAnyOrder("a prices RESTARTED", "a stock RESTARTED");
+  }
+
+  static LongStream seeds() {
+    return LongStream.rangeClosed(1, Long.getLong("memberlist.campaigns", 3));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void noSequenceOfFaultsLeavesAStaleEntry(long seed) {
+    var names = new String[] {"a", "b", "c", "d"};
+    shop = new Shop(seed, names);
+    var random = new Random(seed);
+    for (int round = 0; round < 3; round++) {
+      shop.run(ofSeconds(1), names);
+      var victim = shop.get(names[random.nextInt(1, 4)]).node;
+      var length = ofSeconds(new int[] {1, 3, 8, 20, 70}[random.nextInt(5)]);
+      switch (random.nextInt(4)) {
+        case 0 -> victim.pause(length);
+        case 1 -> victim.powerOff();
+        case 2 -> shop.cluster.partition(victim.name());
+        default -> shop.cluster.partition(victim.name(), "a");
+      }
+      shop.run(length, "a");
+      shop.cluster.heal();
+      if (!victim.running()) {
+        victim.restart();
+      }
+      assertFreshSoonAfterContact();
+    }
+  }
+}
