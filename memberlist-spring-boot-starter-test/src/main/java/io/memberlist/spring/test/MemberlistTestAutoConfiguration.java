@@ -10,6 +10,7 @@ import io.memberlist.test.Seeds;
 import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
@@ -34,9 +35,11 @@ public final class MemberlistTestAutoConfiguration {
 
   @Bean
   TestCluster memberlistTestCluster(
-      Environment environment, ObjectProvider<MemberlistEventPublisher> publisher) {
+      Environment environment,
+      ObjectProvider<MemberlistEventPublisher> publisher,
+      ConfigurableListableBeanFactory beans) {
     var property = Optional.ofNullable(environment.getProperty(Seeds.PROPERTY));
-    return new TestCluster(Seeds.choose(property, 0), peers(environment), publisher);
+    return new TestCluster(Seeds.choose(property, 0), peers(environment), publisher, beans);
   }
 
   @Bean

@@ -3,6 +3,7 @@ package io.memberlist.spring.test;
 import io.memberlist.Config;
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistEventPublisher;
+import io.memberlist.spring.internal.ownership.NodeOwnership;
 import io.memberlist.test.VirtualCluster;
 import io.memberlist.test.VirtualNode;
 import java.time.Duration;
@@ -10,9 +11,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.SingletonBeanRegistry;
 
 /**
  * The in-memory cluster that the application context's node belongs to, and its virtual clock. The
@@ -26,10 +29,16 @@ public final class TestCluster {
   private final VirtualCluster cluster;
   private final int size;
   private final ObjectProvider<MemberlistEventPublisher> publisher;
+  private final SingletonBeanRegistry beans;
   private final Map<String, TestPeer> peers = new LinkedHashMap<>();
   private @Nullable VirtualNode local;
 
-  TestCluster(long seed, int size, ObjectProvider<MemberlistEventPublisher> publisher) {
+  TestCluster(
+      long seed,
+      int size,
+      ObjectProvider<MemberlistEventPublisher> publisher,
+      SingletonBeanRegistry beans) {
+    this.beans = beans;
     this.size = size;
     this.publisher = publisher;
     cluster = VirtualCluster.of(seed).nodes(0).off();
@@ -148,15 +157,26 @@ public final class TestCluster {
   }
 
   /**
-   * Removes all partitions, restarts peers that have stopped or left, and waits for convergence.
-   * Called before each test.
+   * Removes all partitions, restarts peers that have stopped or left, and waits for convergence. An
+   * application that uses ownership gets all keys back. Called before each test.
    */
   public void restore() {
     cluster.heal();
+    peers.values().forEach(TestPeer::stopSharingKeys);
     peers.values().forEach(TestPeer::restart);
     if (local != null && local.memberlist().status() == Memberlist.Status.RUNNING) {
       awaitConverged();
+      ownership().ifPresent(this::awaitTakeover);
     }
+  }
+
+  Optional<NodeOwnership> ownership() {
+    return NodeOwnership.ifTakingPart(beans);
+  }
+
+  /** Lets the delay of a takeover pass, and the exchange of messages before it. */
+  void awaitTakeover(NodeOwnership ownership) {
+    advance(ownership.takeoverDelay().plusSeconds(2));
   }
 
   /** Waits until the event listeners, which run on their own thread, have handled all events. */

@@ -3,11 +3,14 @@ package io.memberlist.spring.test;
 import io.memberlist.Delegate;
 import io.memberlist.Memberlist;
 import io.memberlist.Tags;
+import io.memberlist.cluster.ManagedOwnership;
+import io.memberlist.cluster.Ownership;
 import io.memberlist.test.VirtualNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** A simulated peer of the application's node. Others notice its actions as time advances. */
 public final class TestPeer {
@@ -27,6 +30,7 @@ public final class TestPeer {
   private final TestCluster cluster;
   private final VirtualNode node;
   private final Announcement announcement;
+  private @Nullable ManagedOwnership ownership;
 
   TestPeer(TestCluster cluster, VirtualNode node, Announcement announcement) {
     this.cluster = cluster;
@@ -67,7 +71,40 @@ public final class TestPeer {
     }
     if (!node.running()) {
       node.restart();
+      if (ownership != null) {
+        ownership.setReady(true);
+      }
       cluster.awaitListeners();
+    }
+  }
+
+  /**
+   * Makes the peer an instance of the application that takes its share of the keys, until the test
+   * method ends. Time advances until it has taken over.
+   *
+   * @return the peer's view of who owns what
+   * @throws IllegalStateException if the application does not use ownership, or the peer is stopped
+   */
+  public Ownership shareKeys() {
+    var application =
+        cluster
+            .ownership()
+            .orElseThrow(
+                () ->
+                    new IllegalStateException(
+                        "The application does not use ownership: no bean injects Ownership or"
+                            + " listens for OwnershipChangedEvent"));
+    var own = ownership == null ? application.builderFor(memberlist()).build() : ownership;
+    ownership = own;
+    own.setReady(true);
+    cluster.awaitTakeover(application);
+    return own;
+  }
+
+  void stopSharingKeys() {
+    if (ownership != null) {
+      ownership.close();
+      ownership = null;
     }
   }
 

@@ -15,6 +15,7 @@ import java.util.function.UnaryOperator;
 public final class JoinBoard implements Supplier<JoinProgress> {
 
   private volatile JoinStatus status = JoinStatus.initial(List.of());
+  private volatile boolean alone;
 
   JoinBoard() {}
 
@@ -31,5 +32,16 @@ public final class JoinBoard implements Supplier<JoinProgress> {
   /** Applies a change to the status atomically. */
   public synchronized void update(UnaryOperator<JoinStatus> change) {
     status = change.apply(status);
+    alone = false;
+  }
+
+  /** Notes that the latest attempt has shown this node to be the first of its cluster. */
+  public void foundAlone() {
+    alone = true;
+  }
+
+  /** Returns whether the seeds led only to this node at the latest attempt. */
+  public boolean isAlone() {
+    return alone;
   }
 }

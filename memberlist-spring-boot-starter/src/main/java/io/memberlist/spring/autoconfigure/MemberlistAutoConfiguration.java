@@ -12,10 +12,12 @@ import io.memberlist.spring.internal.config.PropertyAdvice;
 import io.memberlist.spring.internal.delegate.DelegateBeans;
 import io.memberlist.spring.internal.lifecycle.KeepAlive;
 import io.memberlist.spring.internal.lifecycle.WorkerThreads;
+import io.memberlist.spring.internal.ownership.OwnershipListeners;
 import io.memberlist.transport.TransportFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -35,11 +37,23 @@ import org.springframework.core.env.Environment;
 @ConditionalOnClass(Memberlist.class)
 @ConditionalOnSwitch(value = "memberlist.enabled", byDefault = true)
 @EnableConfigurationProperties({MemberlistProperties.class, MemberlistDiscoveryProperties.class})
-public final class MemberlistAutoConfiguration {
+public final class MemberlistAutoConfiguration implements SmartInitializingSingleton {
 
   private static final String PEERS_FILE = "memberlist.rejoin.peers-file";
 
-  MemberlistAutoConfiguration() {}
+  private final ApplicationContext context;
+
+  MemberlistAutoConfiguration(ApplicationContext context) {
+    this.context = context;
+  }
+
+  /**
+   * Looks for listeners here, because a bean for that would slow down every application's start.
+   */
+  @Override
+  public void afterSingletonsInstantiated() {
+    OwnershipListeners.createOwnershipIfAny(context);
+  }
 
   @Bean
   @ConditionalOnMissingBean

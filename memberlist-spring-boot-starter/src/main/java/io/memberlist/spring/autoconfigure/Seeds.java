@@ -42,7 +42,7 @@ public final class Seeds implements Supplier<List<String>> {
   }
 
   /** Returns whether there is any seed or seed provider. */
-  boolean any() {
+  public boolean any() {
     return !standalone
         && (!details.getSeeds().isEmpty()
             || providers.stream().findAny().isPresent()

@@ -99,7 +99,7 @@ public final class RecentFailures
   }
 
   /** Returns the instances to choose from: the same list if none or all of them have failed. */
-  <T extends ServiceInstance> List<T> avoid(List<T> all) {
+  public <T extends ServiceInstance> List<T> avoid(List<T> all) {
     if (pauses.isEmpty()) {
       return all;
     }

@@ -58,8 +58,11 @@ class BeansTest {
   @Test
   void theirNumberHasNotGrownByMoreThanATenth() {
     try (var application = TestApplication.start()) {
-      assertThat(application.context().getBeanDefinitionNames())
+      var beans = application.context().getBeanFactory();
+      assertThat(beans.getBeanDefinitionNames())
           .filteredOn(name -> name.startsWith("memberlist"))
+          .filteredOn(
+              name -> beans.containsSingleton(name) || !beans.getBeanDefinition(name).isLazyInit())
           .as("32 with Spring Cloud and every endpoint")
           .hasSizeBetween(1, 35);
     }

@@ -79,8 +79,8 @@ final class RollCall {
   }
 
   private void send(Collection<String> names, byte[] message) {
-    if (!names.isEmpty() && channel.isRunning()) {
-      channel.send(names, message);
+    if (!names.isEmpty()) {
+      Channels.sendIfRunning(channel, names, message);
     }
   }
 

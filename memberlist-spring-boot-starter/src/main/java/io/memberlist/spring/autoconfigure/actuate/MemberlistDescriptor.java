@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.memberlist.Keyring;
 import io.memberlist.Memberlist;
 import io.memberlist.NodeState;
+import io.memberlist.cluster.ManagedOwnership;
 import io.memberlist.spring.autoconfigure.JoinStatus;
 import io.memberlist.spring.autoconfigure.MemberlistEventPublisher;
 import io.memberlist.spring.cluster.MemberlistCoordinator;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param missing the last known state of failed members that have not returned, been forgotten or
  *     expired, oldest failure first; null if there are none
  * @param problems the problems that the node has detected; null if there are none
+ * @param ownership how keys and shards are divided; null if the application does not use that
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record MemberlistDescriptor(
@@ -38,7 +40,22 @@ public record MemberlistDescriptor(
     @Nullable Queues queues,
     List<MemberDescriptor> members,
     @Nullable List<MemberDescriptor> missing,
-    @Nullable List<Trouble> problems) {
+    @Nullable List<Trouble> problems,
+    @Nullable OwnershipDescriptor ownership) {
+
+  /** Creates a descriptor of an application that does not use ownership. */
+  public MemberlistDescriptor(
+      String status,
+      String local,
+      Cluster cluster,
+      @Nullable String coordinator,
+      Join join,
+      @Nullable Queues queues,
+      List<MemberDescriptor> members,
+      @Nullable List<MemberDescriptor> missing,
+      @Nullable List<Trouble> problems) {
+    this(status, local, cluster, coordinator, join, queues, members, missing, problems, null);
+  }
 
   /** Creates a descriptor with no missing members and no problems. */
   public MemberlistDescriptor(
@@ -135,13 +152,15 @@ public record MemberlistDescriptor(
    * @param seeds the configured seeds
    * @param publishers the publishers of application events
    * @param coordinator null if there is none
+   * @param ownership null if it is not used
    */
   static MemberlistDescriptor of(
       Memberlist memberlist,
       JoinStatus join,
       List<String> seeds,
       List<MemberlistEventPublisher> publishers,
-      @Nullable MemberlistCoordinator coordinator) {
+      @Nullable MemberlistCoordinator coordinator,
+      @Nullable ManagedOwnership ownership) {
     var members = MemberDescriptor.all(memberlist, EnumSet.allOf(NodeState.class));
     var missing =
         memberlist.missing().stream().map(node -> MemberDescriptor.of(node, memberlist)).toList();
@@ -163,7 +182,8 @@ public record MemberlistDescriptor(
         running ? queues(memberlist, publishers) : null,
         running ? members : List.of(),
         running && !missing.isEmpty() ? missing : null,
-        problems.isEmpty() ? null : problems);
+        problems.isEmpty() ? null : problems,
+        ownership == null ? null : OwnershipDescriptor.of(ownership));
   }
 
   private static States states(List<MemberDescriptor> members) {

@@ -12,9 +12,11 @@ import io.memberlist.spring.autoconfigure.MemberlistShutdownLifecycle;
 import io.memberlist.spring.autoconfigure.NodeTags;
 import io.memberlist.spring.autoconfigure.Seeds;
 import io.memberlist.spring.cluster.MemberlistCoordinator;
+import io.memberlist.spring.internal.ownership.NodeOwnership;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
 import org.springframework.boot.actuate.autoconfigure.info.ConditionalOnEnabledInfoContributor;
@@ -100,6 +102,7 @@ public final class MemberlistEndpointAutoConfiguration {
         ObjectProvider<NodeTags> tags,
         ObjectProvider<KeyringFile> keyringFile,
         ObjectProvider<MemberlistCoordinator> coordinator,
+        ConfigurableListableBeanFactory beans,
         EventHistory events) {
       return new MemberlistEndpoint(
           memberlist,
@@ -109,7 +112,8 @@ public final class MemberlistEndpointAutoConfiguration {
                   board.status(),
                   seeds.configured(),
                   publisher.stream().toList(),
-                  coordinator.getIfUnique()),
+                  coordinator.getIfUnique(),
+                  NodeOwnership.ifTakingPart(beans).map(NodeOwnership::ownership).orElse(null)),
           new ConfigReport(memberlist, properties, environment),
           new NodeOperations(memberlist, seeds::forJoin, lifecycle, shutdown, tags.getIfUnique()),
           new KeyOperations(memberlist, ring -> keyringFile.ifAvailable(file -> file.update(ring))),

@@ -10,11 +10,13 @@ import io.memberlist.spring.discovery.RecentFailures;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.cloud.loadbalancer.config.LoadBalancerZoneConfig;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerEnvironmentPropertyUtils;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
@@ -74,6 +76,12 @@ public class MemberlistLoadBalancerClientConfiguration {
       builder.withRequestBasedStickySession();
     }
     return builder.build(context);
+  }
+
+  /** Routes by a header in front of any supplier, whether it is ours or the application's. */
+  @Bean
+  static BeanPostProcessor memberlistOwnerRouting(ApplicationContext context) {
+    return new OwnerRoutingPostProcessor(context);
   }
 
   /**

@@ -154,6 +154,9 @@ public final class JoinTask implements JoinListener {
     var reasons = problem.reasons();
     var now = Instant.now();
     board.update(status -> status.failed(now, reasons, pause == null ? null : now.plus(pause)));
+    if (failure.alone()) {
+      board.foundAlone();
+    }
     attempted.countDown();
     boolean repeated = previous != null && reasons.equals(previous.reasons());
     if (failure.alone() && repeated) {

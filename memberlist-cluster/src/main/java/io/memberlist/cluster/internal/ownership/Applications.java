@@ -1,0 +1,119 @@
+package io.memberlist.cluster.internal.ownership;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.memberlist.Node;
+import io.memberlist.channel.Channel;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** The applications whose owners this node follows: its own, and those that it was asked about. */
+final class Applications {
+
+  private static final long PATIENCE_NANOS = SECONDS.toNanos(5);
+
+  private final Channel channel;
+  private final Peers peers;
+  private final OwnershipLog log;
+  private final String own;
+  private final Runnable refresh;
+  private final Map<String, ApplicationOwners> all = new ConcurrentHashMap<>();
+
+  /** The applications whose members have been asked; those in {@link #all} follow in a task. */
+  private final Set<String> followed = new TreeSet<>();
+
+  private final Map<String, Long> waitingSince = new HashMap<>();
+
+  Applications(
+      Channel channel,
+      Peers peers,
+      OwnershipLog log,
+      String own,
+      ApplicationOwners ownOwners,
+      Runnable refresh) {
+    this.channel = channel;
+    this.peers = peers;
+    this.log = log;
+    this.own = own;
+    this.refresh = refresh;
+    all.put(own, ownOwners);
+  }
+
+  /** Returns the owners of an application, and follows them from now on. Any thread may call it. */
+  ApplicationOwners get(String name) {
+    var found = all.get(name);
+    if (found != null) {
+      return found;
+    }
+    var created = new ApplicationOwners(channel, () -> Share.NOTHING, () -> {});
+    found = all.putIfAbsent(name, created);
+    channel.execute(
+        () -> {
+          followed.add(name);
+          peers.askAll();
+          refresh.run();
+        });
+    return found == null ? created : found;
+  }
+
+  void started() {
+    followed.addAll(all.keySet());
+    waitingSince.clear();
+  }
+
+  Collection<String> names() {
+    return followed;
+  }
+
+  List<ShardSet> shardSets(String name) {
+    return followed.contains(name) ? get(name).shardSets() : List.of();
+  }
+
+  /** Renews the instances of all applications, with the local node if it has announced itself. */
+  void update(@Nullable Node local) {
+    for (var name : List.copyOf(followed)) {
+      var instances = peers.thatSaid(said -> said.ready() && said.application().equals(name));
+      if (local != null && name.equals(own)) {
+        instances.add(local);
+        instances.sort(Comparator.comparing(Node::name));
+      }
+      var owners = get(name);
+      owners.update(instances);
+      if (!owners.isKnown() && hasHeardFromAll(name)) {
+        owners.markKnown();
+      }
+    }
+  }
+
+  /**
+   * Returns whether all possible instances of the own application have answered, or had time to.
+   */
+  boolean hasHeardFromAll() {
+    return hasHeardFromAll(own);
+  }
+
+  private boolean hasHeardFromAll(String name) {
+    var awaited = peers.awaited(name);
+    if (!awaited.isEmpty()) {
+      long now = channel.nanoTime();
+      if (now - waitingSince.computeIfAbsent(name, key -> now) < PATIENCE_NANOS) {
+        return false;
+      }
+      log.unanswered(name, awaited);
+      peers.stopAwaiting(awaited);
+    }
+    waitingSince.remove(name);
+    return true;
+  }
+
+  boolean isWaiting() {
+    return !waitingSince.isEmpty();
+  }
+}

@@ -1,0 +1,84 @@
+package io.memberlist.cluster.internal.ownership;
+
+import io.memberlist.Memberlist;
+import io.memberlist.Node;
+import io.memberlist.cluster.ManagedOwnership;
+import io.memberlist.cluster.Owners;
+import io.memberlist.cluster.OwnershipChange;
+import io.memberlist.cluster.Shards;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+/** What the application's threads call. {@link Participant} decides, in turn with its channel. */
+public final class DefaultOwnership implements ManagedOwnership {
+
+  private final Participant participant;
+  private final ApplicationOwners owners;
+
+  private DefaultOwnership(Participant participant) {
+    this.participant = participant;
+    this.owners = participant.ownApplication();
+  }
+
+  /** Opens the channels, and follows the node from now on. */
+  public static ManagedOwnership open(
+      Memberlist node, Settings settings, Consumer<OwnershipChange> listener) {
+    var inbox = new Inbox(node);
+    var participant = new Participant(node, inbox.channel(), settings, listener);
+    inbox.deliverTo(participant);
+    return new DefaultOwnership(participant);
+  }
+
+  @Override
+  public boolean isMine(String key) {
+    long hash = Hash.ofKey(key);
+    return participant.share().contains(hash);
+  }
+
+  @Override
+  public Optional<Node> ownerOf(String key) {
+    return owners.ownerOf(key);
+  }
+
+  @Override
+  public Shards shards(String name, int count) {
+    return owners.shards(name, count);
+  }
+
+  @Override
+  public List<Shards> allShards() {
+    return owners.allShards();
+  }
+
+  @Override
+  public List<Node> instances() {
+    return owners.instances();
+  }
+
+  @Override
+  public CompletionStage<Void> whenKnown() {
+    return owners.whenKnown();
+  }
+
+  @Override
+  public Owners of(String application) {
+    return participant.application(Settings.applicationName(application));
+  }
+
+  @Override
+  public void setReady(boolean ready) {
+    participant.setReady(ready);
+  }
+
+  @Override
+  public Status status() {
+    return participant.status();
+  }
+
+  @Override
+  public void close() {
+    participant.close();
+  }
+}

@@ -1,0 +1,70 @@
+package io.memberlist.cluster.internal.ownership;
+
+import io.memberlist.channel.Channel;
+import io.memberlist.cluster.OwnershipChange;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+/**
+ * Tells the listener of changes, in turn with a channel of its own, so that it cannot hold up the
+ * decisions. Changes that happen while it is busy become one.
+ */
+final class Notifier {
+
+  private final Channel lane;
+  private final ApplicationOwners owners;
+  private final Consumer<OwnershipChange> listener;
+  private final AtomicBoolean due = new AtomicBoolean();
+  private final Map<String, Set<Integer>> reported = new HashMap<>();
+
+  Notifier(Channel lane, ApplicationOwners owners, Consumer<OwnershipChange> listener) {
+    this.lane = lane;
+    this.owners = owners;
+    this.listener = listener;
+  }
+
+  /** Makes up for a task that was dropped when the node stopped. */
+  void started() {
+    if (due.get()) {
+      lane.execute(this::deliver);
+    }
+  }
+
+  void changed() {
+    if (!due.getAndSet(true)) {
+      lane.execute(this::deliver);
+    }
+  }
+
+  void close() {
+    lane.close();
+  }
+
+  private void deliver() {
+    due.set(false);
+    var gained = new HashMap<String, Set<Integer>>();
+    var lost = new HashMap<String, Set<Integer>>();
+    for (var shards : owners.allShards()) {
+      var mine = shards.mine();
+      var before = reported.getOrDefault(shards.name(), Set.of());
+      reported.put(shards.name(), mine);
+      putDifference(gained, shards.name(), mine, before);
+      putDifference(lost, shards.name(), before, mine);
+    }
+    listener.accept(new OwnershipChange(owners.instances(), gained, lost));
+  }
+
+  private static void putDifference(
+      Map<String, Set<Integer>> into, String name, Set<Integer> all, Set<Integer> except) {
+    var difference = new TreeSet<>(all);
+    difference.removeAll(except);
+    if (!difference.isEmpty()) {
+      into.put(name, Collections.unmodifiableSet(difference));
+    }
+  }
+}

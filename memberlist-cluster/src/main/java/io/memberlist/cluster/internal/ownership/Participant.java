@@ -1,0 +1,250 @@
+package io.memberlist.cluster.internal.ownership;
+
+import io.memberlist.Memberlist;
+import io.memberlist.Node;
+import io.memberlist.channel.Channel;
+import io.memberlist.cluster.ManagedOwnership.Status;
+import io.memberlist.cluster.OwnershipChange;
+import io.memberlist.cluster.internal.standing.Standing;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/**
+ * Decides what the local instance owns. To gain its share, it learns who the others are, announces
+ * that it is ready, has each of them confirm that, and waits out the delay of a takeover. It loses
+ * the share at once when any condition for it fails.
+ *
+ * <p>The methods up to {@link #close} may be called from any thread, the others only in turn with
+ * the channel.
+ */
+final class Participant implements Standing.User {
+
+  static final String CHANNEL = "memberlist.ownership";
+
+  /** The share holds only while no withdrawal has come since the one that it was decided after. */
+  private record Decision(Share share, Status status, long withdrawals) {
+    static final Decision NONE = new Decision(Share.NOTHING, Status.NOT_READY, 0);
+  }
+
+  private final Memberlist node;
+  private final Channel channel;
+  private final String application;
+  private final OwnershipLog log;
+  private final Peers peers;
+  private final Applications applications;
+  private final ApplicationOwners own;
+  private final Standing standing;
+  private final Takeover takeover;
+  private final Notifier notifier;
+  private final AtomicLong withdrawals = new AtomicLong();
+  private volatile Decision decision = Decision.NONE;
+
+  private boolean ready;
+  private long readyAfter;
+  private boolean announced;
+  private long membershipVersion;
+  private List<String> others = List.of();
+
+  Participant(
+      Memberlist node, Channel channel, Settings settings, Consumer<OwnershipChange> listener) {
+    this.node = node;
+    this.channel = channel;
+    application = settings.application();
+    var local = node.config().name();
+    log = new OwnershipLog(local, settings);
+    peers = new Peers(node, channel, settings.candidates());
+    own = new ApplicationOwners(channel, this::share, () -> channel.execute(this::shardsAdded));
+    applications = new Applications(channel, peers, log, application, own, this::refresh);
+    standing = new Standing(node, channel, settings.minMembers(), this);
+    takeover =
+        new Takeover(
+            local, settings.takeoverDelay(), delay -> channel.schedule(delay, this::decide));
+    notifier =
+        new Notifier(node.channel(CHANNEL + ".listener", (from, bytes) -> {}), own, listener);
+  }
+
+  ApplicationOwners ownApplication() {
+    return own;
+  }
+
+  ApplicationOwners application(String name) {
+    return applications.get(name);
+  }
+
+  /** Returns what the instance owns at this instant, even if no timer has run since a pause. */
+  Share share() {
+    // The standing turns good only after the share of before the pause is gone, so it comes first.
+    boolean good = standing.isGood();
+    var latest = decision;
+    return good && isInForce(latest) ? latest.share : Share.NOTHING;
+  }
+
+  Status status() {
+    var latest = decision;
+    if (!isInForce(latest)) {
+      return Status.NOT_READY;
+    }
+    return latest.status == Status.OWNING && !standing.isGood()
+        ? Status.TAKING_OVER
+        : latest.status;
+  }
+
+  private boolean isInForce(Decision latest) {
+    return latest.withdrawals == withdrawals.get() && node.status() == Memberlist.Status.RUNNING;
+  }
+
+  void setReady(boolean value) {
+    if (value && !channel.isRunning()) {
+      throw new IllegalStateException(
+          "The node is stopped or its ownership is closed; declare it ready after it has joined");
+    }
+    long after = value ? withdrawals.get() : withdrawals.incrementAndGet();
+    channel.execute(
+        () -> {
+          ready = value;
+          readyAfter = after;
+          refresh();
+        });
+  }
+
+  void close() {
+    withdrawals.incrementAndGet();
+    peers.sayGoodbye(new Announcement(application, false, List.of()));
+    channel.close();
+    notifier.close();
+  }
+
+  void started() {
+    ready = false;
+    announced = false;
+    peers.clear();
+    decide();
+    standing.started();
+    notifier.started();
+    applications.started();
+    refresh();
+  }
+
+  void stopping() {
+    ready = false;
+    refresh();
+  }
+
+  void received(String sender, byte[] message) {
+    if (standing.received(sender, message)
+        || message.length == 0
+        || (message[0] != Announcement.ASK && message[0] != Announcement.TELL)) {
+      return;
+    }
+    try {
+      var announcement = Announcement.decode(message);
+      peers.received(sender, announcement, message[0] == Announcement.ASK);
+      log.compare(
+          sender, announcement.shards(), applications.shardSets(announcement.application()));
+      refresh();
+    } catch (IOException e) {
+      log.unreadable(sender, e);
+    }
+  }
+
+  void missed(String sender) {
+    peers.askAgain(sender);
+    refresh();
+  }
+
+  void refused(Node member) {
+    peers.refused(member.name());
+    refresh();
+  }
+
+  private void shardsAdded() {
+    peers.askAll(); // The answers show whether another instance has a different count.
+    refresh();
+    if (!decision.share.isEmpty()) {
+      notifier.changed();
+    }
+  }
+
+  /** Brings everything up to date with the member list and the announcements. */
+  void refresh() {
+    long version = node.membershipVersion();
+    if (version != membershipVersion || version == 0) {
+      membershipVersion = version;
+      peers.readMembers();
+    }
+    peers.send(announcement(), applications.names());
+    others =
+        peers.thatSaid(said -> said.application().equals(application)).stream()
+            .map(Node::name)
+            .toList();
+    standing.membersChanged();
+    decide();
+  }
+
+  private Announcement announcement() {
+    return new Announcement(application, announced, own.shardSets());
+  }
+
+  private void decide() {
+    boolean willing = ready && peers.local() != null;
+    boolean able =
+        willing && standing.hasMajority() && (announced || applications.hasHeardFromAll());
+    if (able != announced) {
+      announced = able;
+      peers.send(announcement(), applications.names());
+      if (able) {
+        standing.confirm();
+      }
+    }
+    var before = own.division().names();
+    applications.update(announced ? peers.local() : null);
+    var division = announced && standing.isConfirmed() ? own.division() : Division.NOBODY;
+    var share = takeover.update(division, channel.nanoTime());
+    boolean changed = !share.equals(decision.share) || !before.equals(own.division().names());
+    decision = new Decision(share, statusWith(share, willing), readyAfter);
+    log.status(decision.status, own.division().names().size());
+    if (changed) {
+      notifier.changed();
+    }
+  }
+
+  private Status statusWith(Share share, boolean willing) {
+    if (!willing) {
+      return Status.NOT_READY;
+    }
+    if (!standing.hasMajority()) {
+      return Status.NO_MAJORITY;
+    }
+    return share.isEmpty() ? Status.TAKING_OVER : Status.OWNING;
+  }
+
+  @Override
+  public Collection<String> instances() {
+    return others;
+  }
+
+  /** A caller is confirmed only after this instance has given up what is the caller's. */
+  @Override
+  public boolean acknowledges(String caller) {
+    if (node.membershipVersion() != membershipVersion) {
+      refresh();
+    }
+    return peers.hasAnnounced(caller);
+  }
+
+  @Override
+  public void standingChanged() {
+    decide();
+  }
+
+  @Override
+  public void tick() {
+    // A member that was restarted quickly may differ in nothing but its incarnation.
+    if (node.membershipVersion() != membershipVersion || applications.isWaiting()) {
+      refresh();
+    }
+  }
+}

@@ -1,0 +1,217 @@
+package io.memberlist.cluster.internal.ownership;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.memberlist.Memberlist;
+import io.memberlist.Node;
+import io.memberlist.channel.Channel;
+import io.memberlist.cluster.internal.standing.Channels;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Exchanges announcements with the members that may be instances of an application of interest. Two
+ * nodes of which one has asked the other tell each other of every later change.
+ *
+ * <p>Tags would do without messages, but they may be full or belong to a {@code Delegate}.
+ */
+final class Peers {
+
+  /** A message can arrive before the member list has its sender, so the entry waits this long. */
+  private static final long UNLISTED_NANOS = SECONDS.toNanos(60);
+
+  /** A sender beyond this bound loses nothing: it is asked when it appears in the member list. */
+  private static final int MOST_UNLISTED = 4096;
+
+  private static final class Peer {
+    /** The entry of the member list, or null while there is none. */
+    @Nullable Node member;
+
+    @Nullable Announcement said;
+    @Nullable Announcement told;
+    boolean inTouch;
+    boolean toAsk;
+    boolean awaited;
+    boolean refusedOnce;
+    long heardAt;
+  }
+
+  private final Memberlist node;
+  private final Channel channel;
+  private final BiPredicate<String, Node> candidates;
+  private final Map<String, Peer> peers = new TreeMap<>();
+  private @Nullable Node local;
+  private volatile List<String> audience = List.of();
+
+  Peers(Memberlist node, Channel channel, BiPredicate<String, Node> candidates) {
+    this.node = node;
+    this.channel = channel;
+    this.candidates = candidates;
+  }
+
+  void clear() {
+    peers.clear();
+    local = null;
+  }
+
+  /** Returns the local node, unless it has left. */
+  @Nullable Node local() {
+    return local;
+  }
+
+  /** Reads the member list, and notes whom to ask because it is new or may have been restarted. */
+  void readMembers() {
+    var members = new TreeMap<String, Node>();
+    node.members().forEach(member -> members.put(member.name(), member));
+    var before = local;
+    local = members.remove(node.config().name());
+    if (local != null && before != null && local.incarnation() != before.incarnation()) {
+      askAll(); // Those who took this node for dead have stopped telling it of their changes.
+    }
+    members.keySet().forEach(name -> peers.computeIfAbsent(name, key -> new Peer()));
+    peers.forEach((name, peer) -> follow(peer, members.get(name)));
+    long now = channel.nanoTime();
+    peers
+        .values()
+        .removeIf(p -> p.member == null && (!p.inTouch || now - p.heardAt > UNLISTED_NANOS));
+  }
+
+  private static void follow(Peer peer, @Nullable Node member) {
+    var before = peer.member;
+    peer.member = member;
+    if (member == null) {
+      if (before != null) {
+        peer.said = null;
+        peer.told = null;
+      }
+    } else if (before == null
+        || before.incarnation() != member.incarnation()
+        || !Arrays.equals(before.meta(), member.meta())) {
+      peer.toAsk = true;
+    }
+  }
+
+  void askAll() {
+    peers.values().forEach(peer -> peer.toAsk = true);
+  }
+
+  /** Asks even a member that is no candidate, because its lost message may have been a question. */
+  void askAgain(String name) {
+    var peer = peers.get(name);
+    if (peer != null) {
+      peer.inTouch = true;
+      peer.toAsk = true;
+      peer.told = null;
+    }
+  }
+
+  void received(String sender, Announcement announcement, boolean asks) {
+    if (!peers.containsKey(sender) && peers.size() >= node.numMembers() + MOST_UNLISTED) {
+      return;
+    }
+    var peer = peers.computeIfAbsent(sender, name -> new Peer());
+    peer.said = announcement.withoutShards();
+    peer.heardAt = channel.nanoTime();
+    peer.inTouch = true;
+    peer.awaited = false;
+    peer.refusedOnce = false;
+    if (asks) {
+      peer.told = null;
+    }
+  }
+
+  void refused(String name) {
+    var peer = peers.get(name);
+    if (peer == null) {
+      return;
+    }
+    if (peer.said != null && !peer.refusedOnce) {
+      // The refusal may date from before the member opened its channel and announced itself.
+      peer.refusedOnce = true;
+      askAgain(name);
+    } else {
+      peer.said = null;
+      peer.inTouch = false;
+      peer.awaited = false;
+    }
+  }
+
+  /** Asks the members that are due, and tells those in touch what they have not heard yet. */
+  void send(Announcement own, Collection<String> applications) {
+    var asked = new ArrayList<String>();
+    var told = new ArrayList<String>();
+    peers.forEach(
+        (name, peer) -> {
+          var member = peer.member;
+          if (member == null) {
+            return;
+          }
+          if (peer.toAsk && (peer.inTouch || isCandidate(member, applications))) {
+            peer.awaited = peer.said == null;
+            peer.told = own;
+            asked.add(name);
+          } else if (peer.inTouch && !own.equals(peer.told)) {
+            peer.told = own;
+            told.add(name);
+          }
+          peer.toAsk = false;
+        });
+    send(asked, own, Announcement.ASK);
+    send(told, own, Announcement.TELL);
+    audience = members(peer -> peer.inTouch || peer.awaited).stream().map(Node::name).toList();
+  }
+
+  /** Sends a last announcement. Any thread may call it. */
+  void sayGoodbye(Announcement own) {
+    send(audience, own, Announcement.TELL);
+  }
+
+  private void send(List<String> names, Announcement own, byte type) {
+    if (!names.isEmpty()) {
+      Channels.sendIfRunning(channel, names, own.encode(type));
+    }
+  }
+
+  private boolean isCandidate(Node member, Collection<String> applications) {
+    return applications.stream().anyMatch(application -> candidates.test(application, member));
+  }
+
+  boolean hasAnnounced(String name) {
+    var peer = peers.get(name);
+    return peer != null && peer.member != null && peer.said != null;
+  }
+
+  /** Returns the members that may be instances of the application and have not answered yet. */
+  List<String> awaited(String application) {
+    return members(peer -> peer.awaited).stream()
+        .filter(member -> candidates.test(application, member))
+        .map(Node::name)
+        .toList();
+  }
+
+  void stopAwaiting(List<String> names) {
+    peers.forEach((name, peer) -> peer.awaited &= !names.contains(name));
+  }
+
+  /** Returns the other members whose announcement matches, sorted by name. */
+  List<Node> thatSaid(Predicate<Announcement> filter) {
+    return members(peer -> peer.said != null && filter.test(peer.said));
+  }
+
+  private List<Node> members(Predicate<Peer> filter) {
+    var members = new ArrayList<Node>();
+    for (var peer : peers.values()) {
+      if (peer.member != null && filter.test(peer)) {
+        members.add(peer.member);
+      }
+    }
+    return members;
+  }
+}

@@ -1,0 +1,45 @@
+package io.memberlist.cluster.internal.ownership;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.function.Consumer;
+
+/** Keeps each division in force for the delay of a takeover after it has been replaced. */
+final class Takeover {
+
+  private record Former(Division division, long until) {}
+
+  private final String local;
+  private final Duration delay;
+  private final Consumer<Duration> wakeUpAfter;
+  private final ArrayDeque<Former> former = new ArrayDeque<>();
+  private Division current = Division.NOBODY;
+  private Share share = Share.NOTHING;
+
+  Takeover(String local, Duration delay, Consumer<Duration> wakeUpAfter) {
+    this.local = local;
+    this.delay = delay;
+    this.wakeUpAfter = wakeUpAfter;
+  }
+
+  /** Returns the share under the given division: the same object for as long as it is the same. */
+  Share update(Division division, long now) {
+    if (division.names().isEmpty()) {
+      former.clear();
+    } else if (!division.names().equals(current.names())) {
+      former.add(new Former(current, now + delay.toNanos()));
+      wakeUpAfter.accept(delay);
+    }
+    current = division;
+    former.removeIf(each -> now - each.until >= 0);
+    var recent = new ArrayList<Division>();
+    former.forEach(each -> recent.add(each.division));
+    recent.add(current);
+    if (!share.isBasedOn(recent)) {
+      var next = new Share(local, recent);
+      share = next.isEmpty() ? Share.NOTHING : next;
+    }
+    return share;
+  }
+}

@@ -1,0 +1,124 @@
+package io.memberlist.cluster.ownership;
+
+import static io.memberlist.simulator.campaign.Fault.KILL;
+import static io.memberlist.simulator.campaign.Fault.NODE_RESTART;
+import static io.memberlist.simulator.campaign.Fault.PAUSE;
+import static io.memberlist.simulator.campaign.Fault.POWER_OFF;
+import static io.memberlist.simulator.campaign.Fault.ROLLING_RESTART;
+import static io.memberlist.simulator.campaign.Fault.STOP;
+import static io.memberlist.simulator.campaign.Fault.WRONG_CLOCKS;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.memberlist.NodeState;
+import io.memberlist.simulator.SimCluster;
+import io.memberlist.simulator.campaign.ApplicationCampaign;
+import io.memberlist.simulator.campaign.Fault;
+import io.memberlist.simulator.campaign.Instance;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * No key has two owners while no living member is declared dead and changes reach all within the
+ * delay of a takeover. {@code -Dcampaigns=1000} runs more seeds, from {@code -Dfirst.seed} on.
+ */
+@Tag("long")
+class OwnershipCampaignTest {
+
+  private static final int MOST_NODES = 8;
+  private static final Duration DELAY = Duration.ofSeconds(1);
+
+  private static final Set<Fault> OF_PROCESSES =
+      EnumSet.of(KILL, POWER_OFF, STOP, ROLLING_RESTART, NODE_RESTART, PAUSE, WRONG_CLOCKS);
+
+  static LongStream seeds() {
+    long first = Long.getLong("first.seed", 1);
+    return LongStream.range(first, first + Long.getLong("campaigns", 12));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void noKeyHasTwoOwnersWithinThePromise(long seed) {
+    var faults = seed % 2 == 0 ? OF_PROCESSES : EnumSet.allOf(Fault.class);
+    int minMembers = seed % 3 == 0 ? 2 : 1;
+
+    ApplicationCampaign.run(
+        seed, MOST_NODES, faults, cluster -> new Promise(cluster, DELAY, minMembers));
+  }
+
+  @Test
+  void aTakeoverWithoutDelayIsFound() {
+    assertThatThrownBy(
+            () -> {
+              for (long seed = 1; seed <= 50; seed++) {
+                ApplicationCampaign.run(
+                    seed, MOST_NODES, OF_PROCESSES, each -> new Promise(each, Duration.ZERO, 1));
+              }
+            })
+        .hasMessageContaining("two owners");
+  }
+
+  /** Fails on two owners, unless a condition of the promise has been broken just before. */
+  private static final class Promise extends Tenants {
+
+    private final int minMembers;
+    private final Map<List<Instance>, Long> behindSince = new HashMap<>();
+    private long brokenAt = -DELAY.toNanos();
+
+    Promise(SimCluster cluster, Duration delay, int minMembers) {
+      super(cluster, builder -> builder.takeoverDelay(delay).minMembers(minMembers));
+      this.minMembers = minMembers;
+    }
+
+    @Override
+    public void check() {
+      long now = cluster.clock().now();
+      var acting = running().stream().filter(each -> !each.stalled()).toList();
+      for (var observer : running()) {
+        for (var subject : running()) {
+          var pair = List.of(observer, subject);
+          if (lists(observer, subject) == lists(subject, subject)) {
+            behindSince.remove(pair);
+          } else if (now - behindSince.computeIfAbsent(pair, key -> now)
+                  >= DELAY.toNanos() - 2 * CHECK_INTERVAL.toNanos()
+              || (acting.contains(subject)
+                  && observer.machine().sees(subject.machine()) == NodeState.DEAD)) {
+            brokenAt = now;
+          }
+        }
+      }
+      super.check();
+    }
+
+    private boolean lists(Instance observer, Instance subject) {
+      for (var node : of(observer).instances()) {
+        if (node.name().equals(subject.name())) {
+          return true;
+        }
+      }
+      return false;
+    }
+
+    @Override
+    void foundTwoOwners() {
+      if (cluster.clock().now() - brokenAt >= DELAY.toNanos()) {
+        throw new AssertionError("a key or a shard has two owners");
+      }
+    }
+
+    @Override
+    public void checkAtEnd() {
+      if (running().size() >= minMembers) {
+        assertSettled();
+      }
+    }
+  }
+}

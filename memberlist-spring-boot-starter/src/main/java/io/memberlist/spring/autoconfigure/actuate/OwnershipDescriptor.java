@@ -1,0 +1,47 @@
+package io.memberlist.spring.autoconfigure.actuate;
+
+import io.memberlist.Node;
+import io.memberlist.cluster.ManagedOwnership;
+import io.memberlist.cluster.Shards;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * How the keys of the application are divided, as part of a {@link MemberlistDescriptor}.
+ *
+ * @param status {@code OWNING}, {@code TAKING_OVER}, {@code NO_MAJORITY} or {@code NOT_READY}
+ * @param instances the names of the instances among which the keys are divided
+ * @param shards the shards that this instance has asked for, by name
+ */
+public record OwnershipDescriptor(
+    String status, List<String> instances, Map<String, ShardOwners> shards) {
+
+  /**
+   * The shards of one name.
+   *
+   * @param count their number
+   * @param mine those that this instance owns now
+   * @param owners those that are assigned to each instance, by its name
+   */
+  public record ShardOwners(int count, List<Integer> mine, Map<String, List<Integer>> owners) {}
+
+  static OwnershipDescriptor of(ManagedOwnership ownership) {
+    var shards = new TreeMap<String, ShardOwners>();
+    ownership.allShards().forEach(each -> shards.put(each.name(), owners(each)));
+    var instances = ownership.instances().stream().map(Node::name).toList();
+    return new OwnershipDescriptor(ownership.status().name(), instances, shards);
+  }
+
+  private static ShardOwners owners(Shards shards) {
+    var owners = new TreeMap<String, List<Integer>>();
+    for (int shard = 0; shard < shards.count(); shard++) {
+      var owner = shards.ownerOf(shard);
+      if (owner.isPresent()) {
+        owners.computeIfAbsent(owner.get().name(), name -> new ArrayList<>()).add(shard);
+      }
+    }
+    return new ShardOwners(shards.count(), List.copyOf(shards.mine()), owners);
+  }
+}

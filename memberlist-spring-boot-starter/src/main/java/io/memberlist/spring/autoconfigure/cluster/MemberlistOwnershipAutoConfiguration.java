@@ -1,0 +1,46 @@
+package io.memberlist.spring.autoconfigure.cluster;
+
+import io.memberlist.Memberlist;
+import io.memberlist.cluster.Ownership;
+import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.internal.ownership.NodeOwnership;
+import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+
+/**
+ * Auto-configuration for dividing keys among the instances of the application. All of it is lazy:
+ * an instance takes a share only if something asks for {@link Ownership} or listens for its event.
+ */
+@Lazy
+@AutoConfiguration(after = MemberlistAutoConfiguration.class)
+@ConditionalOnBean(MemberlistAutoConfiguration.class)
+@ConditionalOnSingleCandidate(Memberlist.class)
+@RegisterReflectionForBinding(MemberlistOwnershipProperties.class)
+public final class MemberlistOwnershipAutoConfiguration {
+
+  MemberlistOwnershipAutoConfiguration() {}
+
+  @Bean(NodeOwnership.BEAN_NAME)
+  NodeOwnership memberlistNodeOwnership(
+      Memberlist memberlist, ConfigurableApplicationContext context) {
+    var properties =
+        Binder.get(context.getEnvironment())
+            .bindOrCreate("memberlist.ownership", MemberlistOwnershipProperties.class);
+    properties.check();
+    return new NodeOwnership(
+        memberlist, properties.getTakeoverDelay(), properties.getMinMembers(), context);
+  }
+
+  @Bean(destroyMethod = "")
+  @ConditionalOnMissingBean
+  Ownership memberlistOwnership(NodeOwnership node) {
+    return node.takePart();
+  }
+}

@@ -1,0 +1,66 @@
+package io.memberlist.spring.autoconfigure.cluster;
+
+import io.memberlist.spring.autoconfigure.InvalidMemberlistPropertyException;
+import io.memberlist.spring.autoconfigure.PropertyViolations;
+import io.memberlist.spring.internal.config.Durations;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+
+/** Properties {@code memberlist.ownership.*}: keys divided among the application's instances. */
+@ConfigurationProperties("memberlist.ownership")
+public class MemberlistOwnershipProperties {
+
+  /**
+   * How long an instance waits before it takes over a key. News of a change must reach all
+   * instances within this time.
+   */
+  private Duration takeoverDelay = Duration.ofSeconds(1);
+
+  /**
+   * Minimum number of instances, this one included, that must be in touch for it to own keys. With
+   * more than half of them, only one side of a partition has owners.
+   */
+  private int minMembers = 1;
+
+  /** Request header by whose value the load balancer sends a call to the owner of that key. */
+  private @Nullable String routingHeader;
+
+  public Duration getTakeoverDelay() {
+    return takeoverDelay;
+  }
+
+  public void setTakeoverDelay(Duration takeoverDelay) {
+    this.takeoverDelay = takeoverDelay;
+  }
+
+  public int getMinMembers() {
+    return minMembers;
+  }
+
+  public void setMinMembers(int minMembers) {
+    this.minMembers = minMembers;
+  }
+
+  public @Nullable String getRoutingHeader() {
+    return routingHeader;
+  }
+
+  public void setRoutingHeader(@Nullable String routingHeader) {
+    this.routingHeader = routingHeader;
+  }
+
+  /** These properties are no bean, so that only an application that uses them binds them. */
+  void check() {
+    var violations =
+        new PropertyViolations("memberlist.ownership.")
+            .notNegative("takeover-delay", takeoverDelay)
+            .atLeast("min-members", minMembers, 1);
+    if (takeoverDelay.compareTo(Duration.ofDays(1)) > 0) {
+      violations.refuse("takeover-delay", Durations.format(takeoverDelay), "must be at most 1d");
+    }
+    if (!violations.all().isEmpty()) {
+      throw new InvalidMemberlistPropertyException(violations.all());
+    }
+  }
+}

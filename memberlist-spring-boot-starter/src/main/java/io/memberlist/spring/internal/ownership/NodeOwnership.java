@@ -1,0 +1,116 @@
+package io.memberlist.spring.internal.ownership;
+
+import io.memberlist.Config;
+import io.memberlist.Memberlist;
+import io.memberlist.Node;
+import io.memberlist.cluster.ManagedOwnership;
+import io.memberlist.cluster.Owners;
+import io.memberlist.cluster.Ownership;
+import io.memberlist.cluster.OwnershipChange;
+import io.memberlist.spring.cluster.OwnershipChangedEvent;
+import io.memberlist.spring.discovery.ServiceTags;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.SingletonBeanRegistry;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.util.ClassUtils;
+
+/**
+ * The one ownership of the application's node. The load balancer only looks up owners in it, so the
+ * instance takes a share of the keys no earlier than {@link #takePart}.
+ */
+public final class NodeOwnership implements AutoCloseable {
+
+  public static final String BEAN_NAME = "memberlistNodeOwnership";
+
+  private final Memberlist node;
+  private final ConfigurableApplicationContext context;
+  private final String application;
+  private final Duration takeoverDelay;
+  private final ManagedOwnership ownership;
+  private volatile @Nullable Readiness readiness;
+  private @Nullable OwnershipMeters meters;
+
+  public NodeOwnership(
+      Memberlist memberlist,
+      Duration takeoverDelay,
+      int minMembers,
+      ConfigurableApplicationContext context) {
+    // A mock has no configuration and no channels; a node that never starts stands in for it.
+    node =
+        memberlist.config() == null ? Memberlist.of(Config.lan().name("mock").build()) : memberlist;
+    this.context = context;
+    this.takeoverDelay = takeoverDelay;
+    var environment = context.getEnvironment();
+    application =
+        environment.getProperty(
+            "memberlist.discovery.service-id",
+            environment.getProperty("spring.application.name", "application"));
+    ownership = builderFor(node).minMembers(minMembers).listener(this::publish).build();
+  }
+
+  /** Returns the bean if the application takes a share of the keys, without creating it. */
+  public static Optional<NodeOwnership> ifTakingPart(SingletonBeanRegistry beans) {
+    return beans.containsSingleton(BEAN_NAME)
+            && beans.getSingleton(BEAN_NAME) instanceof NodeOwnership bean
+            && bean.readiness != null
+        ? Optional.of(bean)
+        : Optional.empty();
+  }
+
+  /** Returns a builder for an instance of this application on the given node. */
+  public ManagedOwnership.Builder builderFor(Memberlist member) {
+    return Ownership.builder(member, application)
+        .takeoverDelay(takeoverDelay)
+        .candidates(NodeOwnership::mayBeInstance);
+  }
+
+  /** A member without the tag may have had no room for it, or a Delegate with its own metadata. */
+  private static boolean mayBeInstance(String application, Node member) {
+    return member.tags().getOrDefault(ServiceTags.APP, application).equalsIgnoreCase(application);
+  }
+
+  /** Makes this instance take a share of the keys whenever it is ready. */
+  public synchronized Ownership takePart() {
+    if (readiness == null) {
+      readiness = Readiness.follow(node, ownership, context);
+      if (ClassUtils.isPresent(
+          "io.micrometer.core.instrument.MeterRegistry", getClass().getClassLoader())) {
+        meters = OwnershipMeters.register(ownership, context);
+      }
+    }
+    return ownership;
+  }
+
+  /** Returns the owners of any application, without making this instance take part. */
+  public Owners ownersOf(String name) {
+    return ownership.of(name);
+  }
+
+  public ManagedOwnership ownership() {
+    return ownership;
+  }
+
+  public Duration takeoverDelay() {
+    return takeoverDelay;
+  }
+
+  private void publish(OwnershipChange change) {
+    if (readiness != null) {
+      context.publishEvent(new OwnershipChangedEvent(ownership, change));
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    var following = readiness;
+    if (following != null) {
+      following.close();
+    }
+    if (meters != null) {
+      meters.remove();
+    }
+    ownership.close();
+  }
+}

@@ -1,0 +1,129 @@
+package io.memberlist.spring.internal.ownership;
+
+import io.memberlist.Memberlist;
+import io.memberlist.channel.Channel;
+import io.memberlist.channel.NodeWatcher;
+import io.memberlist.cluster.ManagedOwnership;
+import io.memberlist.spring.autoconfigure.JoinBoard;
+import io.memberlist.spring.autoconfigure.Seeds;
+import io.memberlist.spring.autoconfigure.announce.ServiceAnnouncement;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.ApplicationArguments;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.SmartApplicationListener;
+
+/**
+ * Declares the instance ready while it has joined, accepts traffic and is not shutting down. The
+ * join and the announcement report no changes, so they are polled on the node's clock.
+ */
+final class Readiness implements SmartApplicationListener, NodeWatcher {
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+  private final Memberlist node;
+  private final ManagedOwnership ownership;
+  private final ApplicationContext context;
+  private final Channel timers;
+  private final JoinBoard board;
+  private final boolean hasSeeds;
+  private final @Nullable ServiceAnnouncement announcement;
+
+  private boolean accepting;
+  private boolean closing;
+  private boolean joined;
+  private boolean declared;
+
+  private Readiness(Memberlist node, ManagedOwnership ownership, ApplicationContext context) {
+    this.node = node;
+    this.ownership = ownership;
+    this.context = context;
+    board = context.getBean(JoinBoard.class);
+    hasSeeds = context.getBean(Seeds.class).any();
+    // Only SpringApplication reports readiness, so any other context is ready until it says no.
+    boolean reported = context.getBeanNamesForType(ApplicationArguments.class).length > 0;
+    announcement =
+        reported ? context.getBeanProvider(ServiceAnnouncement.class).getIfUnique() : null;
+    var initial = reported ? ReadinessState.REFUSING_TRAFFIC : ReadinessState.ACCEPTING_TRAFFIC;
+    var availability = context.getBeanProvider(ApplicationAvailability.class).getIfUnique();
+    var state =
+        availability == null ? initial : availability.getState(ReadinessState.class, initial);
+    accepting = state == ReadinessState.ACCEPTING_TRAFFIC;
+    timers = node.channel("memberlist.ownership.readiness", (sender, message) -> {});
+  }
+
+  static Readiness follow(
+      Memberlist node, ManagedOwnership ownership, ConfigurableApplicationContext context) {
+    var readiness = new Readiness(node, ownership, context);
+    context.addApplicationListener(readiness);
+    readiness.timers.watch(readiness);
+    return readiness;
+  }
+
+  @Override
+  public boolean supportsEventType(Class<? extends ApplicationEvent> type) {
+    return type == ContextClosedEvent.class || AvailabilityChangeEvent.class.isAssignableFrom(type);
+  }
+
+  /** The keys are given up before any other listener hears that the shutdown has begun. */
+  @Override
+  public int getOrder() {
+    return HIGHEST_PRECEDENCE;
+  }
+
+  @Override
+  public synchronized void onApplicationEvent(ApplicationEvent event) {
+    if (event.getSource() instanceof ApplicationContext source && source != context) {
+      return;
+    }
+    if (event instanceof AvailabilityChangeEvent<?> change) {
+      if (change.getState() instanceof ReadinessState state) {
+        accepting = state == ReadinessState.ACCEPTING_TRAFFIC;
+      }
+    } else {
+      closing = true;
+    }
+    if (closing || !accepting) {
+      declare(false);
+    }
+  }
+
+  @Override
+  public void started() {
+    synchronized (this) {
+      joined = false;
+      declared = false;
+    }
+    poll();
+  }
+
+  private void poll() {
+    timers.schedule(POLL_INTERVAL, this::poll);
+    boolean up = announcement == null || announcement.isUp();
+    synchronized (this) {
+      joined |= !hasSeeds || node.numMembers() > 1 || board.isAlone();
+      declare(joined && up && accepting && !closing);
+    }
+  }
+
+  private void declare(boolean ready) {
+    if (ready != declared) {
+      try {
+        ownership.setReady(ready);
+        declared = ready;
+      } catch (IllegalStateException e) {
+        // The node has just stopped, and its next start begins anew.
+      }
+    }
+  }
+
+  void close() {
+    timers.close();
+  }
+}
