@@ -21,6 +21,7 @@ public final class Pages {
       List.of(
           "spring-boot.md",
           "events.md",
+          "ownership.md",
           "caches.md",
           "configuration.md",
           "monitoring.md",
