@@ -71,7 +71,7 @@ public final class ChannelSession {
     return sender;
   }
 
-  /** Returns the sender if anything has been sent. */
+  /** Returns the sender if it has been needed. */
   @Nullable Sender senderIfUsed() {
     return sender;
   }
@@ -129,10 +129,18 @@ public final class ChannelSession {
       currentSender.memberChanged(node);
     }
     var currentReceiver = receiver;
-    if (currentReceiver != null) {
-      currentReceiver.memberChanged(node);
+    if (currentReceiver != null && currentReceiver.memberChanged(node)) {
+      sender().askForSession(node.name());
     }
     channels.values().forEach(OpenChannel::membersChanged);
+  }
+
+  /** Lets the receiver know which session has answered for a name. */
+  void sessionAnswered(String name, long session, long askedAt) {
+    var current = receiver;
+    if (current != null) {
+      current.sessionAnswered(name, session, askedAt);
+    }
   }
 
   /** Handles the frame of a ping packet. The reply may come later, or never. */

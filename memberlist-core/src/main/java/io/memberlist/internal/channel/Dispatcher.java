@@ -32,6 +32,7 @@ final class Dispatcher implements Transmitter.Context {
 
   private static final long LANE_RETRY_NANOS = MILLISECONDS.toNanos(2);
 
+  private final ChannelSession session;
   private final ChannelHost host;
   private final Map<String, Lane> lanes;
   private final Peers peers;
@@ -50,6 +51,7 @@ final class Dispatcher implements Transmitter.Context {
       Peers peers,
       Consumer<Runnable> afterUnlock,
       Consumer<Runnable> submit) {
+    this.session = session;
     host = session.host;
     lanes = session.lanes;
     this.peers = peers;
@@ -134,7 +136,8 @@ final class Dispatcher implements Transmitter.Context {
     return NOT_DUE;
   }
 
-  private void ask(Peer peer, long at) {
+  /** Has a peer asked for its session, at the given time or earlier. */
+  void ask(Peer peer, long at) {
     if (at < peer.helloAt) {
       peer.helloAt = at;
       changed.add(peer.hello);
@@ -253,6 +256,14 @@ final class Dispatcher implements Transmitter.Context {
   public void changed(Peer peer) {
     changed.addAll(peer.links.values());
     changed.add(peer.hello);
+  }
+
+  @Override
+  public void identified(Peer peer) {
+    changed(peer);
+    long current = peer.session;
+    long askedAt = peer.askedAt;
+    afterUnlock(() -> session.sessionAnswered(peer.name, current, askedAt));
   }
 
   @Override

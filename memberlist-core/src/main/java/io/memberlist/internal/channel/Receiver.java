@@ -143,7 +143,9 @@ final class Receiver {
     lane.wake();
   }
 
-  void memberChanged(Node node) {
+  /** Returns whether another process may have replaced a sender that has not closed its link. */
+  boolean memberChanged(Node node) {
+    boolean inDoubt = false;
     synchronized (this) {
       for (var link : bySender.getOrDefault(node.name(), Set.of())) {
         if (!link.isOpenEnded()) {
@@ -154,6 +156,20 @@ final class Receiver {
         } else {
           link.quietTicks = 0;
           awaited.put(link, node.state() == NodeState.LEFT);
+          inDoubt |= node.state() == NodeState.ALIVE;
+        }
+      }
+    }
+    afterChange();
+    return inDoubt;
+  }
+
+  /** Notes which session answered for a name, to a ping that was sent at the given time. */
+  void sessionAnswered(String name, long current, long askedAt) {
+    synchronized (this) {
+      for (var link : bySender.getOrDefault(name, Set.of())) {
+        if (link.senderSession != current && link.heardAt <= askedAt) {
+          fail(link, "it has been restarted");
         }
       }
     }

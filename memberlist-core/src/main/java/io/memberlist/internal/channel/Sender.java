@@ -94,6 +94,17 @@ final class Sender {
     wake();
   }
 
+  /** Finds out which session is behind a member's name, by whatever way reaches it. */
+  void askForSession(String name) {
+    submit(
+        () -> {
+          var peer = peers.find(name);
+          if (peer != null) {
+            dispatcher.ask(peer, host.uptime());
+          }
+        });
+  }
+
   private void doubtSupport(String name) {
     var peer = peers.find(name);
     if (peer != null) {

@@ -56,6 +56,9 @@ final class Transmitter {
     /** Has all links of a peer looked at again. */
     void changed(Peer peer);
 
+    /** Says that a receipt has brought news of a peer's session or its support for channels. */
+    void identified(Peer peer);
+
     /** Returns how many links have something to send. */
     int busyLinks();
 
@@ -282,7 +285,7 @@ final class Transmitter {
     @SuppressWarnings("ReferenceEquality") // the same status in a frame is about the target
     boolean plainAck = receipt == Receipt.NO_CHANNELS;
     if (plainAck && attempt.relay != null && attempt.relay.identify(receipt, attempt.sentAt, now)) {
-      context.changed(attempt.relay);
+      context.identified(attempt.relay);
     }
     return plainAck && attempt.relay != null;
   }
@@ -290,7 +293,7 @@ final class Transmitter {
   private void take(Attempt attempt, Receipt receipt, long now) {
     var link = attempt.link;
     if (link.peer.identify(receipt, attempt.sentAt, now)) {
-      context.changed(link.peer);
+      context.identified(link.peer);
     }
     if (link.id == 0 || receipt.link() != link.id || receipt.session() != link.peerSession) {
       return;
