@@ -41,6 +41,9 @@ import org.springframework.context.annotation.AnnotationConfigApplicationContext
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Primary;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionSynchronizationUtils;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.ReflectionUtils;
 import reactor.core.publisher.Flux;
@@ -331,6 +334,19 @@ class CacheChangesTest {
         });
 
     assertThat(sent).containsExactly(TEA);
+  }
+
+  @Test
+  void aTransactionWhoseOutcomeIsUnknownSends() {
+    var transaction = new TransactionTemplate(new NoDatabase());
+    transaction.executeWithoutResult(
+        status -> {
+          prices.evict("tea");
+          TransactionSynchronizationUtils.invokeAfterCompletion(
+              TransactionSynchronizationManager.getSynchronizations(),
+              TransactionSynchronization.STATUS_UNKNOWN);
+          assertThat(sent).containsExactly(TEA);
+        });
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration;
+import io.memberlist.spring.test.ReactiveDatabase;
 import io.memberlist.spring.test.TestApplication;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.DayOfWeek;
@@ -36,7 +37,9 @@ import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
+import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.support.TransactionTemplate;
+import reactor.core.publisher.Mono;
 
 /** With whole applications: what one removes from its cache, the others remove as well. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -108,6 +111,11 @@ class CacheEvictionTest {
     }
 
     @Bean
+    ReactiveDatabase reactiveDatabase() {
+      return new ReactiveDatabase();
+    }
+
+    @Bean
     SlowListener slowListener() {
       return new SlowListener();
     }
@@ -145,6 +153,11 @@ class CacheEvictionTest {
 
     @CacheEvict(cacheNames = "prices", allEntries = true)
     public void allChanged() {}
+
+    @CacheEvict("prices")
+    public Mono<String> changedLater(String sku) {
+      return ReactiveDatabase.query().thenReturn(sku);
+    }
 
     @CachePut("prices")
     public String replaced(String sku) {
@@ -231,6 +244,22 @@ class CacheEvictionTest {
             });
 
     assertThat(published(a)).isEqualTo(before + 1);
+    await().until(() -> !has(b, "A-1"));
+  }
+
+  @Test
+  void withinAReactiveTransactionOthersAreToldAfterTheCommit() {
+    long before = published(a);
+    fill(b, "A-1");
+    var change = a.context().getBean(Prices.class).changedLater("A-1");
+
+    TransactionalOperator.create(a.context().getBean(ReactiveDatabase.class))
+        .transactional(
+            change
+                .then(ReactiveDatabase.query())
+                .doOnSuccess(unused -> assertThat(published(a)).isEqualTo(before)))
+        .block();
+
     await().until(() -> !has(b, "A-1"));
   }
 

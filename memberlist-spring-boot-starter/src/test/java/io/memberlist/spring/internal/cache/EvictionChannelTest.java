@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,6 +41,7 @@ class EvictionChannelTest {
   @Test
   void tenThousandEvictionsAtOnceArriveWithinASecond() {
     start(1);
+    shop.get("c").findsKeysAtOnce = false;
     for (int i = 0; i < 10_000; i++) {
       shop.get("a").change();
     }
@@ -48,10 +50,12 @@ class EvictionChannelTest {
     shop.run(ofSeconds(1));
 
     assertThat(shop.stale()).isEmpty();
+    assertThat(shop.get("c").searches).as("scans of the cache").isBetween(1, 5);
     assertThat(shop.clears).isEmpty();
   }
 
   @ParameterizedTest
+  @Tag("long")
   @ValueSource(ints = {1, 3, 20, 120})
   void anInstanceIsFreshTwoSecondsAfterACut(int seconds) {
     start(seconds);
@@ -74,6 +78,7 @@ class EvictionChannelTest {
   }
 
   @ParameterizedTest
+  @Tag("long")
   @ValueSource(ints = {1, 3, 20, 120})
   void anInstanceIsFreshTwoSecondsAfterAPause(int seconds) {
     start(seconds);
@@ -174,6 +179,7 @@ class EvictionChannelTest {
   }
 
   @ParameterizedTest
+  @Tag("long")
   @CsvSource({"1, 1, false", "20, 1, false", "1, 20, false", "20, 120, false", "20, 20, true"})
   void anInstanceLearnsFromTheOthersWhatASenderEvictedBeforeItsEnd(
       int evictingSeconds, int laterSeconds, boolean graceful) {
@@ -234,10 +240,11 @@ class EvictionChannelTest {
   }
 
   static LongStream seeds() {
-    return LongStream.rangeClosed(1, Long.getLong("memberlist.campaigns", 3));
+    return LongStream.rangeClosed(1, Long.getLong("campaigns", 24));
   }
 
   @ParameterizedTest
+  @Tag("long")
   @MethodSource("seeds")
   void noSequenceOfFaultsLeavesAStaleEntry(long seed) {
     var names = new String[] {"a", "b", "c", "d"};

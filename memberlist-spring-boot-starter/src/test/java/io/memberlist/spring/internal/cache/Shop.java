@@ -80,6 +80,8 @@ final class Shop implements AutoCloseable {
     final VirtualNode node;
     final Outbox outbox = new Outbox();
     final Map<String, Integer> prices = new HashMap<>();
+    boolean findsKeysAtOnce = true;
+    int searches;
 
     Instance(VirtualNode node) {
       this.node = node;
@@ -109,13 +111,16 @@ final class Shop implements AutoCloseable {
 
     @Override
     public boolean evict(String cache, KeyText key) {
-      prices.remove(key.text());
-      return true;
+      if (findsKeysAtOnce) {
+        prices.remove(key.text());
+      }
+      return findsKeysAtOnce;
     }
 
     @Override
     public void search(String cache, List<KeyText> keys) {
-      throw new AssertionError("every key is found at once");
+      searches++;
+      keys.forEach(key -> prices.remove(key.text()));
     }
 
     @Override
