@@ -1,0 +1,227 @@
+package io.memberlist.cluster.internal.request;
+
+import io.memberlist.Memberlist;
+import io.memberlist.Node;
+import io.memberlist.NodeState;
+import io.memberlist.channel.Channel;
+import io.memberlist.cluster.request.Answer;
+import io.memberlist.cluster.request.Answer.Failure;
+import io.memberlist.cluster.request.Answer.Missing;
+import io.memberlist.cluster.request.Answers;
+import io.memberlist.cluster.request.RequestLimits;
+import io.memberlist.cluster.request.RequestType;
+import io.memberlist.cluster.request.Requests.Counter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
+
+/** Sends this node's requests, and ends each addressee exactly once. */
+final class Asker {
+
+  /** A member that has just left is still draining, and usually answers what it has got. */
+  private static final Duration GRACE_AFTER_LEAVE = Duration.ofSeconds(1);
+
+  private static final int COMPLETION_WORKERS = 16;
+
+  private final Memberlist node;
+  private final Channel channel;
+  private final RequestLimits limits;
+  private final Outcomes outcomes;
+  private final Workers completions;
+  private final Map<Long, OpenRequest<?>> open = new LinkedHashMap<>();
+  private boolean stopping;
+
+  Asker(Memberlist node, Channel channel, RequestLimits limits, Outcomes outcomes) {
+    this.node = node;
+    this.channel = channel;
+    this.limits = limits;
+    this.outcomes = outcomes;
+    completions = new Workers(node, channel.name() + ".completion", COMPLETION_WORKERS);
+  }
+
+  <Q, A> CompletableFuture<Answers<A>> ask(
+      Collection<String> members, RequestType<Q, A> type, Q question, Duration timeout) {
+    var body = type.request().writer().apply(question);
+    if (body.length > limits.maxBytes()) {
+      var text = "request '%s' has %d bytes; send less, or raise the limit on its size from %d";
+      throw new IllegalArgumentException(
+          refuse(text.formatted(type.name(), body.length, limits.maxBytes())));
+    }
+    var request = new OpenRequest<>(channel.random().nextLong(), type, members, timeout);
+    if (members.isEmpty()) {
+      return CompletableFuture.completedFuture(request.read());
+    }
+    register(request);
+    var listed = new ArrayList<String>();
+    var gone = new ArrayList<String>();
+    request.awaited().forEach(name -> (isListed(state(name)) ? listed : gone).add(name));
+    try {
+      var message = new Message.Question(request.id, (int) timeout.toMillis(), type.name(), body);
+      channel.send(listed, message.encode());
+    } catch (RuntimeException e) {
+      remove(request);
+      throw e;
+    }
+    startTimer(request);
+    gone.forEach(name -> end(request, new Missing<>(name, Missing.Cause.GONE)));
+    return request.result;
+  }
+
+  private void register(OpenRequest<?> request) {
+    synchronized (this) {
+      if (stopping) {
+        throw new IllegalStateException("the node is stopping, so it cannot ask");
+      }
+      if (open.size() < limits.maxOpen()) {
+        open.put(request.id, request);
+        return;
+      }
+    }
+    var text = "request '%s' is refused because %d are open; ask less often, or raise that limit";
+    throw new RejectedExecutionException(
+        refuse(text.formatted(request.type.name(), limits.maxOpen())));
+  }
+
+  private String refuse(String text) {
+    outcomes.count(Counter.REFUSED);
+    outcomes.warn("own request refused", "Not asking: " + text, null);
+    return text;
+  }
+
+  private void startTimer(OpenRequest<?> request) {
+    var timer = channel.schedule(request.timeout, () -> timedOut(request));
+    request.timer = timer;
+    if (request.result.isDone()) { // the last answer has overtaken this thread
+      timer.cancel();
+    }
+  }
+
+  private NodeState state(String member) {
+    return node.node(member).map(Node::state).orElse(NodeState.DEAD);
+  }
+
+  private static boolean isListed(NodeState state) {
+    return state == NodeState.ALIVE || state == NodeState.SUSPECT;
+  }
+
+  /** Takes an answer, or ignores it if the request has ended or was not for that member. */
+  void answered(long id, Answer<byte[]> answer) {
+    var request = find(id);
+    if (request == null) {
+      return;
+    }
+    if (answer instanceof Answer.Value<byte[]> value && value.value().length > limits.maxBytes()) {
+      var text = "the answer has %d bytes, and the asker's limit is %d";
+      text = text.formatted(value.value().length, limits.maxBytes());
+      end(request, new Failure<>(answer.member(), Failure.Cause.BAD_ANSWER, text));
+    } else {
+      end(request, answer);
+    }
+  }
+
+  void membersChanged() {
+    for (var request : snapshot()) {
+      for (var member : request.awaited()) {
+        Runnable endIfGone =
+            () -> {
+              if (!isListed(state(member))) {
+                end(request, new Missing<>(member, Missing.Cause.GONE));
+              }
+            };
+        if (state(member) == NodeState.LEFT) {
+          channel.schedule(GRACE_AFTER_LEAVE, endIfGone);
+        } else {
+          endIfGone.run();
+        }
+      }
+    }
+  }
+
+  /** Also ends a request that has its answers, but whose turn for a worker has not come. */
+  private void timedOut(OpenRequest<?> request) {
+    request.giveUp(Missing.Cause.TIMED_OUT);
+    completions.executeAtOnce(() -> complete(request));
+  }
+
+  private void end(OpenRequest<?> request, Answer<byte[]> answer) {
+    if (request.add(answer)) {
+      completions.execute(() -> complete(request));
+    }
+  }
+
+  /** A request stays open until here, which also bounds the queue of completions. */
+  private <A> void complete(OpenRequest<A> request) {
+    if (!remove(request)) {
+      return;
+    }
+    var timer = request.timer;
+    if (timer != null) {
+      timer.cancel();
+    }
+    var answers = request.read();
+    for (var answer : answers.all()) {
+      outcomes.count(
+          answer instanceof Answer.Value
+              ? Counter.VALUE
+              : answer instanceof Failure ? Counter.FAILURE : Counter.MISSING);
+    }
+    var missing = answers.missing();
+    if (!missing.isEmpty()) {
+      var text = "Request '%s' got no answer from %d members, among them %s";
+      outcomes.warn(
+          "missing " + request.type.name(),
+          text.formatted(request.type.name(), missing.size(), missing.get(0)),
+          null);
+    }
+    request.result.complete(answers);
+  }
+
+  /** Gives new timers and workers to the requests that a failure of the node has left open. */
+  void restarted() {
+    synchronized (this) {
+      stopping = false;
+    }
+    completions.reset();
+    for (var request : snapshot()) {
+      if (request.awaited().isEmpty()) {
+        completions.execute(() -> complete(request));
+      } else {
+        startTimer(request);
+      }
+    }
+  }
+
+  /** Completes all requests on the caller's thread, because the workers may not run again. */
+  void stop() {
+    synchronized (this) {
+      stopping = true;
+    }
+    for (var request : snapshot()) {
+      request.giveUp(Missing.Cause.STOPPED);
+      complete(request);
+    }
+  }
+
+  void close() {
+    stop();
+    completions.close();
+  }
+
+  private synchronized @Nullable OpenRequest<?> find(long id) {
+    return open.get(id);
+  }
+
+  private synchronized boolean remove(OpenRequest<?> request) {
+    return open.remove(request.id, request);
+  }
+
+  private synchronized List<OpenRequest<?>> snapshot() {
+    return List.copyOf(open.values());
+  }
+}

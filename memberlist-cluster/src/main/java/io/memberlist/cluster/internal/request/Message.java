@@ -1,0 +1,88 @@
+package io.memberlist.cluster.internal.request;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.memberlist.cluster.request.Answer.Failure.Cause;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** What travels on the channel of requests: a type byte, the request's number, and the rest. */
+sealed interface Message {
+
+  int HEADER_BYTES = 1 + Long.BYTES;
+
+  long id();
+
+  byte[] encode();
+
+  /** Is followed by the timeout in four bytes, the type's name after its length, and the body. */
+  record Question(long id, int timeoutMillis, String type, byte[] body) implements Message {
+    @Override
+    public byte[] encode() {
+      var name = type.getBytes(UTF_8);
+      var out = header(1, id, Integer.BYTES + 1 + name.length + body.length).putInt(timeoutMillis);
+      return out.put((byte) name.length).put(name).put(body).array();
+    }
+  }
+
+  record Value(long id, byte[] body) implements Message {
+    @Override
+    public byte[] encode() {
+      return header(2, id, body.length).put(body).array();
+    }
+  }
+
+  /** Is followed by the ordinal of the cause in one byte, and the text. */
+  record Failure(long id, Cause cause, String text) implements Message {
+
+    private static final int MAX_TEXT = 1000;
+
+    public Failure {
+      text = text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) : text;
+    }
+
+    @Override
+    public byte[] encode() {
+      var bytes = text.getBytes(UTF_8);
+      return header(3, id, 1 + bytes.length).put((byte) cause.ordinal()).put(bytes).array();
+    }
+  }
+
+  private static ByteBuffer header(int type, long id, int rest) {
+    return ByteBuffer.allocate(HEADER_BYTES + rest).put((byte) type).putLong(id);
+  }
+
+  /** Returns null if the bytes are not a message. */
+  static @Nullable Message decode(byte[] bytes) {
+    var in = ByteBuffer.wrap(bytes);
+    try {
+      int type = in.get();
+      long id = in.getLong();
+      return switch (type) {
+        case 1 ->
+            new Question(id, in.getInt(), text(in, in.get() & 0xff), take(in, in.remaining()));
+        case 2 -> new Value(id, take(in, in.remaining()));
+        case 3 -> new Failure(id, cause(in.get() & 0xff), text(in, in.remaining()));
+        default -> null;
+      };
+    } catch (BufferUnderflowException e) {
+      return null;
+    }
+  }
+
+  /** A cause that a later version has added is at least a failure. */
+  private static Cause cause(int ordinal) {
+    return ordinal < Cause.values().length ? Cause.values()[ordinal] : Cause.HANDLER_FAILED;
+  }
+
+  private static String text(ByteBuffer in, int length) {
+    return new String(take(in, length), UTF_8);
+  }
+
+  private static byte[] take(ByteBuffer in, int length) {
+    var bytes = new byte[length];
+    in.get(bytes);
+    return bytes;
+  }
+}

@@ -1,0 +1,78 @@
+package io.memberlist.cluster.internal.request;
+
+import io.memberlist.channel.Channel;
+import io.memberlist.cluster.request.Answer;
+import io.memberlist.cluster.request.Answer.Failure;
+import io.memberlist.cluster.request.Answer.Missing;
+import io.memberlist.cluster.request.Answers;
+import io.memberlist.cluster.request.RequestType;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** A request of this node, with the answers that it has so far. */
+final class OpenRequest<A> {
+
+  final long id;
+  final RequestType<?, A> type;
+  final Duration timeout;
+  final CompletableFuture<Answers<A>> result = new CompletableFuture<>();
+  volatile Channel.@Nullable Timer timer;
+  private final Set<String> awaited;
+  private final Map<String, Answer<byte[]>> answers = new TreeMap<>();
+
+  OpenRequest(long id, RequestType<?, A> type, Collection<String> members, Duration timeout) {
+    this.id = id;
+    this.type = type;
+    this.timeout = timeout;
+    awaited = new TreeSet<>(members);
+  }
+
+  synchronized List<String> awaited() {
+    return List.copyOf(awaited);
+  }
+
+  /** Takes the first answer of an addressee, and returns whether it was the last one awaited. */
+  synchronized boolean add(Answer<byte[]> answer) {
+    if (!awaited.remove(answer.member())) {
+      return false;
+    }
+    answers.put(answer.member(), answer);
+    return awaited.isEmpty();
+  }
+
+  /** Ends all addressees that have not answered. */
+  synchronized void giveUp(Missing.Cause cause) {
+    awaited().forEach(member -> add(new Missing<>(member, cause)));
+  }
+
+  /** Reads the values with the application's codec. */
+  Answers<A> read() {
+    List<Answer<byte[]>> raw;
+    synchronized (this) {
+      raw = List.copyOf(answers.values());
+    }
+    return new Answers<>(raw.stream().map(this::read).toList());
+  }
+
+  private Answer<A> read(Answer<byte[]> answer) {
+    if (answer instanceof Missing<byte[]> missing) {
+      return new Missing<>(answer.member(), missing.cause());
+    }
+    if (answer instanceof Failure<byte[]> failure) {
+      return new Failure<>(answer.member(), failure.cause(), failure.message());
+    }
+    try {
+      var bytes = ((Answer.Value<byte[]>) answer).value();
+      return new Answer.Value<>(answer.member(), type.answer().reader().apply(bytes));
+    } catch (RuntimeException | Error e) {
+      return new Failure<>(answer.member(), Failure.Cause.BAD_ANSWER, "unreadable answer: " + e);
+    }
+  }
+}

@@ -1,0 +1,50 @@
+package io.memberlist.cluster.internal.request;
+
+import io.memberlist.channel.Channel;
+import io.memberlist.cluster.request.Requests.Counter;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLongArray;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Counts how requests end, and logs each kind of trouble at most once a minute. */
+final class Outcomes {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.cluster.requests");
+  private static final long QUIET_NANOS = Duration.ofMinutes(1).toNanos();
+
+  private final AtomicLongArray counts = new AtomicLongArray(Counter.values().length);
+  private final Map<String, Long> loggedAt = new HashMap<>();
+  private final Channel clock;
+
+  Outcomes(Channel clock) {
+    this.clock = clock;
+  }
+
+  void count(Counter counter) {
+    counts.incrementAndGet(counter.ordinal());
+  }
+
+  long get(Counter counter) {
+    return counts.get(counter.ordinal());
+  }
+
+  /** Logs a warning. Peers must not choose the kind, but may appear in the text. */
+  void warn(String kind, String text, @Nullable Throwable cause) {
+    if (isDue(kind, clock.nanoTime())) {
+      log.warn(text.replaceAll("\\p{Cntrl}", "?"), cause);
+    }
+  }
+
+  private synchronized boolean isDue(String kind, long now) {
+    var last = loggedAt.get(kind);
+    boolean due = last == null || now < last || now - last >= QUIET_NANOS;
+    if (due) {
+      loggedAt.put(kind, now);
+    }
+    return due;
+  }
+}

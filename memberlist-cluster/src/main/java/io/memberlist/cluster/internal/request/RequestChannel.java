@@ -1,0 +1,117 @@
+package io.memberlist.cluster.internal.request;
+
+import io.memberlist.Memberlist;
+import io.memberlist.Node;
+import io.memberlist.channel.Channel;
+import io.memberlist.channel.ChannelHandler;
+import io.memberlist.channel.NodeWatcher;
+import io.memberlist.channel.Refusal;
+import io.memberlist.cluster.request.Answer;
+import io.memberlist.cluster.request.Answer.Failure;
+import io.memberlist.cluster.request.Answers;
+import io.memberlist.cluster.request.RequestHandler;
+import io.memberlist.cluster.request.RequestLimits;
+import io.memberlist.cluster.request.RequestType;
+import io.memberlist.cluster.request.Requests.Counter;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Passes what arrives on the channel of requests to the asking or the answering side. */
+public final class RequestChannel implements NodeWatcher {
+
+  private final Channel channel;
+  private final Outcomes outcomes;
+  private final Asker asker;
+  private final Responder responder;
+  private boolean startedBefore;
+
+  private RequestChannel(Memberlist node, Channel channel, RequestLimits limits) {
+    this.channel = channel;
+    outcomes = new Outcomes(channel);
+    asker = new Asker(node, channel, limits, outcomes);
+    responder = new Responder(node, channel, limits, outcomes);
+  }
+
+  public static RequestChannel open(Memberlist node, RequestLimits limits) {
+    var ready = new CompletableFuture<RequestChannel>(); // a running node may deliver at once
+    var channel =
+        node.channel(
+            "memberlist.requests",
+            new ChannelHandler() {
+              @Override
+              public void received(String sender, byte[] message) {
+                ready.join().received(sender, message);
+              }
+
+              @Override
+              public void refused(Node member, Refusal reason, Iterable<byte[]> messages) {
+                messages.forEach(message -> ready.join().refused(member.name(), message));
+              }
+            });
+    var requests = new RequestChannel(node, channel, limits);
+    ready.complete(requests);
+    channel.watch(requests);
+    return requests;
+  }
+
+  private void received(String sender, byte[] bytes) {
+    var message = Message.decode(bytes);
+    if (message instanceof Message.Question question) {
+      responder.asked(sender, question);
+    } else if (message instanceof Message.Value value) {
+      asker.answered(value.id(), new Answer.Value<>(sender, value.body()));
+    } else if (message instanceof Message.Failure failure) {
+      asker.answered(failure.id(), new Failure<>(sender, failure.cause(), failure.text()));
+    } else {
+      outcomes.warn("malformed", "Ignored a malformed request or answer from " + sender, null);
+    }
+  }
+
+  private void refused(String member, byte[] bytes) {
+    if (Message.decode(bytes) instanceof Message.Question question) {
+      var text = "this member takes no requests";
+      asker.answered(question.id(), new Failure<>(member, Failure.Cause.NO_HANDLER, text));
+    }
+  }
+
+  public <Q, A> void handle(
+      RequestType<Q, A> type, RequestHandler<Q, ? extends CompletionStage<A>> handler) {
+    responder.handle(type, handler);
+  }
+
+  public <Q, A> CompletableFuture<Answers<A>> ask(
+      Collection<String> members, RequestType<Q, A> type, Q request, Duration timeout) {
+    return asker.ask(members, type, request, timeout);
+  }
+
+  public long count(Counter counter) {
+    return outcomes.get(counter);
+  }
+
+  @Override
+  public void started() {
+    if (startedBefore) {
+      responder.restarted();
+      asker.restarted();
+    }
+    startedBefore = true;
+  }
+
+  @Override
+  public void membersChanged() {
+    asker.membersChanged();
+  }
+
+  @Override
+  public void stopping() {
+    asker.stop();
+  }
+
+  public void close() {
+    channel.close();
+    asker.close();
+    responder.close();
+  }
+}

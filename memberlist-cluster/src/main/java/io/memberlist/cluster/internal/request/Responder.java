@@ -1,0 +1,181 @@
+package io.memberlist.cluster.internal.request;
+
+import io.memberlist.Memberlist;
+import io.memberlist.channel.Channel;
+import io.memberlist.cluster.internal.request.Message.Failure;
+import io.memberlist.cluster.internal.request.Message.Question;
+import io.memberlist.cluster.request.Answer.Failure.Cause;
+import io.memberlist.cluster.request.RequestHandler;
+import io.memberlist.cluster.request.RequestLimits;
+import io.memberlist.cluster.request.RequestType;
+import io.memberlist.cluster.request.Requests.Counter;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/** Runs this node's handlers for the requests of members, and sends their answers. */
+final class Responder {
+
+  /** Bounds the requests that wait for a handler, in multiples of the largest one. */
+  private static final int WAITING_BYTES_FACTOR = 16;
+
+  private record Handler<Q, A>(
+      RequestType<Q, A> type, RequestHandler<Q, ? extends CompletionStage<A>> code) {}
+
+  /** A request that has been admitted and not yet answered. */
+  private static final class Call {
+    final String asker;
+    final Question question;
+    final long deadline;
+
+    Call(String asker, Question question, long now) {
+      this.asker = asker;
+      this.question = question;
+      deadline = now + TimeUnit.MILLISECONDS.toNanos(question.timeoutMillis());
+    }
+  }
+
+  private final Channel channel;
+  private final RequestLimits limits;
+  private final Outcomes outcomes;
+  private final Workers workers;
+  private final Map<String, Handler<?, ?>> handlers = new ConcurrentHashMap<>();
+  private final Set<Call> calls = new HashSet<>();
+  private long bytes;
+
+  Responder(Memberlist node, Channel channel, RequestLimits limits, Outcomes outcomes) {
+    this.channel = channel;
+    this.limits = limits;
+    this.outcomes = outcomes;
+    workers = new Workers(node, channel.name() + ".handler", limits.handlers());
+  }
+
+  <Q, A> void handle(RequestType<Q, A> type, RequestHandler<Q, ? extends CompletionStage<A>> code) {
+    if (handlers.putIfAbsent(type.name(), new Handler<>(type, code)) != null) {
+      throw new IllegalStateException(
+          "request '" + type.name() + "' already has a handler, and can have only one");
+    }
+  }
+
+  void asked(String asker, Question question) {
+    var handler = handlers.get(question.type());
+    var call = new Call(asker, question, channel.nanoTime());
+    int size = question.body().length;
+    if (handler == null) {
+      fail(call, Cause.NO_HANDLER, "there is no handler for '" + question.type() + "'");
+    } else if (size > limits.maxBytes()) {
+      var text = "the request has %d bytes, and the limit of this member is %d";
+      refuse(call, Cause.BAD_REQUEST, text.formatted(size, limits.maxBytes()));
+    } else if (!admit(call)) {
+      refuse(call, Cause.BUSY, "too many requests are waiting for handlers");
+    } else {
+      workers.execute(() -> run(handler, call));
+    }
+  }
+
+  private synchronized boolean admit(Call call) {
+    int size = call.question.body().length;
+    if (calls.size() >= limits.maxOpen()
+        || bytes + size > (long) WAITING_BYTES_FACTOR * limits.maxBytes()) {
+      return false;
+    }
+    bytes += size;
+    return calls.add(call);
+  }
+
+  private synchronized void release(Call call) {
+    bytes -= calls.remove(call) ? call.question.body().length : 0;
+  }
+
+  private <Q, A> void run(Handler<Q, A> handler, Call call) {
+    if (channel.nanoTime() > call.deadline) {
+      refuse(call, Cause.BUSY, "no handler was free before the asker's time ran out");
+      return;
+    }
+    Q request;
+    try {
+      request = handler.type.request().reader().apply(call.question.body());
+    } catch (RuntimeException | Error e) {
+      failed(call, Cause.BAD_REQUEST, e);
+      return;
+    }
+    outcomes.count(Counter.HANDLED);
+    try {
+      var stage = handler.code.answer(call.asker, request).toCompletableFuture();
+      if (!stage.isDone()) { // a stage that never completes must not keep its place for ever
+        var timer = channel.schedule(RequestLimits.MAX_TIMEOUT, () -> release(call));
+        stage.whenComplete((value, e) -> timer.cancel());
+      }
+      stage.whenComplete(
+          (value, e) -> {
+            if (e == null) {
+              answer(handler.type, call, value);
+            } else {
+              failed(call, Cause.HANDLER_FAILED, e);
+            }
+          });
+    } catch (Exception | Error e) {
+      failed(call, Cause.HANDLER_FAILED, e);
+    }
+  }
+
+  private <A> void answer(RequestType<?, A> type, Call call, A value) {
+    try {
+      var body = type.answer().writer().apply(value);
+      if (body.length > limits.maxBytes()) {
+        var text = "the answer has %d bytes, and the limit of this member is %d";
+        refuse(call, Cause.BAD_ANSWER, text.formatted(body.length, limits.maxBytes()));
+      } else {
+        reply(call, new Message.Value(call.question.id(), body));
+      }
+    } catch (RuntimeException | Error e) {
+      failed(call, Cause.BAD_ANSWER, e);
+    }
+  }
+
+  private void failed(Call call, Cause cause, Throwable failure) {
+    var e = failure instanceof CompletionException ? failure.getCause() : null;
+    e = e == null ? failure : e;
+    var type = call.question.type();
+    outcomes.warn(cause + type, "Could not answer request '" + type + "' of " + call.asker, e);
+    fail(call, cause, e.toString());
+  }
+
+  private void refuse(Call call, Cause cause, String text) {
+    var type = call.question.type();
+    outcomes.count(Counter.REFUSED);
+    outcomes.warn(
+        cause + type, "Refused request '" + type + "' of " + call.asker + ": " + text, null);
+    fail(call, cause, text);
+  }
+
+  private void fail(Call call, Cause cause, String text) {
+    reply(call, new Failure(call.question.id(), cause, text));
+  }
+
+  private void reply(Call call, Message message) {
+    release(call);
+    try {
+      channel.send(call.asker, message.encode());
+    } catch (IllegalStateException e) {
+      // The node has stopped meanwhile, so the asker ends this member as missing.
+    }
+  }
+
+  /** Forgets the calls whose workers a stop of the node has ended. */
+  void restarted() {
+    workers.reset();
+    synchronized (this) {
+      calls.clear();
+      bytes = 0;
+    }
+  }
+
+  void close() {
+    workers.close();
+  }
+}

@@ -1,0 +1,265 @@
+package io.memberlist.cluster.request;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import io.memberlist.cluster.request.Answer.Failure;
+import io.memberlist.cluster.request.Answer.Missing;
+import io.memberlist.cluster.request.Answer.Value;
+import io.memberlist.cluster.request.Requests.Counter;
+import io.memberlist.test.VirtualCluster;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RequestsTest {
+
+  private static final RequestType<String, String> ECHO = type("echo");
+  private static final RequestType<String, String> OTHER = type("other");
+
+  private final Map<String, Requests> requests = new LinkedHashMap<>();
+  private final List<String> handled = new ArrayList<>();
+  private VirtualCluster cluster;
+  private Requests first;
+
+  private static RequestType<String, String> type(String name) {
+    return new RequestType<>(name, Codec.TEXT, Codec.TEXT);
+  }
+
+  private void start(long seed, int size, RequestLimits limits) {
+    cluster = VirtualCluster.of(seed).nodes(size).joined();
+    for (var node : cluster.nodes()) {
+      var each = Requests.open(node.memberlist(), limits);
+      each.handle(
+          ECHO,
+          (asker, text) -> {
+            handled.add(node.name());
+            return text + " " + asker + " " + node.name();
+          });
+      requests.put(node.name(), each);
+    }
+    first = requests.get("node-1");
+  }
+
+  private void start(int size) {
+    start(1, size, RequestLimits.DEFAULT);
+  }
+
+  @AfterEach
+  void close() {
+    cluster.close();
+  }
+
+  private <T> T within(Duration limit, CompletableFuture<T> future) {
+    cluster.awaitUntil(future::isDone, limit);
+    return future.join();
+  }
+
+  private static Failure.Cause causeOf(Answer<?> answer) {
+    return ((Failure<?>) answer).cause();
+  }
+
+  @Test
+  void aRequestCompletesWithItsLastAnswerInsteadOfItsTimeout() {
+    start(3);
+
+    var answers = within(ofMillis(100), first.ask(node -> true, ECHO, "hi"));
+
+    assertThat(answers.isComplete()).isTrue();
+    assertThat(answers.values().values())
+        .containsExactly("hi node-1 node-1", "hi node-1 node-2", "hi node-1 node-3");
+    assertThat(first.ask(node -> false, ECHO, "").join().isComplete()).isFalse();
+  }
+
+  @Test
+  void eachAddresseeEndsAsAValueAFailureOrMissing() {
+    start(6);
+    first.handle(OTHER, (asker, text) -> "fine");
+    requests.get("node-2").handle(OTHER, (asker, text) -> String.valueOf(Integer.parseInt(text)));
+    requests.get("node-4").close();
+    requests.get("node-5").handleAsync(OTHER, (asker, text) -> new CompletableFuture<>());
+    requests.get("node-6").handle(OTHER, (asker, text) -> null);
+    var names = new ArrayList<>(requests.keySet());
+    names.add("stranger");
+
+    var answers = within(ofSeconds(3), first.ask(names, OTHER, "x", ofSeconds(2)));
+
+    assertThat(answers.values()).isEqualTo(Map.of("node-1", "fine"));
+    assertThat(answers.failures())
+        .map(failure -> failure.member() + " " + failure.cause())
+        .containsExactly(
+            "node-2 HANDLER_FAILED", "node-3 NO_HANDLER", "node-4 NO_HANDLER", "node-6 BAD_ANSWER");
+    assertThat(answers.failures().get(0).message()).contains("NumberFormatException");
+    assertThat(answers.all())
+        .contains(
+            new Missing<>("node-5", Missing.Cause.TIMED_OUT),
+            new Missing<>("stranger", Missing.Cause.GONE));
+    assertThat(List.of(Counter.VALUE, Counter.FAILURE, Counter.MISSING))
+        .map(first::count)
+        .containsExactly(1L, 4L, 2L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anAddresseeThatGoesAwayIsNotWaitedFor(boolean gracefully) {
+    start(3);
+    requests.get("node-2").handleAsync(OTHER, (asker, text) -> new CompletableFuture<>());
+    var answers = first.ask(List.of("node-2"), OTHER, "", ofSeconds(60));
+    cluster.advance(ofSeconds(1));
+
+    if (gracefully) {
+      cluster.node("node-2").memberlist().leave(ofSeconds(5));
+    } else {
+      cluster.node("node-2").kill();
+    }
+
+    assertThat(within(ofSeconds(30), answers).all())
+        .containsExactly(new Missing<>("node-2", Missing.Cause.GONE));
+  }
+
+  @Test
+  void aBlockingHandlerMayAskTheMemberThatWaitsForIt() {
+    start(2);
+    var second = requests.get("node-2");
+    second.handle(
+        OTHER,
+        (asker, text) ->
+            within(ofSeconds(1), second.ask(node -> true, ECHO, text)).values().toString());
+
+    var answer = within(ofSeconds(2), first.ask("node-2", OTHER, "x"));
+
+    assertThat(answer)
+        .isEqualTo(new Value<>("node-2", "{node-1=x node-2 node-1, node-2=x node-2 node-2}"));
+  }
+
+  @Test
+  void dependentStagesMayWaitForOtherRequestsEvenOnAllWorkers() {
+    start(2);
+
+    assertThat(within(ofSeconds(60), nested(20))).isEqualTo(20);
+  }
+
+  private CompletableFuture<Integer> nested(int depth) {
+    return first
+        .ask("node-2", ECHO, "")
+        .thenApply(
+            answer -> {
+              assertThat(answer).isInstanceOf(Value.class);
+              return depth == 1 ? 1 : 1 + within(ofSeconds(60), nested(depth - 1));
+            });
+  }
+
+  @Test
+  void sizesAndTimesAreBounded() {
+    start(1, 2, new RequestLimits(ofSeconds(5), 10, 100, 1));
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> first.ask("node-2", ECHO, "x".repeat(101)))
+        .withMessageContainingAll("'echo' has 101 bytes", "100");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> first.ask(List.of("node-2"), ECHO, "", ofSeconds(61)))
+        .withMessageContaining("at most 60 s");
+    assertThat(causeOf(within(ofSeconds(1), first.ask("node-2", ECHO, "x".repeat(100)))))
+        .isEqualTo(Failure.Cause.BAD_ANSWER);
+  }
+
+  @Test
+  void openRequestsAreBoundedOnBothSidesAndTheirPlacesComeBack() {
+    start(1, 3, new RequestLimits(ofSeconds(5), 2, 100, 1));
+    var second = requests.get("node-2");
+    second.handleAsync(OTHER, (asker, text) -> new CompletableFuture<>());
+    first.ask("node-2", OTHER, "");
+    first.ask("node-2", OTHER, "");
+    cluster.advance(ofSeconds(1));
+
+    assertThatExceptionOfType(RejectedExecutionException.class)
+        .isThrownBy(() -> first.ask("node-3", ECHO, ""))
+        .withMessageContaining("because 2 are open");
+    assertThat(causeOf(within(ofSeconds(1), requests.get("node-3").ask("node-2", ECHO, ""))))
+        .isEqualTo(Failure.Cause.BUSY);
+    assertThat(List.of(first, second)).map(each -> each.count(Counter.REFUSED)).containsOnly(1L);
+
+    cluster.advance(ofSeconds(60));
+    assertThat(within(ofSeconds(1), first.ask("node-2", ECHO, ""))).isInstanceOf(Value.class);
+  }
+
+  @Test
+  void requestsQueueForTheirHandler() {
+    start(1, 2, new RequestLimits(ofSeconds(5), 100, 100, 2));
+    var futures = new ArrayList<CompletableFuture<Answer<String>>>();
+
+    for (int i = 0; i < 100; i++) {
+      futures.add(first.ask("node-2", ECHO, "" + i));
+    }
+    cluster.advance(ofSeconds(1));
+
+    for (int i = 0; i < 100; i++) {
+      assertThat(futures.get(i)).isCompletedWithValue(new Value<>("node-2", i + " node-1 node-2"));
+    }
+  }
+
+  @Test
+  void aLargeAnswerArrives() {
+    start(2);
+
+    var answer = within(ofSeconds(2), first.ask("node-2", ECHO, "x".repeat(1_000_000)));
+
+    assertThat(((Value<String>) answer).value()).hasSize(1_000_014);
+  }
+
+  @Test
+  void bytesThatACodecCannotReadAreAFailure() {
+    start(2);
+    var number = new Codec<Integer>(n -> new byte[0], bytes -> (int) bytes[99]);
+    requests.get("node-2").handle(new RequestType<>("other", number, number), (asker, n) -> n);
+
+    var unreadableAnswer = first.ask("node-2", new RequestType<>("echo", number, number), 1);
+
+    assertThat(causeOf(within(ofSeconds(1), unreadableAnswer))).isEqualTo(Failure.Cause.BAD_ANSWER);
+    assertThat(causeOf(within(ofSeconds(1), first.ask("node-2", OTHER, ""))))
+        .isEqualTo(Failure.Cause.BAD_REQUEST);
+  }
+
+  @Test
+  void aShutdownEndsTheOpenRequestsAndARestartAllowsNewOnes() {
+    start(2);
+    var node = cluster.node("node-1").memberlist();
+    requests.get("node-2").handleAsync(OTHER, (asker, text) -> new CompletableFuture<>());
+    var open = first.ask("node-2", OTHER, "");
+
+    node.shutdown();
+
+    assertThat(open).isCompletedWithValue(new Missing<>("node-2", Missing.Cause.STOPPED));
+    assertThatIllegalStateException().isThrownBy(() -> first.ask("node-2", ECHO, ""));
+    node.start();
+    cluster.advance(ofMillis(1));
+    assertThat(within(ofSeconds(1), first.ask("node-1", ECHO, ""))).isInstanceOf(Value.class);
+  }
+
+  @Tag("long")
+  @ParameterizedTest(name = "seed {0}")
+  @ValueSource(longs = {1, 2, 3, 4, 5})
+  void aHundredMembersAnswerOnceWithinTwoSecondsAtThirtyPercentLoss(long seed) {
+    start(seed, 100, RequestLimits.DEFAULT);
+    cluster.loss(0.3);
+
+    var answers = within(ofSeconds(2), first.ask(node -> true, ECHO, "hi"));
+    cluster.advance(ofSeconds(2));
+
+    assertThat(answers.values()).hasSize(100);
+    assertThat(handled).hasSize(100).doesNotHaveDuplicates();
+  }
+}
