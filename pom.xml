@@ -706,6 +706,7 @@
       </activation>
       <modules>
         <module>verification/interop</module>
+        <module>verification/eureka</module>
       </modules>
       <properties>
         <excluded.tests/>

@@ -31,6 +31,7 @@ public final class Pages {
           "how-it-works.md",
           "library.md",
           "go-peers.md",
+          "eureka.md",
           "coming-from.md",
           "testing.md",
           "cli.md",

@@ -1,0 +1,91 @@
+package io.memberlist.eureka.programs;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.loadbalancer.LoadBalanced;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.http.client.JdkClientHttpRequestFactory;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.client.RestClient;
+
+/**
+ * Calls the service {@code load.target} at a fixed rate, however long earlier calls take. It prints
+ * {@code call START MILLIS ANSWER} for each, and {@code listed COUNT} once a second.
+ */
+@ConditionalOnProperty("load.target")
+@RestController
+public class Load {
+
+  /** A call that has no answer by then is lost. */
+  public static final int DEADLINE_SECONDS = 5;
+
+  private final ScheduledExecutorService clock = Executors.newScheduledThreadPool(2);
+  private final ExecutorService calls = Executors.newCachedThreadPool();
+
+  @Value("${load.target}")
+  private String target;
+
+  @Value("${load.rate}")
+  private int rate;
+
+  /** The HTTP library is named, because Eureka would otherwise bring one that retries. */
+  @Bean(defaultCandidate = false)
+  @LoadBalanced
+  static RestClient.Builder balanced(@Value("${load.timeouts:false}") boolean timeouts) {
+    var http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
+    if (timeouts) {
+      http.connectTimeout(Duration.ofMillis(500));
+    }
+    var requests = new JdkClientHttpRequestFactory(http.build());
+    if (timeouts) {
+      requests.setReadTimeout(Duration.ofSeconds(1));
+    }
+    return RestClient.builder().requestFactory(requests);
+  }
+
+  @EventListener
+  void begin(ApplicationReadyEvent event) {
+    var beans = event.getApplicationContext();
+    var client = beans.getBean("balanced", RestClient.Builder.class).build();
+    var registry = beans.getBean(DiscoveryClient.class);
+    clock.scheduleAtFixedRate(() -> call(client), 0, 1000 / rate, MILLISECONDS);
+    clock.scheduleAtFixedRate(
+        () -> System.out.println("listed " + registry.getInstances(target).size()), 0, 1, SECONDS);
+  }
+
+  private void call(RestClient client) {
+    long start = System.currentTimeMillis();
+    CompletableFuture.supplyAsync(
+            () -> client.get().uri("http://" + target + "/who").retrieve().body(String.class),
+            calls)
+        .orTimeout(DEADLINE_SECONDS, SECONDS)
+        .exceptionally(failure -> "lost " + NestedExceptionUtils.getMostSpecificCause(failure))
+        .thenAccept(
+            answer ->
+                System.out.println(
+                    "call " + start + " " + (System.currentTimeMillis() - start) + " " + answer));
+  }
+
+  /** An instance that is about to stop takes on no more work, and finishes what it has. */
+  @PostMapping("/finish")
+  void finish() throws InterruptedException {
+    clock.shutdown();
+    clock.awaitTermination(DEADLINE_SECONDS, SECONDS);
+    calls.shutdown();
+    calls.awaitTermination(2 * DEADLINE_SECONDS, SECONDS);
+  }
+}
