@@ -13,8 +13,9 @@ import java.util.random.RandomGenerator;
  *
  * <p><b>A member that stays in the cluster gets each sender's messages once and in order, or is
  * told of a {@link Gap}.</b> So is one that was declared dead and returns. There is no order
- * between senders or between channels, nothing is stored on disk, and a member gets nothing that
- * was sent before it started.
+ * between senders, channels or the starts of one sender. Nothing is stored on disk, and a member
+ * gets nothing that was sent before it started. A sender that crashes loses what it had not yet
+ * sent, and only the members that have heard from it on the channel are told.
  *
  * <p>Sending never blocks, and copies the message. The message waits in the node's backlog until
  * its receivers have confirmed it. If the backlog is full, or the message too old, the oldest
