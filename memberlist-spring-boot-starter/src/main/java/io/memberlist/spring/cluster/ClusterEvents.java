@@ -252,10 +252,8 @@ public final class ClusterEvents
   /**
    * Sends an event at once, outside any transaction, to a member that has no channels. It blocks
    * only while the node shuts down, and does nothing unless the member is a Spring application.
-   *
-   * @hidden
    */
-  public void sendToOldMember(Node member, Object event) {
+  void sendToOldMember(Node member, Object event) {
     var message = writer.write(event, EventMessage.ALL);
     connect().sendToOldMember(member, message, message.encode().length);
   }

@@ -2,7 +2,6 @@ package io.memberlist.sample.demo;
 
 import io.memberlist.Delegate;
 import io.memberlist.Tags;
-import io.memberlist.broadcast.TransmitLimitedQueue;
 import io.memberlist.spring.cluster.ClusterEvents;
 import java.util.Map;
 
@@ -40,7 +39,7 @@ final class DemoDelegate implements Delegate {
   }
 
   @Override
-  public TransmitLimitedQueue broadcastQueue() {
-    return events.broadcastQueue();
+  public void beforeStart() {
+    events.afterSingletonsInstantiated(); // opens the channel, which a context does for a bean
   }
 }

@@ -16,9 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executors;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.springframework.beans.factory.DisposableBean;
@@ -31,7 +29,6 @@ import org.springframework.context.event.EventListener;
 final class DemoEvents implements DisposableBean {
 
   private static final int KEPT = 64;
-  private static final int WAITING = 1024;
   private static final long PATIENCE_SECONDS = 5;
 
   /** Who has received one event. */
@@ -54,9 +51,6 @@ final class DemoEvents implements DisposableBean {
   private final Map<String, Tally> tallies = new LinkedHashMap<>();
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(DemoEvents::thread);
-  private final ThreadPoolExecutor background =
-      new ThreadPoolExecutor(
-          1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(WAITING), DemoEvents::thread);
 
   /**
    * Hears nothing yet.
@@ -87,8 +81,8 @@ final class DemoEvents implements DisposableBean {
   ClusterEvents of(String name, Supplier<Memberlist> node) {
     return new ClusterEvents(
         node,
-        new ClusterEventTypes(List.of(Note.class)),
-        codecs,
+        () -> new ClusterEventTypes(List.of(Note.class)),
+        () -> codecs,
         ClusterBroadcastOptions.DEFAULT,
         true,
         event -> {
@@ -96,8 +90,7 @@ final class DemoEvents implements DisposableBean {
               && received.getEvent() instanceof Note note) {
             received(name, received.getId(), received.getOrigin(), note.text());
           }
-        },
-        background);
+        });
   }
 
   /** The application's own node has received one. */
@@ -142,6 +135,5 @@ final class DemoEvents implements DisposableBean {
   @Override
   public void destroy() {
     timer.shutdownNow();
-    background.shutdownNow();
   }
 }

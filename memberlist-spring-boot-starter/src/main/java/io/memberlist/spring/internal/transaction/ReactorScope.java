@@ -67,6 +67,12 @@ final class ReactorScope {
         public void subscribe(CoreSubscriber<Object> actual) {
           new Scoped(actual).subscribeTo(mono);
         }
+
+        /** Some sources need not wait, and so allow this call on a thread that must not block. */
+        @Override
+        public @Nullable Object block() {
+          return mono.block();
+        }
       };
     }
     if (source instanceof Flux<Object> flux) {

@@ -113,5 +113,7 @@ class ReactiveTransactionsTest {
             .concatMap(window -> window.map(i -> i).replay().refCount());
 
     assertThat(sums.collectSortedList().block()).containsExactly(28, 44);
+    assertThat(query().then(Mono.fromCallable(() -> Mono.fromCallable(() -> 1).block())).block())
+        .isOne();
   }
 }
