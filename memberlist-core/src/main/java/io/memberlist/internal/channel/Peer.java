@@ -16,6 +16,12 @@ final class Peer {
   /** How long a node that is dead or has left is still sent to after it was last heard. */
   private static final long IN_TOUCH_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+  /** An answer that took longer says too little about when its session began. */
+  private static final long PROMPT_ANSWER_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** Two clocks are taken to differ in speed by at most one part in this many. */
+  private static final int DRIFT_DIVISOR = 500;
+
   /** Whether a peer has channels. */
   enum Support {
     UNKNOWN,
@@ -54,6 +60,9 @@ final class Peer {
   long startedAfter;
 
   long startedBefore;
+
+  /** When a slow answer from a new session was ignored, if no better one has come since. */
+  private long ignoredAt = Long.MAX_VALUE;
 
   Peer(String name, Backlog backlog) {
     this.name = name;
@@ -94,6 +103,11 @@ final class Peer {
     if (!sameSession && sentAt < answeredAt) {
       return false; // the answer may be from the predecessor of the process that answered since
     }
+    if (!sameSession && !plain && now - sentAt > PROMPT_ANSWER_NANOS && sentAt < ignoredAt) {
+      ignoredAt = Math.min(ignoredAt, now);
+      return false; // one of the two may have paused, so the next ping gets a chance to do better
+    }
+    ignoredAt = Long.MAX_VALUE;
     helloAt = Long.MAX_VALUE;
     if (!plain) {
       heardAt = now;
@@ -107,8 +121,9 @@ final class Peer {
     answeredAt = now;
     if (!sameSession) {
       session = receipt.session();
-      startedAfter = sentAt - receipt.uptime();
-      startedBefore = now - receipt.uptime();
+      long drift = receipt.uptime() / DRIFT_DIVISOR;
+      startedAfter = sentAt - receipt.uptime() - drift;
+      startedBefore = now - receipt.uptime() + drift;
     }
     return true;
   }

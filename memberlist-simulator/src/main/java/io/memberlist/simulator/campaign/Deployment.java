@@ -57,7 +57,14 @@ public final class Deployment {
 
   /** Starts the node of a process, at its launch or after {@code Memberlist.shutdown}. */
   public void startNode(Instance instance) {
-    instance.memberlist().start();
+    try {
+      instance.memberlist().start();
+    } catch (IllegalStateException e) {
+      if (instance.crashed()) {
+        return; // Another process blocked during the start, and a fault came meanwhile.
+      }
+      throw e;
+    }
     scenario.started(instance);
     join(instance, instance.machine().lives());
   }

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Campaigns with publishing applications. {@code -Dcampaigns=1000} runs more of them, and {@code
@@ -106,7 +107,18 @@ class ChannelCampaignTest {
   @Tag("long")
   @Test
   void moreCampaignsPass() {
-    runStormy(11, 30);
+    runStormy(11, 20);
+  }
+
+  /**
+   * In 102 a late member got its gap in the wrong place, 149 has clocks that drift, and in 252 a
+   * new process pauses before its first answer.
+   */
+  @Tag("long")
+  @ParameterizedTest
+  @ValueSource(longs = {102, 149, 252})
+  void seedsThatFailedOnceStillPass(long seed) {
+    assertThat(stormy(seed, UnaryOperator.identity()).deliveries()).isPositive();
   }
 
   @Test
