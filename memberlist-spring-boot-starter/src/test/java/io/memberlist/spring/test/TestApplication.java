@@ -68,6 +68,8 @@ public final class TestApplication implements AutoCloseable {
           "127.0.0.1",
           "management.endpoints.web.exposure.include",
           "*",
+          "management.endpoint.health.probes.enabled",
+          "true", // as by default since Spring Boot 4
           "spring.main.banner-mode",
           "off",
           "spring.jmx.enabled",

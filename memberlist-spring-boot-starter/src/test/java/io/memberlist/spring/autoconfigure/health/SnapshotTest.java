@@ -9,6 +9,7 @@ import io.memberlist.Node;
 import io.memberlist.spring.autoconfigure.JoinBoard;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
+import io.memberlist.spring.autoconfigure.boot3.MemberlistBoot3AutoConfiguration;
 import io.memberlist.spring.internal.health.NodeHealth;
 import io.memberlist.spring.test.Peers;
 import java.lang.reflect.Proxy;
@@ -33,7 +34,8 @@ class SnapshotTest {
           .withConfiguration(
               AutoConfigurations.of(
                   MemberlistAutoConfiguration.class,
-                  MemberlistHealthContributorAutoConfiguration.class))
+                  MemberlistHealthContributorAutoConfiguration.class,
+                  MemberlistBoot3AutoConfiguration.class))
           .withPropertyValues(
               "memberlist.bind-addr=127.0.0.1",
               "memberlist.bind-port=0",

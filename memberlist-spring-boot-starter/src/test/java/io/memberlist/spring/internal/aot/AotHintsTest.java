@@ -5,15 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.spring.test.Linkage;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.msgpack.core.buffer.MessageBuffer;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
+import org.springframework.asm.ClassReader;
 import org.springframework.beans.factory.aot.AotServices;
 import org.springframework.boot.json.JsonParserFactory;
 import org.springframework.core.io.ClassPathResource;
@@ -22,13 +24,25 @@ import org.springframework.util.ClassUtils;
 /** Compares the hints for native images with what the class files ask for. */
 class AotHintsTest {
 
+  private static final int STRING_TAG = 8;
   private static final Pattern TYPE_NAME =
       Pattern.compile("(com|org|io|jakarta|javax|tools|reactor)(\\.[a-z0-9]+)+\\.[A-Z][\\w$]*");
 
-  /** Returns the class file as text, with a line break instead of each constant's tag. */
   private static String classFile(String type) throws IOException {
     var file = new ClassPathResource(type.replace('.', '/') + ".class", Linkage.LOADER);
-    return file.getContentAsString(ISO_8859_1).replace('\1', '\n');
+    return file.getContentAsString(ISO_8859_1);
+  }
+
+  /** Returns the string constants of a class that look like the names of types. */
+  private static List<String> typeNames(String type) throws IOException {
+    var pool = new ClassReader(classFile(type).getBytes(ISO_8859_1));
+    var buffer = new char[pool.getMaxStringLength()];
+    return IntStream.range(1, pool.getItemCount())
+        .map(pool::getItem)
+        .filter(offset -> offset > 0 && pool.readByte(offset - 1) == STRING_TAG)
+        .mapToObj(offset -> pool.readUTF8(offset, buffer))
+        .filter(TYPE_NAME.asMatchPredicate())
+        .toList();
   }
 
   @Test
@@ -41,7 +55,7 @@ class AotHintsTest {
     for (var type : Linkage.classes("io.memberlist.spring.")) {
       var file = classFile(type);
       if (file.contains("util/ClassUtils") || file.contains("forName")) {
-        TYPE_NAME.matcher(file).results().map(MatchResult::group).forEach(lookedUp::add);
+        lookedUp.addAll(typeNames(type));
       }
     }
 
@@ -67,13 +81,7 @@ class AotHintsTest {
             .map(entry -> String.valueOf(((Map<?, ?>) entry).get("name")))
             .toList();
 
-    assertThat(
-            TYPE_NAME
-                .matcher(classFile(MessageBuffer.class.getName()))
-                .results()
-                .map(MatchResult::group))
-        .isNotEmpty()
-        .isSubsetOf(named);
+    assertThat(typeNames(MessageBuffer.class.getName())).isNotEmpty().isSubsetOf(named);
   }
 
   /** Only {@code @ConditionalOnSwitch} tells the user when a value at run time comes too late. */
