@@ -1,17 +1,21 @@
 package io.memberlist.spring.autoconfigure;
 
-import io.memberlist.spring.cluster.CoordinatorGrantedEvent;
-import io.memberlist.spring.cluster.CoordinatorRevokedEvent;
 import io.memberlist.spring.cluster.ReceivedClusterEvent;
-import io.memberlist.spring.event.MemberlistEvent;
+import io.memberlist.spring.internal.cache.Intercepted;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
+import org.springframework.aot.hint.ExecutableMode;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.aot.hint.TypeReference;
 import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.interceptor.CacheAspectSupport;
+import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.context.ApplicationEvent;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.core.type.filter.AssignableTypeFilter;
@@ -24,28 +28,35 @@ import org.springframework.util.ClassUtils;
  */
 final class MemberlistRuntimeHints implements RuntimeHintsRegistrar {
 
-  private static final List<Class<?>> OTHER_EVENTS =
-      List.of(
-          ReceivedClusterEvent.class, CoordinatorGrantedEvent.class, CoordinatorRevokedEvent.class);
-
   @Override
   public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
     var scanner = new ClassPathScanningCandidateComponentProvider(false);
     scanner.setResourceLoader(new DefaultResourceLoader(classLoader));
-    scanner.addIncludeFilter(new AssignableTypeFilter(MemberlistEvent.class));
-    for (var event : scanner.findCandidateComponents(MemberlistEvent.class.getPackageName())) {
+    scanner.addIncludeFilter(new AssignableTypeFilter(ApplicationEvent.class));
+    scanner.addIncludeFilter(new AssignableTypeFilter(ReceivedClusterEvent.class));
+    for (var event : scanner.findCandidateComponents("io.memberlist.spring")) {
       hints
           .reflection()
           .registerType(
               TypeReference.of(String.valueOf(event.getBeanClassName())),
               MemberCategory.INVOKE_PUBLIC_METHODS);
     }
-    OTHER_EVENTS.forEach(
-        event -> hints.reflection().registerType(event, MemberCategory.INVOKE_PUBLIC_METHODS));
-    hints.proxies().registerJdkProxy(Cache.class);
+    registerCaches(hints);
     new BindingReflectionHintsRegistrar()
         .registerReflectionHints(
             hints.reflection(),
             ClassUtils.resolveClassName("io.memberlist.spring.cluster.Envelope", classLoader));
+  }
+
+  private static void registerCaches(RuntimeHints hints) {
+    var reflection = hints.reflection();
+    for (var role : List.of(Cache.class, CacheManager.class, CacheResolver.class)) {
+      hints.proxies().registerJdkProxy(role, Intercepted.class);
+      reflection.registerType(role, MemberCategory.INVOKE_PUBLIC_METHODS);
+    }
+    reflection.registerType(SimpleKey.class, type -> type.withField("params"));
+    reflection.registerType(
+        CacheAspectSupport.class,
+        type -> type.withMethod("clearMetadataCache", List.of(), ExecutableMode.INVOKE));
   }
 }

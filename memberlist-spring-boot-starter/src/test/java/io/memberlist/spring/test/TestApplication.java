@@ -68,8 +68,6 @@ public final class TestApplication implements AutoCloseable {
           "127.0.0.1",
           "management.endpoints.web.exposure.include",
           "*",
-          "management.endpoint.health.probes.enabled",
-          "true", // as by default since Spring Boot 4
           "spring.main.banner-mode",
           "off",
           "spring.jmx.enabled",
@@ -91,6 +89,7 @@ public final class TestApplication implements AutoCloseable {
     var sources = new ArrayList<Class<?>>(List.of(Empty.class));
     sources.addAll(configurations);
     var arguments = new ArrayList<String>();
+    arguments.add("--management.endpoint.health.probes.enabled=true"); // the default since Boot 4
     DEFAULTS.forEach((name, value) -> arguments.add("--" + name + "=" + value));
     for (var property : properties) {
       var name = property.substring(0, property.indexOf('='));

@@ -4,16 +4,27 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
+import org.springframework.core.io.DefaultResourceLoader;
+import org.springframework.core.type.filter.AssignableTypeFilter;
+import org.springframework.util.ClassUtils;
 
-/** Registers the endpoint's responses for reflection, so that a native image can serialize them. */
+/**
+ * Registers the endpoint's responses, which are this package's records, for serialization in a
+ * native image.
+ */
 final class EndpointRuntimeHints implements RuntimeHintsRegistrar {
 
   @Override
   public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
+    var scanner = new ClassPathScanningCandidateComponentProvider(false);
+    scanner.setResourceLoader(new DefaultResourceLoader(classLoader));
+    scanner.addIncludeFilter(new AssignableTypeFilter(Record.class));
     var registrar = new BindingReflectionHintsRegistrar();
-    registrar.registerReflectionHints(
-        hints.reflection(), MemberlistDescriptor.class, EventDescriptor.class);
-    registrar.registerReflectionHints(
-        hints.reflection(), OperationDescriptors.class.getDeclaredClasses());
+    for (var response : scanner.findCandidateComponents(getClass().getPackageName())) {
+      var name = String.valueOf(response.getBeanClassName());
+      registrar.registerReflectionHints(
+          hints.reflection(), ClassUtils.resolveClassName(name, classLoader));
+    }
   }
 }

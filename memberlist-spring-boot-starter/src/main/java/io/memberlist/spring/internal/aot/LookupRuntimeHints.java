@@ -13,13 +13,18 @@ final class LookupRuntimeHints implements RuntimeHintsRegistrar {
   /** {@code AotHintsTest} fails if the code asks for a type that is not listed here. */
   private static final List<String> OPTIONAL_TYPES =
       List.of(
+          "com.github.benmanes.caffeine.cache.Cache",
+          "io.micrometer.core.instrument.MeterRegistry",
+          "java.sql.Timestamp",
           "org.springframework.batch.core.Job",
           "org.springframework.batch.core.job.Job",
           "org.springframework.boot.actuate.endpoint.web.WebEndpointResponse",
           "org.springframework.boot.actuate.health.HealthEndpoint",
           "org.springframework.boot.health.actuate.endpoint.HealthEndpoint",
+          "org.springframework.cache.transaction.TransactionAwareCacheDecorator",
+          "org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier",
           "org.springframework.cloud.task.listener.TaskLifecycleListener",
-          "org.springframework.transaction.support.TransactionSynchronizationManager");
+          "org.springframework.transaction.TransactionManager");
 
   @Override
   public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {

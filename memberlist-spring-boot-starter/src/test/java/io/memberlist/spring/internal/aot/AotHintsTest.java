@@ -26,7 +26,7 @@ class AotHintsTest {
 
   private static final int STRING_TAG = 8;
   private static final Pattern TYPE_NAME =
-      Pattern.compile("(com|org|io|jakarta|javax|tools|reactor)(\\.[a-z0-9]+)+\\.[A-Z][\\w$]*");
+      Pattern.compile("(com|org|io|jakarta|javax?|tools|reactor)(\\.[a-z0-9]+)+\\.[A-Z][\\w$]*");
 
   private static String classFile(String type) throws IOException {
     var file = new ClassPathResource(type.replace('.', '/') + ".class", Linkage.LOADER);
