@@ -7,6 +7,7 @@ import io.memberlist.spring.autoconfigure.actuate.MemberDescriptor;
 import io.memberlist.spring.autoconfigure.actuate.MemberlistDescriptor;
 import io.memberlist.spring.autoconfigure.actuate.OperationDescriptors;
 import io.memberlist.spring.cluster.ReceivedClusterEvent;
+import io.memberlist.spring.internal.cache.Intercepted;
 import io.memberlist.spring.test.AotBuild;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 import org.springframework.core.type.filter.AssignableTypeFilter;
@@ -58,6 +61,17 @@ class RuntimeHintsTest {
             OperationDescriptors.Failure.class)) {
       assertThat(RuntimeHintsPredicates.reflection().onType(type)).accepts(hints);
     }
+  }
+
+  @Test
+  void cachesCanBeSharedInANativeImage() {
+    var hints = new RuntimeHints();
+    new MemberlistRuntimeHints().registerHints(hints, getClass().getClassLoader());
+
+    assertThat(
+            RuntimeHintsPredicates.proxies().forInterfaces(CacheManager.class, Intercepted.class))
+        .accepts(hints);
+    assertThat(RuntimeHintsPredicates.reflection().onType(SimpleKey.class)).accepts(hints);
   }
 
   @Test

@@ -3,7 +3,6 @@ package io.memberlist.spring.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
-import io.memberlist.spring.autoconfigure.boot3.MemberlistBoot3AutoConfiguration;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
 import io.memberlist.spring.test.ReactiveDatabase;
@@ -53,7 +52,6 @@ class ServicesTest {
           .withConfiguration(
               AutoConfigurations.of(
                   JacksonAutoConfiguration.class,
-                  MemberlistBoot3AutoConfiguration.class,
                   MemberlistAutoConfiguration.class,
                   MemberlistClusterEventsAutoConfiguration.class))
           .withPropertyValues(

@@ -4,14 +4,10 @@ import io.memberlist.spring.autoconfigure.ConditionalOnNotExcluded;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration;
 import io.memberlist.spring.autoconfigure.health.MemberlistHealthContributorAutoConfiguration;
 import io.memberlist.spring.cluster.CacheEvictions;
-import io.memberlist.spring.cluster.ClusterEventTypes;
-import io.memberlist.spring.cluster.JsonClusterEventCodec;
 import io.memberlist.spring.internal.boot3.Boot3CacheMeters;
 import io.memberlist.spring.internal.boot3.Boot3Health;
-import io.memberlist.spring.internal.boot3.Jackson2Mapping;
 import io.memberlist.spring.internal.health.NodeHealth;
 import io.memberlist.spring.internal.spi.HealthChecks;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -20,12 +16,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.core.Ordered;
-import org.springframework.core.annotation.Order;
 
 /**
- * Auto-configuration for health, the meters of caches and JSON on Spring Boot 3.5, whose types for
- * them have other names than in Spring Boot 4.
+ * Auto-configuration for health and the meters of caches on Spring Boot 3.5, whose types for them
+ * have other names than in Spring Boot 4.
  */
 @AutoConfiguration(after = MemberlistClusterEventsAutoConfiguration.class)
 @ConditionalOnClass(name = "org.springframework.boot.BootstrapRegistry") // moved in Spring Boot 4
@@ -33,21 +27,8 @@ public final class MemberlistBoot3AutoConfiguration {
 
   MemberlistBoot3AutoConfiguration() {}
 
-  /** Takes precedence over the codec for Jackson 3, as Spring Boot 3.5 configures Jackson 2. */
-  @Bean
-  @Lazy
-  @ConditionalOnClass(name = "com.fasterxml.jackson.databind.ObjectMapper")
-  @ConditionalOnBean(ClusterEventTypes.class)
-  @Order(Ordered.LOWEST_PRECEDENCE - 101)
-  JsonClusterEventCodec memberlistJackson2ClusterEventCodec(BeanFactory beans) {
-    return new JsonClusterEventCodec(
-        standard -> Jackson2Mapping.ofApplication(beans, standard), Jackson2Mapping::standard);
-  }
-
   @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass(
-      name =
-          "org.springframework.boot.actuate.autoconfigure.health.ConditionalOnEnabledHealthIndicator")
+  @ConditionalOnClass(name = "org.springframework.boot.actuate.health.HealthContributor")
   @ConditionalOnNotExcluded(MemberlistHealthContributorAutoConfiguration.class)
   @Import(Boot3Health.class)
   static class Health {

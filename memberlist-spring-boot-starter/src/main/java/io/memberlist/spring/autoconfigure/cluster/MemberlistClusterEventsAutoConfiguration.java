@@ -11,7 +11,9 @@ import io.memberlist.spring.cluster.ClusterEventPublisher;
 import io.memberlist.spring.cluster.ClusterEventTypes;
 import io.memberlist.spring.cluster.ClusterEvents;
 import io.memberlist.spring.cluster.JacksonClusterEventCodec;
+import io.memberlist.spring.cluster.JsonClusterEventCodec;
 import io.memberlist.spring.cluster.RecordClusterEventCodec;
+import io.memberlist.spring.internal.boot3.Jackson2Mapping;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -25,6 +27,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.cache.metrics.CacheMeterBinderProvider;
 import org.springframework.boot.cache.metrics.CacheMetricsRegistrar;
@@ -48,6 +51,8 @@ import org.springframework.util.function.SingletonSupplier;
 @ConditionalOnNotExcluded
 @ConditionalOnBean(MemberlistAutoConfiguration.class)
 public final class MemberlistClusterEventsAutoConfiguration {
+
+  private static final String ONLY_IN_BOOT_3 = "org.springframework.boot.BootstrapRegistry";
 
   static final String TYPES = "memberlistClusterEventTypes";
 
@@ -84,10 +89,22 @@ public final class MemberlistClusterEventsAutoConfiguration {
     @Bean
     @Lazy
     @ConditionalOnClass(name = "tools.jackson.databind.json.JsonMapper")
+    @ConditionalOnMissingClass(ONLY_IN_BOOT_3)
     @ConditionalOnMissingBean
     @Order(Ordered.LOWEST_PRECEDENCE - 100)
     JacksonClusterEventCodec memberlistJacksonClusterEventCodec(BeanFactory beans) {
       return JacksonClusterEventCodec.ofApplication(beans);
+    }
+
+    /** Spring Boot 3.5 configures Jackson 2. */
+    @Bean("memberlistJacksonClusterEventCodec")
+    @Lazy
+    @ConditionalOnClass(name = {"com.fasterxml.jackson.databind.ObjectMapper", ONLY_IN_BOOT_3})
+    @ConditionalOnMissingBean
+    @Order(Ordered.LOWEST_PRECEDENCE - 100)
+    JsonClusterEventCodec memberlistJackson2ClusterEventCodec(BeanFactory beans) {
+      return new JsonClusterEventCodec(
+          standard -> Jackson2Mapping.ofApplication(beans, standard), Jackson2Mapping::standard);
     }
 
     @Bean

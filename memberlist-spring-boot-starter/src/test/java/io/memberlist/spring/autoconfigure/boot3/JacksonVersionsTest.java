@@ -63,8 +63,7 @@ class JacksonVersionsTest {
                 AutoConfigurations.of(
                     JacksonAutoConfiguration.class,
                     MemberlistAutoConfiguration.class,
-                    MemberlistClusterEventsAutoConfiguration.class,
-                    MemberlistBoot3AutoConfiguration.class))
+                    MemberlistClusterEventsAutoConfiguration.class))
             .withPropertyValues("memberlist.auto-startup=false");
     var peculiar =
         runner.withPropertyValues(
