@@ -2,86 +2,79 @@ package io.memberlist.spring.cluster;
 
 import io.memberlist.EventDelegate;
 import io.memberlist.Memberlist;
-import io.memberlist.Node;
-import io.memberlist.NodeState;
+import io.memberlist.MemberlistException;
+import io.memberlist.cluster.Coordinator;
+import io.memberlist.spring.autoconfigure.NodeTags;
+import io.memberlist.spring.autoconfigure.cluster.MemberlistCoordinatorProperties;
 import io.memberlist.spring.discovery.ServiceTags;
 import io.memberlist.spring.event.MemberlistEvent;
+import io.memberlist.spring.event.MemberlistFailedEvent;
 import io.memberlist.spring.event.MemberlistStartedEvent;
 import io.memberlist.spring.event.MemberlistStoppedEvent;
 import io.memberlist.spring.internal.Listeners;
+import io.memberlist.spring.internal.jobs.TaggedInstances;
+import io.memberlist.spring.internal.lifecycle.Phases;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
  * Selects the earliest-started live instance of this application for work that only one instance
- * should do. This is best effort, not a lock. During a network partition each side has a
- * coordinator, and there may briefly be none or two.
+ * should do. This is best effort, not a lock; {@link Coordinator} has the rules.
  *
- * <p>Members are checked periodically, but only once this bean is queried or its events have a
- * listener.
+ * <p>This instance enters the election only once this bean is queried, its events have a listener,
+ * or a method is annotated with {@link RunOnCoordinator}. It hands over before the node leaves.
  */
 public final class MemberlistCoordinator
     implements ApplicationListener<MemberlistEvent>,
         EventDelegate, // kept for compatibility; its callbacks do nothing
         SmartInitializingSingleton,
+        SmartLifecycle,
         AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.coordinator");
 
-  private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
-  private static final int MOST_EARLY_CALLS = 1000;
-
-  /** Marks a deferred call that is running, so that the same call cannot overlap it. */
-  private static final Runnable BEING_MADE = () -> {};
+  private static final Duration BRIEFLY = Duration.ofSeconds(1);
 
   private final Supplier<Memberlist> memberlist;
-  private final Duration settleTime;
-  private final int minMembers;
+  private final MemberlistCoordinatorProperties properties;
+  private final @Nullable NodeTags tags;
   private final ApplicationEventPublisher publisher;
-  private final ScheduledExecutorService timer;
+  private final TaggedInstances instances = new TaggedInstances(this::correctStart);
+  private final ThreadFactory threads;
+  private final ThreadPoolExecutor listeners;
 
-  /** Calls deferred while there was no coordinator. Each distinct call runs once. */
-  private final Map<Object, Runnable> earlyCalls = new LinkedHashMap<>();
-
-  /** Names of the alive instances with their starts in milliseconds since 1970. */
-  private Map<String, Long> instances = Collections.emptyMap();
-
-  private long settledAtNanos;
-  private @Nullable Future<?> nextLook;
-  private boolean here;
-  private boolean warned;
-  private volatile @Nullable String current;
+  private volatile @Nullable Coordinator election;
   private volatile boolean wanted;
-  private volatile boolean looked;
+  private volatile boolean stopped;
+  private boolean closed;
+
+  /** What the listeners were last told; only their thread uses it. */
+  private boolean granted;
 
   /**
    * Creates an instance with no coordinator selected yet.
    *
    * @param memberlist the node; looked up when it is needed
-   * @param settleTime how long the membership must have been stable
+   * @param settleTime how long there is no coordinator after a start or a failure
    * @param minMembers the minimum number of live instances required for a coordinator
    * @param publisher is notified when this instance gains or loses the coordinator role
    */
@@ -90,15 +83,32 @@ public final class MemberlistCoordinator
       Duration settleTime,
       int minMembers,
       ApplicationEventPublisher publisher) {
+    this(memberlist, new MemberlistCoordinatorProperties(), null, publisher);
+    properties.setSettleTime(settleTime.isNegative() ? Duration.ZERO : settleTime);
+    properties.setMinMembers(Math.max(1, minMembers));
+  }
+
+  /**
+   * Creates an instance with all settings.
+   *
+   * @param tags get a corrected start if this host's clock is behind; null if the node has others
+   */
+  public MemberlistCoordinator(
+      Supplier<Memberlist> memberlist,
+      MemberlistCoordinatorProperties properties,
+      @Nullable NodeTags tags,
+      ApplicationEventPublisher publisher) {
     this.memberlist = memberlist;
-    this.settleTime = settleTime;
-    this.minMembers = minMembers;
+    this.properties = properties;
+    this.tags = tags;
     this.publisher = publisher;
     this.wanted = !(publisher instanceof ApplicationContext);
-    var threads = new CustomizableThreadFactory("memberlist-coordinator-");
-    threads.setDaemon(true);
-    // what is scheduled after the end is dropped
-    this.timer = new ScheduledThreadPoolExecutor(1, threads, new DiscardPolicy());
+    var factory = new CustomizableThreadFactory("memberlist-coordinator-");
+    factory.setDaemon(true);
+    this.threads = factory;
+    this.listeners =
+        new ThreadPoolExecutor(
+            0, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), factory, new DiscardPolicy());
   }
 
   /** Checks for coordinator event listeners once they are registered, before the node starts. */
@@ -106,209 +116,181 @@ public final class MemberlistCoordinator
   public void afterSingletonsInstantiated() {
     if (Listeners.exist(publisher, CoordinatorGrantedEvent.class)
         || Listeners.exist(publisher, CoordinatorRevokedEvent.class)) {
-      wanted = true;
-      publish(look());
+      election();
     }
   }
 
   /** Returns whether this application is the coordinator. */
   public boolean isCoordinator() {
-    var name = current();
-    return name.isPresent() && name.get().equals(memberlist.get().config().name());
+    return consult().filter(Coordinator::isCoordinator).isPresent();
   }
 
   /** Returns the coordinator's node name, or empty if there is no coordinator. */
   public Optional<String> current() {
-    if (memberlist.get().status() != Memberlist.Status.RUNNING) {
-      return Optional.empty();
-    }
-    wanted = true;
-    if (!looked) {
-      var event = look();
-      timer.execute(() -> publish(event)); // whoever asks need not wait for listeners
-    }
-    return Optional.ofNullable(current);
+    return consult().flatMap(Coordinator::current);
   }
 
   /**
-   * Like {@link #current()}, but does not start the periodic checks. Meant for monitoring, which
-   * should not activate a feature that the application does not use.
+   * Like {@link #current()}, but does not enter the election. Meant for monitoring, which should
+   * not activate a feature that the application does not use.
    */
   public Optional<String> peek() {
-    if (wanted) {
-      return current();
-    }
-    var all = candidates();
-    return all.isEmpty() || sinceLastChange(all).compareTo(settleTime) < 0
-        ? Optional.empty()
-        : oldest(alive(all));
+    return wanted ? current() : oldest();
   }
 
-  /**
-   * Whether a call may be made now.
-   *
-   * @param call the same for each call of a method
-   * @param later makes the call; used as soon as this application becomes the coordinator, if there
-   *     is none yet
-   */
-  synchronized boolean allows(Object call, Runnable later) {
-    if (isCoordinator()) {
-      return !earlyCalls.containsKey(call);
-    }
-    if (!instances.containsKey(current) && earlyCalls.size() < MOST_EARLY_CALLS) {
-      earlyCalls.putIfAbsent(call, later);
-    }
-    return false;
+  /** Returns how many due times and deferred calls this instance has reported as skipped. */
+  public long skipped() {
+    var entered = election;
+    return entered == null ? 0 : entered.skipped();
   }
 
-  /** Records that a deferred call has finished. */
-  synchronized void madeUpFor(Object call) {
-    earlyCalls.remove(call);
+  /** Returns for how long there has been no coordinator; zero if this instance needs none. */
+  public Duration vacancy() {
+    var entered = election;
+    return entered == null ? Duration.ZERO : entered.vacancy();
+  }
+
+  private Optional<String> oldest() {
+    return instances.oldest(
+        memberlist.get(), properties.getSettleTime(), properties.getMinMembers());
+  }
+
+  /** The first query in a settled cluster waits for the round trip that entering takes. */
+  private Optional<Coordinator> consult() {
+    if (election != null || memberlist.get().status() != Memberlist.Status.RUNNING) {
+      return Optional.ofNullable(election);
+    }
+    var entered = election();
+    long end = System.nanoTime() + BRIEFLY.toNanos();
+    while (entered.filter(each -> each.current().isEmpty()).isPresent()
+        && oldest().isPresent()
+        && System.nanoTime() - end < 0) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(2));
+    }
+    return entered;
+  }
+
+  /** Enters the election. The result is empty if the node is a mock or this bean is closed. */
+  Optional<Coordinator> election() {
+    return Optional.ofNullable(election != null ? election : enter(memberlist.get()));
+  }
+
+  private synchronized @Nullable Coordinator enter(Memberlist node) {
+    wanted = true;
+    if (election == null && !closed && node.config() != null) {
+      election =
+          Coordinator.builder(node)
+              .settleTime(properties.getSettleTime())
+              .minMembers(properties.getMinMembers())
+              .handOverTimeout(properties.getHandOverTimeout())
+              .maxLateness(properties.getMaxLateness())
+              .roster(instances)
+              .listener(listeners, this::publish)
+              .build();
+    }
+    return election;
   }
 
   @Override
   public void onApplicationEvent(MemberlistEvent event) {
-    if (wanted
-        && (event instanceof MemberlistStartedEvent || event instanceof MemberlistStoppedEvent)) {
-      publish(look());
+    boolean ended =
+        event instanceof MemberlistStoppedEvent || event instanceof MemberlistFailedEvent;
+    if (wanted && (ended || event instanceof MemberlistStartedEvent)) {
+      election();
+    }
+    // A node that fails does not tell its channels.
+    if (ended && election != null) {
+      listeners.execute(
+          () -> publish(granted && memberlist.get().status() == Memberlist.Status.RUNNING));
     }
   }
 
-  /** Listeners run outside of the lock. */
-  private void publish(@Nullable ApplicationEvent event) {
-    if (event != null) {
+  private void publish(boolean held) {
+    if (held == granted) {
+      return;
+    }
+    granted = held;
+    if (held) {
+      warnIfUnnamed();
+    }
+    var event = held ? new CoordinatorGrantedEvent(this) : new CoordinatorRevokedEvent(this);
+    try {
       publisher.publishEvent(event);
+    } catch (RuntimeException e) {
+      log.error("A listener of {} failed", event.getClass().getSimpleName(), e);
     }
   }
 
-  /** Checks the members, and picks the coordinator once they have been stable for long enough. */
-  private synchronized @Nullable ApplicationEvent look() {
-    lookIn(PAUSE_NANOS);
-    var all = candidates();
-    looked = !all.isEmpty();
-    if (!looked) {
-      instances = Collections.emptyMap();
-      return decide(); // step down now, or there would be two coordinators
-    }
-    var alive = alive(all);
-    if (!alive.equals(instances)) {
-      var quiet = instances.isEmpty() ? sinceLastChange(all) : Duration.ZERO;
-      settledAtNanos = System.nanoTime() + settleTime.minus(quiet).toNanos();
-      instances = alive;
-    }
-    long left = settledAtNanos - System.nanoTime();
-    if (left > 0) {
-      lookIn(Math.min(left, PAUSE_NANOS));
-      return null;
-    }
-    var event = decide();
-    if (!all.get(0).isNamed() && !warned) {
-      warned = true;
+  private void warnIfUnnamed() {
+    var node = memberlist.get();
+    if (node.node(node.config().name()).filter(n -> !TaggedInstances.isNamed(n)).isPresent()) {
       log.warn(
           "This node's metadata has no application name, so all members without one are treated as"
               + " the same application, and the first by name is the coordinator ({}). A Delegate"
               + " bean that supplies metadata can add the name with Tags.encode(nodeTags.all())",
-          current);
+          node.config().name());
     }
-    return event;
   }
 
-  /** Returns this application's instances in any state; none unless the local node is alive. */
-  private List<Instance> candidates() {
-    var node = memberlist.get();
-    if (node.status() != Memberlist.Status.RUNNING) {
-      return List.of();
+  /** Older versions and idle instances know this one's place in line only from its tag. */
+  private void correctStart(long start) {
+    if (tags == null || !tags.announce(ServiceTags.SINCE, Long.toString(start))) {
+      return;
     }
-    return node.node(node.config().name())
-        .filter(local -> local.state() == NodeState.ALIVE)
-        .map(Instance::of)
-        .map(local -> node.allNodes().stream().map(Instance::of).filter(local::isLike).toList())
-        .orElse(List.of());
-  }
-
-  private static Map<String, Long> alive(List<Instance> all) {
-    return all.stream()
-        .filter(each -> each.node.state() == NodeState.ALIVE && each.since() >= 0)
-        .collect(Collectors.toMap(each -> each.node.name(), Instance::since));
-  }
-
-  private Optional<String> oldest(Map<String, Long> starts) {
-    var order = Map.Entry.<String, Long>comparingByValue().thenComparing(Map.Entry::getKey);
-    return starts.size() < minMembers
-        ? Optional.empty()
-        : starts.entrySet().stream().min(order).map(Map.Entry::getKey);
-  }
-
-  private void lookIn(long nanos) {
-    if (nextLook != null) {
-      nextLook.cancel(false);
-    }
-    nextLook = timer.schedule(() -> publish(look()), nanos, TimeUnit.NANOSECONDS);
-  }
-
-  /** Not negative, as the clock may have been set back. */
-  private static Duration sinceLastChange(List<Instance> all) {
-    var last = all.stream().map(each -> each.node.stateChange()).max(Comparator.naturalOrder());
-    var time = Duration.between(last.orElseThrow(), Instant.now());
-    return time.isNegative() ? Duration.ZERO : time;
-  }
-
-  private @Nullable ApplicationEvent decide() {
-    current = oldest(instances).orElse(null);
-    boolean before = here;
-    here = current != null && current.equals(memberlist.get().config().name());
-    if (here) {
-      earlyCalls.values().forEach(timer::execute);
-      earlyCalls.replaceAll((call, later) -> BEING_MADE);
-    } else if (current != null) {
-      earlyCalls.values().removeIf(later -> later != BEING_MADE);
-    }
-    if (here == before) {
-      return null;
-    }
-    log.info(
-        here
-            ? "{} is now the coordinator of its application (best effort, not a lock)"
-            : "{} is no longer the coordinator of its application",
-        memberlist.get().config().name());
-    return here ? new CoordinatorGrantedEvent(this) : new CoordinatorRevokedEvent(this);
+    Runnable update =
+        () -> {
+          try {
+            memberlist.get().updateNode(BRIEFLY);
+          } catch (MemberlistException | IllegalStateException e) {
+            log.debug("The corrected start may not have reached all members yet", e);
+          }
+        };
+    threads.newThread(update).start();
   }
 
   @Override
-  public void close() {
-    timer.shutdownNow();
+  public void start() {
+    stopped = false;
   }
 
-  /**
-   * A member with what it says of itself. Those that do not name their application, such as nodes
-   * whose Delegate bean has metadata of its own, are taken for one application.
-   */
-  private record Instance(Node node, Map<String, String> tags) {
-
-    static Instance of(Node node) {
-      return new Instance(node, node.tags());
+  /** Hands over the role, after waiting for running jobs. */
+  @Override
+  public void stop() {
+    stopped = true;
+    var entered = election;
+    if (entered != null) {
+      await(entered.handOver(), properties.getHandOverTimeout().plus(BRIEFLY));
+      await(listeners.submit(() -> {}), BRIEFLY);
     }
+  }
 
-    boolean isNamed() {
-      return tags.containsKey(ServiceTags.APP);
+  private static void await(Future<?> end, Duration limit) {
+    try {
+      end.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (ExecutionException | TimeoutException e) {
+      log.debug("The application stops without waiting any longer for the coordinator", e);
     }
+  }
 
-    boolean isLike(Instance other) {
-      return isNamed()
-          ? Objects.equals(tags.get(ServiceTags.APP), other.tags.get(ServiceTags.APP))
-          : !other.isNamed() && (node.meta().length == 0) == (other.node.meta().length == 0);
-    }
+  @Override
+  public boolean isRunning() {
+    return election != null && !stopped;
+  }
 
-    /**
-     * Start in milliseconds since 1970, negative if that cannot be read; without the name of an
-     * application always 0, so that the names of the nodes decide.
-     */
-    long since() {
-      try {
-        return isNamed() ? Long.parseLong(tags.getOrDefault(ServiceTags.SINCE, "")) : 0;
-      } catch (NumberFormatException e) {
-        return -1;
-      }
+  @Override
+  public int getPhase() {
+    return Phases.LIFECYCLE + 256; // Higher phases stop first, so this comes before the leave.
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    var entered = election;
+    if (entered != null) {
+      entered.close();
     }
+    listeners.shutdownNow();
   }
 }

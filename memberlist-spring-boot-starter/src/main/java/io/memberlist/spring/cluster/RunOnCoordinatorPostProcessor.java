@@ -2,30 +2,38 @@ package io.memberlist.spring.cluster;
 
 import io.memberlist.Internal;
 import io.memberlist.spring.event.MemberlistEvent;
+import io.memberlist.spring.internal.jobs.CronScheduler;
+import io.memberlist.spring.internal.jobs.JobGuard;
+import io.memberlist.spring.internal.jobs.JobShapes;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import org.aopalliance.intercept.MethodInterceptor;
-import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.aop.Advisor;
+import org.springframework.aop.Pointcut;
+import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.core.Ordered;
-import org.springframework.core.task.SimpleAsyncTaskExecutor;
-import org.springframework.core.task.TaskExecutor;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.scheduling.config.TaskManagementConfigUtils;
 import org.springframework.util.ClassUtils;
 
@@ -37,7 +45,11 @@ import org.springframework.util.ClassUtils;
  */
 @Internal
 public final class RunOnCoordinatorPostProcessor
-    implements BeanPostProcessor, BeanFactoryAware, Ordered {
+    implements BeanPostProcessor,
+        BeanFactoryAware,
+        Ordered,
+        SmartInitializingSingleton,
+        SchedulingConfigurer {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.coordinator");
 
@@ -46,8 +58,8 @@ public final class RunOnCoordinatorPostProcessor
   /** Missing annotation processors that have already been reported. */
   private final Set<String> missing = new HashSet<>();
 
+  private final Set<String> guardedNames = ConcurrentHashMap.newKeySet();
   private @Nullable BeanFactory beans;
-  private @Nullable Proxies proxies;
 
   /** Creates a post-processor that looks up the coordinator lazily and checks it on each call. */
   public RunOnCoordinatorPostProcessor(Supplier<MemberlistCoordinator> coordinator) {
@@ -67,14 +79,39 @@ public final class RunOnCoordinatorPostProcessor
 
   @Override
   public Object postProcessAfterInitialization(Object bean, String beanName) {
-    return isGuarded(bean) ? proxies().postProcessAfterInitialization(bean, beanName) : bean;
+    if (!isGuarded(bean)) {
+      return bean;
+    }
+    var shapes = new JobShapes(ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean)));
+    shapes.checkClass(bean);
+    var guard = new JobGuard(beanName, () -> coordinator.get().election(), this::scheduler);
+    boolean ofClass = !AopUtils.isJdkDynamicProxy(bean) && shapes.needsClassProxy();
+    var proxy = Proxies.guard(bean, beanName, guard, beans, ofClass);
+    shapes.checkMethods(proxy);
+    guardedNames.addAll(shapes.guardedNames());
+    return proxy;
   }
 
-  private synchronized Proxies proxies() {
-    if (proxies == null) {
-      proxies = new Proxies(this::proceedOnCoordinator, beans);
+  /** Enters the election before the node starts, if the application has a guarded method. */
+  @Override
+  public void afterSingletonsInstantiated() {
+    if (!guardedNames.isEmpty()) {
+      coordinator.get().election();
     }
-    return proxies;
+  }
+
+  /** Lets guarded cron jobs know the instant that they were scheduled for. */
+  @Override
+  public void configureTasks(ScheduledTaskRegistrar tasks) {
+    var scheduler = tasks.getScheduler();
+    if (scheduler != null && !guardedNames.isEmpty()) {
+      tasks.setTaskScheduler(new CronScheduler(scheduler, guardedNames::contains));
+    }
+  }
+
+  private @Nullable Executor scheduler() {
+    var scheduler = beans == null ? null : beans.getBeanProvider(TaskScheduler.class).getIfUnique();
+    return scheduler instanceof Executor executor ? executor : null;
   }
 
   private boolean isGuarded(Object bean) {
@@ -130,45 +167,36 @@ public final class RunOnCoordinatorPostProcessor
     return method.getDeclaringClass().getSimpleName() + "." + method.getName();
   }
 
-  private @Nullable Object proceedOnCoordinator(MethodInvocation invocation) throws Throwable {
-    var call = // of one method of one bean with equal arguments
-        List.of(
-            System.identityHashCode(invocation.getThis()),
-            invocation.getMethod(),
-            Arrays.asList(invocation.getArguments()));
-    boolean now = coordinator.get().allows(call, () -> makeUpFor(call, invocation));
-    return now ? invocation.proceed() : null;
-  }
-
-  /** Runs a deferred call, on the application's task scheduler if it has one. */
-  private void makeUpFor(Object call, MethodInvocation invocation) {
-    var scheduler = beans == null ? null : beans.getBeanProvider(TaskScheduler.class).getIfUnique();
-    TaskExecutor executor =
-        scheduler instanceof TaskExecutor own ? own : new SimpleAsyncTaskExecutor("late-");
-    executor.execute(
-        () -> {
-          try {
-            invocation.proceed();
-          } catch (Throwable e) {
-            log.error("{} failed", invocation.getMethod(), e);
-          } finally {
-            coordinator.get().madeUpFor(call);
-          }
-        });
-  }
-
   private static final class Proxies extends AbstractBeanFactoryAwareAdvisingPostProcessor {
 
     private static final long serialVersionUID = 1L;
+    private static final Pointcut GUARDED =
+        new AnnotationMatchingPointcut(null, RunOnCoordinator.class, true);
 
-    Proxies(MethodInterceptor guard, @Nullable BeanFactory beans) {
+    private Proxies(Advisor guard, @Nullable BeanFactory beans, boolean ofClass) {
       setBeforeExistingAdvisors(true);
-      advisor =
-          new DefaultPointcutAdvisor(
-              AnnotationMatchingPointcut.forMethodAnnotation(RunOnCoordinator.class), guard);
+      advisor = guard;
       if (beans != null) {
         setBeanFactory(beans);
       }
+      if (ofClass) {
+        setProxyTargetClass(true);
+      }
+    }
+
+    static Object guard(
+        Object bean, String name, JobGuard guard, @Nullable BeanFactory beans, boolean ofClass) {
+      var advisor = new DefaultPointcutAdvisor(GUARDED, guard);
+      var proxy = new Proxies(advisor, beans, ofClass).postProcessAfterInitialization(bean, name);
+      // Behind @Async, the guard sees when the job ends and not only when it is submitted.
+      if (proxy instanceof Advised chain
+          && chain.indexOf(advisor) == 0
+          && chain.getAdvisorCount() > 1
+          && chain.getAdvisors()[1] instanceof AsyncAnnotationAdvisor) {
+        chain.replaceAdvisor(advisor, new DefaultPointcutAdvisor(GUARDED, JobGuard.BEFORE_ASYNC));
+        chain.addAdvisor(2, advisor);
+      }
+      return proxy;
     }
   }
 }

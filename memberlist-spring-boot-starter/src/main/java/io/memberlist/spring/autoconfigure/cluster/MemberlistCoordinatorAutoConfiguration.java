@@ -46,8 +46,7 @@ public final class MemberlistCoordinatorAutoConfiguration {
     if (announcement.getIfAvailable() == null) {
       tags.beforeAnnouncing(() -> describe(tags, memberlist, environment));
     }
-    return new MemberlistCoordinator(
-        memberlist::getObject, properties.getSettleTime(), properties.getMinMembers(), publisher);
+    return new MemberlistCoordinator(memberlist::getObject, properties, tags, publisher);
   }
 
   /**

@@ -11,11 +11,17 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 @ConfigurationProperties("memberlist.coordinator")
 public class MemberlistCoordinatorProperties implements CheckedProperties {
 
-  /** How long the set of instances must be stable before the coordinator changes. */
+  /** How long there is no coordinator after a start or after the coordinator has failed. */
   private Duration settleTime = Duration.ofSeconds(5);
 
-  /** Minimum number of live instances for a coordinator to be chosen. */
+  /** Minimum number of instances that the coordinator must reach, itself included. */
   private int minMembers = 1;
+
+  /** How long a coordinator that steps down waits for its running jobs before it hands over. */
+  private Duration handOverTimeout = Duration.ofSeconds(15);
+
+  /** How late a missed cron due time or a deferred call may still run. */
+  private Duration maxLateness = Duration.ofMinutes(10);
 
   public Duration getSettleTime() {
     return settleTime;
@@ -33,11 +39,29 @@ public class MemberlistCoordinatorProperties implements CheckedProperties {
     this.minMembers = minMembers;
   }
 
+  public Duration getHandOverTimeout() {
+    return handOverTimeout;
+  }
+
+  public void setHandOverTimeout(Duration handOverTimeout) {
+    this.handOverTimeout = handOverTimeout;
+  }
+
+  public Duration getMaxLateness() {
+    return maxLateness;
+  }
+
+  public void setMaxLateness(Duration maxLateness) {
+    this.maxLateness = maxLateness;
+  }
+
   @Override
   public List<Violation> violations() {
     return new PropertyViolations("memberlist.coordinator.")
         .notNegative("settle-time", settleTime)
         .atLeast("min-members", minMembers, 1)
+        .notNegative("hand-over-timeout", handOverTimeout)
+        .notNegative("max-lateness", maxLateness)
         .all();
   }
 }

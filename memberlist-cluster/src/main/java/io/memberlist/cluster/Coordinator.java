@@ -1,0 +1,209 @@
+package io.memberlist.cluster;
+
+import io.memberlist.Memberlist;
+import io.memberlist.cluster.internal.coordinator.Election;
+import io.memberlist.cluster.internal.coordinator.Settings;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/**
+ * Selects the instance that has been running longest for work that only one should do. <b>This is
+ * best effort, not a lock.</b> Each side of a partition has a coordinator unless {@link
+ * Builder#minMembers} is above half of the instances, and running work is never interrupted.
+ *
+ * <pre>{@code
+ * var coordinator = Coordinator.builder(memberlist).build();
+ * // on every instance, when the job is due:
+ * coordinator.runOnce("billing", dueTime, executor, billing::run);
+ * // before the node leaves:
+ * coordinator.handOver().join();
+ * }</pre>
+ *
+ * <p>The instances are the members that have built a coordinator; a node can have one. All methods
+ * may be called from any thread, and none blocks.
+ */
+public final class Coordinator implements AutoCloseable {
+
+  /** The permission to run a job. A hand-over waits until it is closed. */
+  public interface Turn extends AutoCloseable {
+    /** Says that the job has ended, with or without success. Further calls do nothing. */
+    @Override
+    void close();
+  }
+
+  private final Election election;
+
+  private Coordinator(Election election) {
+    this.election = election;
+  }
+
+  /** Returns a builder for the coordinator of a node, which need not be started yet. */
+  public static Builder builder(Memberlist node) {
+    return new Builder(node);
+  }
+
+  /** Returns whether this instance has the role. After a pause it is false until confirmed. */
+  public boolean isCoordinator() {
+    return election.isActing();
+  }
+
+  /** Returns the coordinator's node name, or empty if there is none. */
+  public Optional<String> current() {
+    return election.current();
+  }
+
+  /**
+   * Runs a due time of a job on one instance. Every instance calls this when the job is due, with
+   * the same name and instant. If the coordinator fails before it has announced the due time, its
+   * successor makes up for it.
+   *
+   * @param job 1 to 1,000 characters
+   * @param due the scheduled instant, not the current time
+   * @param executor runs the work; it must neither block nor run it on the calling thread
+   */
+  public void runOnce(String job, Instant due, Executor executor, Runnable work) {
+    Consumer<Turn> run =
+        turn ->
+            executor.execute(
+                () -> {
+                  try (turn) {
+                    work.run();
+                  }
+                });
+    election.due(job, due, CompletableFuture.completedFuture(Optional.empty()), run);
+  }
+
+  /**
+   * Like {@link #runOnce}, for a caller that runs the job on its own thread where possible.
+   *
+   * @param later gets the turn if the job is to run here after the result was empty; it must not
+   *     block
+   * @return completes with the turn once the due time is announced, or empty if the job is not to
+   *     run now. A caller that stops waiting completes it with an empty value, and uses the turn if
+   *     that comes too late.
+   */
+  public CompletableFuture<Optional<Turn>> due(String job, Instant due, Consumer<Turn> later) {
+    var now = new CompletableFuture<Optional<Turn>>();
+    election.due(job, due, now, later);
+    return now;
+  }
+
+  /**
+   * Returns a turn for work that has no due time, if this instance is the coordinator. While there
+   * is none at the start or in a hand-over, the call is deferred instead.
+   *
+   * @param call identifies the work; equal calls are deferred only once
+   * @param later gets the turn of a deferred call if this instance becomes the coordinator; it must
+   *     not block
+   */
+  public Optional<Turn> call(Object call, Consumer<Turn> later) {
+    return election.call(call, later);
+  }
+
+  /**
+   * Gives up the role, and any claim to it until the node is started again. The successor takes
+   * over as soon as the open turns are closed or {@link Builder#handOverTimeout} has passed.
+   *
+   * @return completes when the node may leave
+   */
+  public CompletableFuture<Void> handOver() {
+    return election.retire();
+  }
+
+  /** Returns how many due times and deferred calls this instance has reported as skipped. */
+  public long skipped() {
+    return election.skipped();
+  }
+
+  /** Returns for how long this instance has known of no coordinator; zero if there is one. */
+  public Duration vacancy() {
+    return election.vacancy();
+  }
+
+  /** Gives up the role without waiting for open turns, and closes the channel. */
+  @Override
+  public void close() {
+    election.close();
+  }
+
+  /** The settings of a coordinator. All instances should use the same. */
+  public static final class Builder {
+
+    private final Memberlist node;
+    private Duration settleTime = Duration.ofSeconds(5);
+    private int minMembers = 1;
+    private Duration handOverTimeout = Duration.ofSeconds(15);
+    private Duration maxLateness = Duration.ofMinutes(10);
+    private Roster roster = (local, member) -> true;
+    private Consumer<Boolean> listener = held -> {};
+
+    private Builder(Memberlist node) {
+      this.node = Objects.requireNonNull(node, "node");
+    }
+
+    /** Sets how long the role stays vacant after a start or a failure; 5 s by default. */
+    public Builder settleTime(Duration time) {
+      settleTime = notNegative("settleTime", time);
+      return this;
+    }
+
+    /** Sets how many instances the coordinator must reach, itself included; 1 by default. */
+    public Builder minMembers(int count) {
+      if (count < 1) {
+        throw new IllegalArgumentException("minMembers is " + count + ", but must be at least 1");
+      }
+      minMembers = count;
+      return this;
+    }
+
+    /** Sets how long a hand-over waits for running jobs; 15 s by default. */
+    public Builder handOverTimeout(Duration time) {
+      handOverTimeout = notNegative("handOverTimeout", time);
+      return this;
+    }
+
+    /** Sets how late a due time or a deferred call may still run; 10 minutes by default. */
+    public Builder maxLateness(Duration time) {
+      maxLateness = notNegative("maxLateness", time);
+      return this;
+    }
+
+    /** Sets which members are instances of this application; by default, all of them. */
+    public Builder roster(Roster instances) {
+      roster = instances;
+      return this;
+    }
+
+    /**
+     * Sets the listener that is told when this instance gains (true) or loses the role.
+     *
+     * @param executor calls the listener, in order and on another thread than the caller's
+     */
+    public Builder listener(Executor executor, Consumer<Boolean> changes) {
+      listener = held -> executor.execute(() -> changes.accept(held));
+      return this;
+    }
+
+    /**
+     * Opens the coordinator's channel and takes part in the election.
+     *
+     * @throws IllegalStateException if the node already has a coordinator
+     */
+    public Coordinator build() {
+      var settings = new Settings(settleTime, minMembers, handOverTimeout, maxLateness);
+      return new Coordinator(Election.open(node, settings, roster, listener));
+    }
+
+    private static Duration notNegative(String setting, Duration time) {
+      if (time.isNegative()) {
+        throw new IllegalArgumentException(setting + " is " + time + ", but must not be negative");
+      }
+      return time;
+    }
+  }
+}

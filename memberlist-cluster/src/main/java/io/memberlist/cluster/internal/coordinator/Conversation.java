@@ -1,0 +1,129 @@
+package io.memberlist.cluster.internal.coordinator;
+
+import io.memberlist.Memberlist;
+import io.memberlist.Node;
+import io.memberlist.channel.Channel;
+import io.memberlist.channel.Refusal;
+import io.memberlist.cluster.internal.coordinator.Message.Status;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Keeps the other instances informed of this one's status, and asks for theirs. */
+final class Conversation {
+
+  private static final long STRANGER_NANOS = Duration.ofSeconds(5).toNanos();
+  private static final int MOST_STRANGERS = 100;
+
+  private final Memberlist node;
+  private final Channel channel;
+  private final Peers peers;
+  private final Ledger ledger;
+
+  /**
+   * The instances that have asked before they were listed here, each with the time. A restarted
+   * instance knows this one sooner than this one knows it, and must not miss a hand-over.
+   */
+  private final Map<String, Long> strangers = new LinkedHashMap<>();
+
+  private Role role = Role.WAITING;
+  private boolean released;
+
+  Conversation(Memberlist node, Channel channel, Peers peers, Ledger ledger) {
+    this.node = node;
+    this.channel = channel;
+    this.peers = peers;
+    this.ledger = ledger;
+  }
+
+  void reset() {
+    strangers.clear();
+    role = Role.WAITING;
+    released = false;
+  }
+
+  /** Tells the others of a change of role. */
+  void declare(Role newRole, boolean nowReleased) {
+    boolean news = newRole != role;
+    role = newRole;
+    released = nowReleased;
+    long now = channel.nanoTime();
+    strangers
+        .entrySet()
+        .removeIf(s -> now - s.getValue() > STRANGER_NANOS || peers.get(s.getKey()) != null);
+    if (news) {
+      var status = status(0, 0);
+      peers.tell(status);
+      peers.tell(List.copyOf(strangers.keySet()), status);
+    }
+  }
+
+  /** Follows the member list, and greets the instances that are new. */
+  void membersChanged() {
+    node.node(peers.localName()).ifPresent(local -> ask(peers.refresh(local)));
+  }
+
+  void askAll() {
+    ask(peers.all().stream().filter(Peer::takesPart).toList());
+  }
+
+  void ask(Collection<Peer> asked) {
+    if (asked.isEmpty() || !channel.isRunning()) {
+      return;
+    }
+    long question = channel.random().nextLong() | 1;
+    asked.forEach(peer -> peer.question = question);
+    peers.tell(asked.stream().map(Peer::name).toList(), status(question, 0));
+  }
+
+  void received(String sender, Status status) {
+    status.runs().forEach(ledger::add);
+    var known = peers.get(sender);
+    if (known != null) {
+      var peer = peers.heard(known, status);
+      correctStart(peer);
+      // A question that was sent before the peer could take it will never be answered.
+      if (!peer.introduced && !peer.askedBack) {
+        peer.askedBack = true;
+        ask(List.of(peer));
+      }
+    }
+    if (status.question() != 0) {
+      if (known == null && strangers.size() < MOST_STRANGERS) {
+        strangers.put(sender, channel.nanoTime());
+      }
+      peers.tell(List.of(sender), status(0, status.question()));
+    }
+  }
+
+  void refused(Node member, Refusal reason) {
+    var peer = peers.get(member.name());
+    if (peer != null) {
+      peers.refused(peer, reason).ifPresentOrElse(p -> ask(List.of(p)), () -> correctStart(peer));
+    }
+  }
+
+  private void correctStart(Peer peer) {
+    if (peers.queueBehind(peer)) {
+      Election.LOG.info(
+          "{} started after {}, although the clocks say otherwise, and gets in line behind it",
+          peers.localName(),
+          peer.name());
+      peers.tell(status(0, 0));
+    }
+  }
+
+  private Status status(long question, long answer) {
+    return new Status(
+        peers.life(),
+        peers.start(),
+        peers.uptimeNanos(),
+        role,
+        released,
+        question,
+        answer,
+        ledger.all());
+  }
+}

@@ -1,0 +1,386 @@
+package io.memberlist.cluster.internal.coordinator;
+
+import io.memberlist.Memberlist;
+import io.memberlist.Node;
+import io.memberlist.channel.Channel;
+import io.memberlist.channel.ChannelHandler;
+import io.memberlist.channel.Gap;
+import io.memberlist.channel.NodeWatcher;
+import io.memberlist.channel.Refusal;
+import io.memberlist.cluster.Coordinator.Turn;
+import io.memberlist.cluster.Roster;
+import io.memberlist.cluster.internal.coordinator.Message.Answer;
+import io.memberlist.cluster.internal.coordinator.Message.Run;
+import io.memberlist.cluster.internal.coordinator.Message.Status;
+import io.memberlist.cluster.internal.standing.Standing;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Passes whatever happens on the coordinator's channel to the part that it concerns, and then
+ * decides anew. The methods that {@code Coordinator} calls may be called from any thread.
+ */
+public final class Election implements ChannelHandler, NodeWatcher, Standing.User {
+
+  static final Logger LOG = LoggerFactory.getLogger("io.memberlist.cluster.coordinator");
+  static final String CHANNEL = "memberlist.coordinator";
+
+  private final Memberlist node;
+  private final Channel channel;
+  private final Settings settings;
+  private final Roster roster;
+  private final Consumer<Boolean> listener;
+  private final Standing standing;
+  private final Peers peers;
+  private final Skips skips = new Skips();
+  private final Turns turns;
+  private final DueTimes dueTimes;
+  private final Conversation conversation;
+  private final Vacancy vacancy;
+
+  /** Null between the lives of the node. */
+  private @Nullable Succession succession;
+
+  private @Nullable LegacyRule legacy;
+  private boolean retired;
+  private volatile CompletableFuture<Void> handedOver = new CompletableFuture<>();
+  private volatile boolean holding;
+  private volatile @Nullable String named;
+
+  private Election(
+      Memberlist node,
+      Channel channel,
+      Settings settings,
+      Roster roster,
+      Consumer<Boolean> listener) {
+    this.node = node;
+    this.channel = channel;
+    this.settings = settings;
+    this.roster = roster;
+    this.listener = listener;
+    standing = new Standing(node, channel, settings.minMembers(), this);
+    peers = new Peers(node, channel, roster);
+    turns = new Turns(skips, () -> channel.execute(this::decide));
+    dueTimes = new DueTimes(settings, channel, this::inTurn, peers, turns, skips);
+    conversation = new Conversation(node, channel, peers, dueTimes.ledger());
+    vacancy = new Vacancy(settings, peers);
+  }
+
+  /** Opens the channel, and takes part in the election whenever the node runs. */
+  public static Election open(
+      Memberlist node, Settings settings, Roster roster, Consumer<Boolean> listener) {
+    var relay = new Relay();
+    var channel = node.channel(CHANNEL, relay);
+    var election = new Election(node, channel, settings, roster, listener);
+    relay.target = election;
+    channel.watch(election);
+    return election;
+  }
+
+  /** Returns whether this instance has the role and may act on it. */
+  public boolean isActing() {
+    return holding && standing.isGood() && node.status() == Memberlist.Status.RUNNING;
+  }
+
+  /** Returns the name of the coordinator. */
+  public Optional<String> current() {
+    return Optional.ofNullable(named)
+        .filter(name -> node.status() == Memberlist.Status.RUNNING)
+        .filter(name -> isActing() || !name.equals(peers.localName()));
+  }
+
+  /** Returns a turn for a call, unless it is deferred or dropped. */
+  public Optional<Turn> call(Object call, Consumer<Turn> later) {
+    return turns.call(call, later, standing.isGood() && node.status() == Memberlist.Status.RUNNING);
+  }
+
+  /** Gives the turn for a due time to {@code caller} or else to {@code later}, or to neither. */
+  public void due(
+      String job, Instant due, CompletableFuture<Optional<Turn>> caller, Consumer<Turn> later) {
+    if (job.isEmpty() || job.length() > Run.LONGEST_JOB) {
+      throw new IllegalArgumentException(
+          "the name of a job must have 1 to 1000 characters, but has " + job.length());
+    }
+    var time = new DueTime(job, due.toEpochMilli(), caller, later);
+    if (channel.isRunning()) {
+      inTurn(() -> dueTimes.add(time));
+    } else {
+      turns.call(job, later, false);
+      time.releaseCaller();
+    }
+  }
+
+  /** Leaves the line, and returns a future that completes when the role has been handed over. */
+  public CompletableFuture<Void> retire() {
+    var result = new CompletableFuture<Void>();
+    inTurn(
+        () -> {
+          retired = true;
+          var unused = handedOver.thenRun(() -> result.complete(null));
+        });
+    return channel.isRunning() ? result : CompletableFuture.completedFuture(null);
+  }
+
+  /** Returns the number of skipped due times and calls. */
+  public long skipped() {
+    return skips.count();
+  }
+
+  /** Returns for how long there has been no coordinator. */
+  public Duration vacancy() {
+    return vacancy.length();
+  }
+
+  /** Ends this instance's part in the election for good. */
+  public void close() {
+    if (!channel.isRunning()) {
+      channel.close();
+      return;
+    }
+    channel.execute(
+        () -> {
+          stopping();
+          channel.close();
+        });
+  }
+
+  private void inTurn(Runnable task) {
+    channel.execute(
+        () -> {
+          // After a pause, the others must hear of it before anything else.
+          decide();
+          task.run();
+          decide();
+        });
+  }
+
+  @Override
+  public void started() {
+    if (succession != null) {
+      end();
+    }
+    var local = node.node(peers.localName()).orElse(null);
+    if (local == null || !channel.isRunning()) {
+      return;
+    }
+    retired = false;
+    handedOver = new CompletableFuture<>();
+    peers.reset(local);
+    conversation.reset();
+    standing.started();
+    long quiet = peers.sinceLastLoss(local);
+    succession =
+        new Succession(settings, peers, standing, conversation::askAll, channel.nanoTime(), quiet);
+    membersChanged();
+  }
+
+  @Override
+  public void stopping() {
+    if (succession != null) {
+      conversation.declare(Role.RETIRED, succession.role().occupies() || succession.released());
+      end();
+    }
+  }
+
+  private void end() {
+    succession = null;
+    legacy = null;
+    named = null;
+    turns.update(Phase.ELSEWHERE, 0, 0);
+    dueTimes.clear();
+    vacancy.reset();
+    hold(false);
+    handedOver.complete(null);
+  }
+
+  @Override
+  public void membersChanged() {
+    if (succession != null) {
+      conversation.membersChanged();
+      standing.membersChanged();
+      decide();
+    }
+  }
+
+  @Override
+  public void received(String sender, byte[] bytes) {
+    var current = succession;
+    if (current == null || standing.received(sender, bytes)) {
+      return;
+    }
+    var message = Message.decode(bytes).orElse(null);
+    if (message instanceof Status status) {
+      conversation.received(sender, status);
+      if (status.released() && !status.role().occupies()) {
+        current.releasedBy(sender, channel.nanoTime());
+      }
+    } else if (message instanceof Run run) {
+      dueTimes.received(sender, run);
+    } else if (message instanceof Answer answer) {
+      dueTimes.received(sender, answer);
+    } else {
+      LOG.debug("Ignored a message from {} that this version cannot read", sender);
+    }
+    decide();
+  }
+
+  @Override
+  public void missed(Gap gap) {
+    var peer = succession == null ? null : peers.get(gap.sender());
+    if (peer != null) {
+      conversation.ask(List.of(peer));
+    }
+  }
+
+  @Override
+  public void refused(Node member, Refusal reason, Iterable<byte[]> messages) {
+    if (succession != null) {
+      conversation.refused(member, reason);
+      standing.refused(member);
+      decide();
+    }
+  }
+
+  @Override
+  public Collection<String> instances() {
+    return peers.counted();
+  }
+
+  /** An instance that has woken up must get this one's status before its confirmation. */
+  @Override
+  public boolean acknowledges(String caller) {
+    if (peers.get(caller) == null) {
+      conversation.membersChanged();
+    }
+    return true;
+  }
+
+  @Override
+  public void standingChanged() {
+    decide();
+  }
+
+  @Override
+  public void tick() {
+    decide();
+  }
+
+  private void decide() {
+    var current = succession;
+    if (current == null || !channel.isRunning()) {
+      return;
+    }
+    long now = channel.nanoTime();
+    boolean available = !retired && node.status() == Memberlist.Status.RUNNING;
+    followLegacy(now);
+    var before = current.holder();
+    current.update(now, available, legacy);
+    if (current.holder() != null && current.holder() != before) {
+      turns.forget();
+    }
+    var role = current.role();
+    var phase = current.phase(now, legacy);
+    named = current.named();
+    hold(role == Role.HOLDING);
+    if (role == Role.HOLDING) {
+      conversation.declare(role, false);
+    }
+    turns.update(phase, now, settings.latenessNanos());
+    boolean mayStart = role.occupies() && standing.isGood();
+    dueTimes.update(phase, mayStart, current.hasSettled(now));
+    if (role == Role.DRAINING && isDrained(current, now)) {
+      current.release(now, available);
+    }
+    conversation.declare(current.role(), current.released());
+    // Older versions take over only after the node has left, so waiting would prolong the gap.
+    if (retired && (current.role() == Role.RETIRED || legacy != null)) {
+      handedOver.complete(null);
+    }
+    boolean occupied = named != null || !available || role.occupies();
+    vacancy.update(
+        occupied || (current.holder() != null && phase != Phase.CUT_OFF),
+        standing.hasMajority(),
+        now);
+  }
+
+  private boolean isDrained(Succession current, long now) {
+    if (turns.isIdle() && !dueTimes.isBusy(standing.isGood())) {
+      return true;
+    }
+    if (current.isOverdue(now)) {
+      LOG.warn(
+          "{} gives up the role although jobs are still running, because the hand-over timeout of"
+              + " {} has passed",
+          peers.localName(),
+          settings.handOverTimeout());
+    }
+    return current.isOverdue(now);
+  }
+
+  private void followLegacy(long now) {
+    var local = peers.any(Peer::isLegacy) ? node.node(peers.localName()).orElse(null) : null;
+    if (local == null) {
+      legacy = null;
+      return;
+    }
+    var starts = LegacyRule.starts(peers, roster.start(local));
+    if (legacy == null) {
+      long changedAt = now - peers.sinceLastChange(local, member -> true);
+      legacy = new LegacyRule(settings, starts, changedAt, named);
+    }
+    legacy.update(starts, now);
+  }
+
+  private void hold(boolean held) {
+    if (held == holding) {
+      return;
+    }
+    holding = held;
+    if (held) {
+      LOG.info(
+          "{} is now the coordinator of its application (best effort, not a lock)",
+          peers.localName());
+    } else {
+      LOG.info("{} is no longer the coordinator of its application{}", peers.localName(), why());
+    }
+    listener.accept(held);
+  }
+
+  private String why() {
+    if (retired || succession == null) {
+      return "";
+    }
+    if (!standing.hasMajority()) {
+      return ": fewer than min-members (" + settings.minMembers() + ") instances answer";
+    }
+    return standing.isConfirmed() ? "" : ": it was paused, and asks the others first";
+  }
+
+  /** Breaks the cycle between the channel, which needs a handler, and the handler. */
+  private static final class Relay implements ChannelHandler {
+    volatile ChannelHandler target = (sender, message) -> {};
+
+    @Override
+    public void received(String sender, byte[] message) {
+      target.received(sender, message);
+    }
+
+    @Override
+    public void missed(Gap gap) {
+      target.missed(gap);
+    }
+
+    @Override
+    public void refused(Node member, Refusal reason, Iterable<byte[]> messages) {
+      target.refused(member, reason, messages);
+    }
+  }
+}

@@ -1,0 +1,62 @@
+package io.memberlist.cluster.internal.coordinator;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Names the coordinator as versions without channels do, so that all agree while one is present. It
+ * is the instance with the earliest start in its metadata, and changes only after the set of
+ * instances that are alive has been the same for the settle time.
+ */
+final class LegacyRule {
+
+  private final Settings settings;
+  private Map<String, Long> starts;
+  private long settledAt;
+  private @Nullable String named;
+
+  /**
+   * Begins to apply the rule.
+   *
+   * @param changedAt when the instances last changed
+   * @param named the coordinator so far
+   */
+  LegacyRule(Settings settings, Map<String, Long> starts, long changedAt, @Nullable String named) {
+    this.settings = settings;
+    this.starts = starts;
+    this.settledAt = changedAt + settings.settleNanos();
+    this.named = named;
+  }
+
+  /** Returns the starts in the metadata of the instances that are alive, by name. */
+  static Map<String, Long> starts(Peers peers, long localStart) {
+    var starts = new HashMap<String, Long>();
+    starts.put(peers.localName(), localStart);
+    peers.all().stream().filter(Peer::isAlive).forEach(p -> starts.put(p.name(), p.announcedStart));
+    starts.values().removeIf(start -> start < 0);
+    return starts;
+  }
+
+  void update(Map<String, Long> current, long now) {
+    if (!current.equals(starts)) {
+      starts = current;
+      settledAt = now + settings.settleNanos();
+    }
+    if (now - settledAt >= 0) {
+      named = starts.size() < settings.minMembers() ? null : oldest().orElse(null);
+    }
+  }
+
+  /** Returns the instance that will be named if nothing changes. */
+  Optional<String> oldest() {
+    return starts.entrySet().stream()
+        .min(Map.Entry.<String, Long>comparingByValue().thenComparing(Map.Entry::getKey))
+        .map(Map.Entry::getKey);
+  }
+
+  @Nullable String named() {
+    return named;
+  }
+}

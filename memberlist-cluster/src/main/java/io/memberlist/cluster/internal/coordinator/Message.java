@@ -1,0 +1,147 @@
+package io.memberlist.cluster.internal.coordinator;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** What instances tell each other. Unknown types and trailing bytes are left to later versions. */
+interface Message {
+
+  byte STATUS = 1;
+  byte RUN = 2;
+  byte ANSWER = 3;
+
+  /**
+   * The state of an instance.
+   *
+   * @param life a random number for this start of the node
+   * @param start its place in line, in milliseconds since 1970
+   * @param released whether it has given up the role, and seen no coordinator since
+   * @param question asks for the receiver's status, unless it is 0
+   * @param answer the question that this status answers, or 0
+   * @param runs the latest run of each job, as far as the instance knows
+   */
+  record Status(
+      long life,
+      long start,
+      long uptimeNanos,
+      Role role,
+      boolean released,
+      long question,
+      long answer,
+      List<Run> runs)
+      implements Message {
+    @Override
+    public void write(DataOutputStream out) throws IOException {
+      out.writeByte(STATUS);
+      out.writeLong(life);
+      out.writeLong(start);
+      out.writeLong(uptimeNanos);
+      out.writeByte(role.ordinal());
+      out.writeBoolean(released);
+      out.writeLong(question);
+      out.writeLong(answer);
+      out.writeShort(runs.size());
+      for (var run : runs) {
+        run.writeFields(out);
+      }
+    }
+
+    static Status read(DataInputStream in) throws IOException {
+      long life = in.readLong();
+      long start = in.readLong();
+      long uptime = in.readLong();
+      int role = in.readUnsignedByte();
+      boolean released = in.readBoolean();
+      long question = in.readLong();
+      long answer = in.readLong();
+      var runs = new ArrayList<Run>();
+      for (int left = in.readUnsignedShort(); left > 0; left--) {
+        runs.add(Run.read(in));
+      }
+      if (role >= Role.values().length) {
+        throw new IOException("unknown role " + role);
+      }
+      return new Status(life, start, uptime, Role.values()[role], released, question, answer, runs);
+    }
+  }
+
+  /**
+   * Announces a due time before it starts, or reports its end.
+   *
+   * @param due in milliseconds since 1970
+   * @param life identifies the instance that runs it
+   */
+  record Run(String job, long due, long life, boolean ended) implements Message {
+
+    static final int LONGEST_JOB = 1000;
+
+    Run end() {
+      return new Run(job, due, life, true);
+    }
+
+    @Override
+    public void write(DataOutputStream out) throws IOException {
+      out.writeByte(RUN);
+      writeFields(out);
+    }
+
+    void writeFields(DataOutputStream out) throws IOException {
+      out.writeUTF(job);
+      out.writeLong(due);
+      out.writeLong(life);
+      out.writeBoolean(ended);
+    }
+
+    static Run read(DataInputStream in) throws IOException {
+      var job = in.readUTF();
+      if (job.length() > LONGEST_JOB) {
+        throw new IOException("the name of a job is too long");
+      }
+      return new Run(job, in.readLong(), in.readLong(), in.readBoolean());
+    }
+  }
+
+  /** Confirms an announced run, or objects because another instance announced it first. */
+  record Answer(Run run, boolean confirmed) implements Message {
+    @Override
+    public void write(DataOutputStream out) throws IOException {
+      out.writeByte(ANSWER);
+      run.writeFields(out);
+      out.writeBoolean(confirmed);
+    }
+  }
+
+  void write(DataOutputStream out) throws IOException;
+
+  default byte[] encode() {
+    var bytes = new ByteArrayOutputStream();
+    try {
+      write(new DataOutputStream(bytes));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return bytes.toByteArray();
+  }
+
+  /** Returns the message, or empty if it is unknown or malformed. */
+  static Optional<Message> decode(byte[] bytes) {
+    var in = new DataInputStream(new ByteArrayInputStream(bytes));
+    try {
+      return switch (in.readByte()) {
+        case STATUS -> Optional.of(Status.read(in));
+        case RUN -> Optional.of(Run.read(in));
+        case ANSWER -> Optional.of(new Answer(Run.read(in), in.readBoolean()));
+        default -> Optional.empty();
+      };
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,77 @@
+package io.memberlist.cluster.internal.coordinator;
+
+import io.memberlist.Node;
+import io.memberlist.NodeState;
+import io.memberlist.channel.Refusal;
+import io.memberlist.cluster.internal.coordinator.Message.Status;
+import org.jspecify.annotations.Nullable;
+
+/** What is known about one life of another instance. */
+final class Peer {
+
+  Node node;
+
+  /** The start in the member's metadata. */
+  long announcedStart;
+
+  /** When the member was last seen to be alive and not suspected. */
+  long aliveAt;
+
+  /** Whether the member has left the cluster gracefully. */
+  boolean left;
+
+  @Nullable Status status;
+
+  /** Why the member takes no part in the election, if it has refused a message. */
+  @Nullable Refusal refusal;
+
+  /** The question that the member has yet to answer, or 0. */
+  long question;
+
+  /** Whether the member has answered once, and so has had the chance to correct its start. */
+  boolean introduced;
+
+  /** Whether the member has been asked since it was first heard from. */
+  boolean askedBack;
+
+  Peer(Node node, long announcedStart, long now) {
+    this.node = node;
+    this.announcedStart = announcedStart;
+    this.aliveAt = now;
+  }
+
+  String name() {
+    return node.name();
+  }
+
+  boolean isAlive() {
+    return node.state() == NodeState.ALIVE;
+  }
+
+  /** Returns whether the member runs a coordinator, or may turn out to. */
+  boolean takesPart() {
+    return refusal == null;
+  }
+
+  /** Returns whether the member counts towards the minimum number of instances. */
+  boolean counts() {
+    return takesPart() || announcedStart >= 0;
+  }
+
+  /** Returns whether the member is an instance of a version without channels. */
+  boolean isLegacy() {
+    return refusal == Refusal.NO_CHANNELS && counts();
+  }
+
+  Role role() {
+    return status == null ? Role.WAITING : status.role();
+  }
+
+  long start() {
+    return status == null ? announcedStart : status.start();
+  }
+
+  boolean isInLine() {
+    return start() >= 0 && role() != Role.RETIRED;
+  }
+}

@@ -1,0 +1,227 @@
+package io.memberlist.cluster.internal.coordinator;
+
+import io.memberlist.Memberlist;
+import io.memberlist.Node;
+import io.memberlist.NodeState;
+import io.memberlist.channel.Channel;
+import io.memberlist.channel.Refusal;
+import io.memberlist.cluster.Roster;
+import io.memberlist.cluster.internal.coordinator.Message.Status;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The other instances, and the line in which they and this one wait for the role. */
+final class Peers {
+
+  /** Uptimes that differ by less, or by less than clocks drift, do not tell who was first. */
+  private static final long UPTIME_MARGIN_NANOS = Duration.ofMillis(100).toNanos();
+
+  private static final int DRIFT_DIVISOR = 400;
+
+  /** For this long after its start, an instance distrusts its own clock more than another's. */
+  private static final long NEWCOMER_NANOS = Duration.ofSeconds(10).toNanos();
+
+  private static final Comparator<Peer> LINE =
+      Comparator.comparingLong(Peer::start).thenComparing(Peer::name);
+
+  private final Memberlist node;
+  private final Channel channel;
+  private final Roster roster;
+  private final Map<String, Peer> peers = new TreeMap<>();
+
+  private List<String> counted = List.of();
+  private long life;
+  private long start;
+  private long startedAt;
+  private boolean lastOneLeft;
+
+  Peers(Memberlist node, Channel channel, Roster roster) {
+    this.node = node;
+    this.channel = channel;
+    this.roster = roster;
+  }
+
+  /** Begins a life of the node, which may have been running for a while. */
+  void reset(Node local) {
+    peers.clear();
+    counted = List.of();
+    life = channel.random().nextLong();
+    startedAt = channel.nanoTime() - age(local);
+    long announced = roster.start(local);
+    start = announced >= 0 ? announced : Math.max(1, local.stateChange().toEpochMilli());
+  }
+
+  /** Returns the nanoseconds since a member's state changed. */
+  long age(Node member) {
+    return Math.max(0, Settings.nanos(Duration.between(member.stateChange(), channel.now())));
+  }
+
+  /** Returns the nanoseconds since this instance started or another one went away. */
+  long sinceLastLoss(Node local) {
+    return sinceLastChange(local, member -> member.state().deadOrLeft());
+  }
+
+  /** Returns the nanoseconds since this instance or one of the matching ones changed its state. */
+  long sinceLastChange(Node local, Predicate<Node> filter) {
+    return node.allNodes().stream()
+        .filter(member -> filter.test(member) && roster.includes(local, member))
+        .mapToLong(this::age)
+        .reduce(age(local), Math::min);
+  }
+
+  /** Follows the member list, and returns the instances that are new or have changed. */
+  List<Peer> refresh(Node local) {
+    long now = channel.nanoTime();
+    var changed = new ArrayList<Peer>();
+    var listed = new TreeMap<String, Node>();
+    for (var member : node.members()) {
+      if (!member.name().equals(local.name()) && roster.includes(local, member)) {
+        listed.put(member.name(), member);
+      }
+    }
+    for (var peer : List.copyOf(peers.values())) {
+      peer.aliveAt = peer.isAlive() ? now : peer.aliveAt;
+      if (!listed.containsKey(peer.name())) {
+        peers.remove(peer.name());
+        peer.left = node.node(peer.name()).filter(m -> m.state() == NodeState.LEFT).isPresent();
+        lastOneLeft = peer.left;
+      }
+    }
+    for (var member : listed.values()) {
+      long announced = roster.start(member);
+      var peer = peers.get(member.name());
+      // A process that was replaced under the same name shows only in its incarnation and start.
+      if (peer == null
+          || peer.node.incarnation() != member.incarnation()
+          || peer.announcedStart != announced) {
+        peer = peer == null ? new Peer(member, announced, now) : peer;
+        peers.put(member.name(), peer);
+        changed.add(peer);
+      }
+      peer.node = member;
+      peer.announcedStart = announced;
+    }
+    recount();
+    return changed;
+  }
+
+  /** Notes a status, and returns the peer, which is a new one if the sender has been restarted. */
+  Peer heard(Peer sender, Status status) {
+    var peer = sender;
+    if (peer.status != null && peer.status.life() != status.life()) {
+      peer = replace(sender);
+    }
+    peer.status = status;
+    peer.refusal = null;
+    if (status.answer() != 0 && status.answer() == peer.question) {
+      peer.question = 0;
+      peer.introduced = true;
+    }
+    recount();
+    return peer;
+  }
+
+  /** Notes a refusal. Returns a peer that must be asked again, as the refusal may be outdated. */
+  Optional<Peer> refused(Peer peer, Refusal reason) {
+    if (peer.status != null) {
+      return Optional.of(replace(peer));
+    }
+    peer.refusal = reason;
+    peer.question = 0;
+    recount();
+    return Optional.empty();
+  }
+
+  private Peer replace(Peer former) {
+    former.aliveAt = former.isAlive() ? channel.nanoTime() : former.aliveAt;
+    var peer = new Peer(former.node, former.announcedStart, channel.nanoTime());
+    peers.put(peer.name(), peer);
+    return peer;
+  }
+
+  private void recount() {
+    counted = all().stream().filter(Peer::counts).map(Peer::name).toList();
+  }
+
+  /** Moves this instance behind a peer that has clearly been running longer. */
+  boolean queueBehind(Peer peer) {
+    long uptime = uptimeNanos();
+    boolean older =
+        peer.status != null
+            ? peer.status.uptimeNanos() > uptime + UPTIME_MARGIN_NANOS + uptime / DRIFT_DIVISOR
+            : uptime < NEWCOMER_NANOS && peer.start() > channel.now().toEpochMilli() + 1000;
+    if (!older || start == Roster.BY_NAME || isAhead(peer) || peer.start() == Long.MAX_VALUE) {
+      return false;
+    }
+    start = Math.max(start, peer.start() + 1);
+    roster.announce(start);
+    return true;
+  }
+
+  /** Returns whether the peer's place in line is before this instance's. */
+  boolean isAhead(Peer peer) {
+    return peer.start() == start ? peer.name().compareTo(localName()) < 0 : peer.start() < start;
+  }
+
+  /** Returns the first in line among the peers that match. */
+  @Nullable Peer first(Predicate<Peer> filter) {
+    return all().stream().filter(filter).min(LINE).orElse(null);
+  }
+
+  boolean any(Predicate<Peer> filter) {
+    return all().stream().anyMatch(filter);
+  }
+
+  @Nullable Peer get(String name) {
+    return peers.get(name);
+  }
+
+  Collection<Peer> all() {
+    return peers.values();
+  }
+
+  /** Returns the names of the peers that count towards the minimum number of instances. */
+  List<String> counted() {
+    return counted;
+  }
+
+  /** Returns whether the instance that went away last said goodbye. */
+  boolean lastOneLeft() {
+    return lastOneLeft;
+  }
+
+  /** Sends a message to the peers that take part. */
+  void tell(Message message) {
+    tell(all().stream().filter(Peer::takesPart).map(Peer::name).toList(), message);
+  }
+
+  void tell(List<String> names, Message message) {
+    if (!names.isEmpty() && channel.isRunning()) {
+      channel.send(names, message.encode());
+    }
+  }
+
+  String localName() {
+    return node.config().name();
+  }
+
+  long life() {
+    return life;
+  }
+
+  long start() {
+    return start;
+  }
+
+  long uptimeNanos() {
+    return channel.nanoTime() - startedAt;
+  }
+}

@@ -1,0 +1,27 @@
+package io.memberlist.cluster.internal.coordinator;
+
+import java.time.Duration;
+
+/** The settings of a coordinator, which its builder explains. */
+public record Settings(
+    Duration settleTime, int minMembers, Duration handOverTimeout, Duration maxLateness) {
+
+  /** A longer time means "never", and sums of such times could overflow in nanoseconds. */
+  private static final Duration LONGEST = Duration.ofDays(3650);
+
+  static long nanos(Duration time) {
+    return (time.compareTo(LONGEST) > 0 ? LONGEST : time).toNanos();
+  }
+
+  long settleNanos() {
+    return nanos(settleTime);
+  }
+
+  long handOverNanos() {
+    return nanos(handOverTimeout);
+  }
+
+  long latenessNanos() {
+    return nanos(maxLateness);
+  }
+}

@@ -1,0 +1,243 @@
+package io.memberlist.cluster.internal.coordinator;
+
+import io.memberlist.cluster.internal.standing.Standing;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides this instance's role. It steps down at once. It steps up only when it is first in line,
+ * no other instance occupies the role, and either the predecessor has handed over or the settle
+ * time has passed. Instances further back in line never delay that.
+ */
+final class Succession {
+
+  /** How long an instance waits for the others' status before it steps up without it. */
+  private static final long ANSWER_NANOS = Duration.ofMillis(400).toNanos();
+
+  /** The settle time is cut by up to this much, because a verdict takes time to get here. */
+  private static final long NEWS_NANOS = Duration.ofMillis(700).toNanos();
+
+  private final Settings settings;
+  private final Peers peers;
+  private final Standing standing;
+  private final Runnable askAll;
+
+  private Role role = Role.WAITING;
+  private boolean released;
+  private long drainUntil;
+
+  /** The other instance that has the role or is giving it up. */
+  private @Nullable Peer holder;
+
+  /** The name of the last holder that went away without handing over. */
+  private @Nullable String lost;
+
+  private long notBefore;
+  private boolean asked;
+  private long askedAt;
+  private boolean handedOver;
+  private long handedOverAt;
+  private boolean starting = true;
+  private boolean hadMajority;
+  private boolean cutOff;
+
+  /** Begins a life of the node, in which nothing has been lost for {@code quietNanos}. */
+  Succession(
+      Settings settings,
+      Peers peers,
+      Standing standing,
+      Runnable askAll,
+      long now,
+      long quietNanos) {
+    this.settings = settings;
+    this.peers = peers;
+    this.standing = standing;
+    this.askAll = askAll;
+    this.notBefore = now + settings.settleNanos() - quietNanos;
+  }
+
+  /** Notes that an instance has given up the role, which need not be a member any more. */
+  void releasedBy(String name, long now) {
+    var peer = peers.get(name);
+    boolean awaited = (holder != null && holder.name().equals(name)) || name.equals(lost);
+    if (awaited || (starting && holder == null && peer != null && peer.role() == Role.RETIRED)) {
+      holder = null;
+      lost = null;
+      notBefore = now;
+      handedOver(now);
+    }
+  }
+
+  private void handedOver(long now) {
+    handedOver = true;
+    handedOverAt = now;
+  }
+
+  /**
+   * Decides anew.
+   *
+   * @param available whether this instance is neither stopping nor has left
+   * @param legacy the rule of older versions, if one of them is present
+   */
+  void update(long now, boolean available, @Nullable LegacyRule legacy) {
+    followMajority(now);
+    followHolder(now, legacy);
+    boolean fit = available && standing.isGood();
+    boolean first = fit && (legacy == null ? isFirst() : peers.localName().equals(legacy.named()));
+    if (role == Role.HOLDING) {
+      if (!fit || (legacy == null ? isChallenged() : !first)) {
+        role = Role.DRAINING;
+        drainUntil = now + settings.handOverNanos();
+      }
+    } else if (isReady(now, first, legacy == null)) {
+      if (holder == null) {
+        role = Role.HOLDING;
+        occupied();
+      } else if (role != Role.DRAINING) {
+        role = Role.WANTING;
+      }
+    } else if (role != Role.DRAINING) {
+      role = available ? Role.WAITING : Role.RETIRED;
+    }
+  }
+
+  /** Returns whether this instance has stepped down and may wait no longer for its jobs. */
+  boolean isOverdue(long now) {
+    return role == Role.DRAINING && now - drainUntil >= 0;
+  }
+
+  /** Ends a hand-over by this instance. */
+  void release(long now, boolean available) {
+    role = available ? Role.WAITING : Role.RETIRED;
+    released = true;
+    handedOver(now);
+  }
+
+  private void occupied() {
+    starting = false;
+    released = false;
+    handedOver = false;
+    asked = false;
+    lost = null;
+  }
+
+  private void followMajority(long now) {
+    boolean majority = standing.hasMajority();
+    if (majority && cutOff) {
+      postpone(now + settings.settleNanos());
+    }
+    if (majority != hadMajority) {
+      boolean shrunk = peers.lastOneLeft() && peers.counted().size() + 1 < settings.minMembers();
+      cutOff = !majority && !shrunk;
+    }
+    hadMajority = majority;
+  }
+
+  private void followHolder(long now, @Nullable LegacyRule legacy) {
+    if (holder != null && peers.get(holder.name()) != holder) {
+      lost = holder.name();
+      if (holder.left && holder.takesPart()) {
+        handedOver(now); // The news of its leave has overtaken its last messages.
+      }
+      long settle = settings.settleNanos();
+      postpone(holder.aliveAt + settle - Math.min(settle / 5, NEWS_NANOS));
+    }
+    var before = holder;
+    if (legacy != null) {
+      var named = legacy.named();
+      holder = named == null ? null : peers.get(named);
+      holder = holder != null && holder.role() == Role.RETIRED ? null : holder;
+    } else {
+      holder = peers.first(peer -> peer.role() == Role.HOLDING);
+      holder = holder != null ? holder : peers.first(peer -> peer.role() == Role.DRAINING);
+      holder = holder != null ? holder : idleFirst(now);
+    }
+    if (holder != null && holder != before) {
+      occupied();
+    }
+  }
+
+  /** An instance that has not used the coordinator yet has the role without saying so. */
+  private @Nullable Peer idleFirst(long now) {
+    var first = peers.first(Peer::isInLine);
+    boolean settled = now - notBefore >= 0 && standing.hasMajority() && !role.occupies();
+    return settled && first != null && !first.takesPart() && peers.isAhead(first) ? first : null;
+  }
+
+  private void postpone(long until) {
+    notBefore = until - notBefore > 0 ? until : notBefore;
+  }
+
+  private boolean isFirst() {
+    return !peers.any(peer -> peer.isInLine() && peers.isAhead(peer));
+  }
+
+  private boolean isChallenged() {
+    return peers.any(
+        peer ->
+            peer.introduced
+                && peers.isAhead(peer)
+                && (peer.role() == Role.WANTING || peer.role() == Role.HOLDING));
+  }
+
+  /** Asks the others shortly before the role is due, for their claims and the latest runs. */
+  private boolean isReady(long now, boolean first, boolean mustSettle) {
+    long wait = mustSettle ? notBefore - now : 0;
+    if (!first || wait > ANSWER_NANOS) {
+      asked = false;
+      return false;
+    }
+    if (!asked) {
+      asked = true;
+      askedAt = now;
+      askAll.run();
+    }
+    return wait <= 0 && (now - askedAt >= ANSWER_NANOS || !peers.any(peer -> peer.question != 0));
+  }
+
+  Phase phase(long now, @Nullable LegacyRule legacy) {
+    if (role == Role.HOLDING) {
+      return Phase.HERE;
+    }
+    var oldest = legacy == null ? null : legacy.oldest().map(peers::get).orElse(null);
+    if ((oldest != null && oldest.isLegacy()) || (holder != null && holder.isLegacy())) {
+      return Phase.UNANNOUNCED;
+    }
+    if (cutOff) {
+      return Phase.CUT_OFF;
+    }
+    if (holder != null) {
+      return holder.role() == Role.DRAINING ? Phase.HAND_OVER : Phase.ELSEWHERE;
+    }
+    long patience = settings.settleNanos() + settings.handOverNanos() + 2 * ANSWER_NANOS;
+    if (role == Role.DRAINING || (handedOver && now - handedOverAt < patience)) {
+      return Phase.HAND_OVER;
+    }
+    return starting ? Phase.STARTING : Phase.VACANT;
+  }
+
+  /** Returns the name of the instance that has the role and is not giving it up. */
+  @Nullable String named() {
+    if (role == Role.HOLDING) {
+      return peers.localName();
+    }
+    return holder == null || holder.role() == Role.DRAINING || cutOff ? null : holder.name();
+  }
+
+  /** Returns whether the settle time after the start or the last failure is over. */
+  boolean hasSettled(long now) {
+    return now - notBefore >= 0;
+  }
+
+  @Nullable Peer holder() {
+    return holder;
+  }
+
+  Role role() {
+    return role;
+  }
+
+  boolean released() {
+    return released;
+  }
+}

@@ -1,0 +1,57 @@
+package io.memberlist.cluster.internal.coordinator;
+
+import java.time.Duration;
+
+/** Measures how long there has been no coordinator, and warns when that is unusually long. */
+final class Vacancy {
+
+  private static final long GRACE_NANOS = Duration.ofSeconds(10).toNanos();
+
+  private final Settings settings;
+  private final Peers peers;
+  private boolean vacant;
+  private long since;
+  private boolean warned;
+  private volatile long lengthNanos;
+
+  Vacancy(Settings settings, Peers peers) {
+    this.settings = settings;
+    this.peers = peers;
+  }
+
+  void update(boolean occupied, boolean majority, long now) {
+    if (occupied) {
+      if (warned) {
+        Election.LOG.info("There is a coordinator again, after {} s", length().toSeconds());
+      }
+      reset();
+      return;
+    }
+    since = vacant ? since : now;
+    vacant = true;
+    lengthNanos = now - since;
+    if (!warned && now - since >= settings.settleNanos() + GRACE_NANOS) {
+      warned = true;
+      Election.LOG.warn(
+          "There has been no coordinator for {} s, so its jobs do not run: {}",
+          length().toSeconds(),
+          majority
+              ? "the first in line among the other instances " + peers.counted() + " is not ready"
+              : "fewer than min-members ("
+                  + settings.minMembers()
+                  + ") instances are in reach; the others listed are "
+                  + peers.counted());
+    }
+  }
+
+  void reset() {
+    vacant = false;
+    warned = false;
+    lengthNanos = 0;
+  }
+
+  /** Returns the length of the vacancy. May be called from any thread. */
+  Duration length() {
+    return Duration.ofNanos(lengthNanos);
+  }
+}

@@ -1,0 +1,145 @@
+package io.memberlist.spring.internal.jobs;
+
+import io.memberlist.spring.cluster.RunOnCoordinator;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.core.KotlinDetector;
+import org.springframework.core.ReactiveAdapterRegistry;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.Schedules;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/** Checks that a proxy can intercept the guarded and the scheduled methods of a bean. */
+public final class JobShapes {
+
+  private static final boolean REACTOR =
+      ClassUtils.isPresent("reactor.core.publisher.Flux", JobShapes.class.getClassLoader());
+
+  private static final String OPEN = "Remove 'final'; in Kotlin, add 'open' or use kotlin-spring";
+
+  private final Class<?> type;
+  private final List<Method> methods;
+
+  /** Looks at the methods of a bean's class. */
+  public JobShapes(Class<?> type) {
+    this.type = type;
+    this.methods =
+        Arrays.stream(
+                ReflectionUtils.getUniqueDeclaredMethods(
+                    type, ReflectionUtils.USER_DECLARED_METHODS))
+            .filter(method -> isGuarded(method) || isScheduled(method))
+            .toList();
+  }
+
+  static boolean isGuarded(Method method) {
+    return AnnotatedElementUtils.hasAnnotation(method, RunOnCoordinator.class);
+  }
+
+  static boolean isScheduled(Method method) {
+    return AnnotatedElementUtils.hasAnnotation(method, Scheduled.class)
+        || AnnotatedElementUtils.hasAnnotation(method, Schedules.class);
+  }
+
+  /** Returns whether a method does its work when its result is subscribed to. */
+  static boolean isReactive(Method method) {
+    if (KotlinDetector.isSuspendingFunction(method)) {
+      return true;
+    }
+    var result = method.getReturnType();
+    var adapter =
+        result.isPrimitive()
+            ? null
+            : ReactiveAdapterRegistry.getSharedInstance().getAdapter(result);
+    return adapter != null && adapter.getDescriptor().isDeferred();
+  }
+
+  /** Returns the names of the guarded methods. */
+  public List<String> guardedNames() {
+    return methods.stream().filter(JobShapes::isGuarded).map(Method::getName).toList();
+  }
+
+  /** Returns whether a proxy of the bean's interfaces would hide one of the methods. */
+  public boolean needsClassProxy() {
+    return methods.stream().anyMatch(method -> !isImplementation(method));
+  }
+
+  private static boolean isInInterfaceOf(Class<?> type, Method method) {
+    return ClassUtils.getAllInterfacesForClassAsSet(type).stream()
+        .anyMatch(each -> ClassUtils.hasMethod(each, method.getName(), method.getParameterTypes()));
+  }
+
+  /**
+   * Refuses a bean whose class cannot be extended although a method needs that.
+   *
+   * @throws IllegalStateException with the reason and the remedy
+   */
+  public void checkClass(Object bean) {
+    if (!AopUtils.isAopProxy(bean) && Modifier.isFinal(type.getModifiers())) {
+      methods.stream()
+          .filter(method -> !isImplementation(method))
+          .findFirst()
+          .ifPresent(method -> refuse(method, "its class is final. " + OPEN));
+    }
+  }
+
+  /** The method of a generic interface has other parameter types, so those match by name. */
+  private boolean isImplementation(Method method) {
+    if (method.getParameterCount() == 0) {
+      return isInInterfaceOf(type, method);
+    }
+    return ClassUtils.getAllInterfacesForClassAsSet(type).stream()
+        .anyMatch(each -> ClassUtils.hasAtLeastOneMethodWithName(each, method.getName()));
+  }
+
+  /**
+   * Refuses a bean with a method that its proxy would not intercept.
+   *
+   * @throws IllegalStateException with the reason and the remedy
+   */
+  public void checkMethods(Object proxy) {
+    for (var method : methods) {
+      var obstacle = obstacle(method, proxy);
+      if (obstacle != null) {
+        refuse(method, obstacle);
+      }
+    }
+  }
+
+  private @Nullable String obstacle(Method method, Object proxy) {
+    int modifiers = method.getModifiers();
+    if (Modifier.isPrivate(modifiers)) {
+      return "it is private. Make it public";
+    }
+    if (Modifier.isStatic(modifiers)) {
+      return "it is static. Make it an instance method";
+    }
+    if (isGuarded(method) && isReactive(method) && !REACTOR) {
+      return "it is reactive, which needs Reactor. Add io.projectreactor:reactor-core";
+    }
+    if (AopUtils.isJdkDynamicProxy(proxy)) {
+      return isScheduled(method) && !isInInterfaceOf(proxy.getClass(), method)
+          ? "the bean is a proxy of interfaces that lack it. Declare it in one of them, or set"
+              + " spring.aop.proxy-target-class=true"
+          : null;
+    }
+    if (Modifier.isFinal(modifiers)) {
+      return "it is final. " + OPEN;
+    }
+    boolean visible = Modifier.isPublic(modifiers) || Modifier.isProtected(modifiers);
+    return visible || method.getDeclaringClass().getPackageName().equals(type.getPackageName())
+        ? null
+        : "it is package-private in another package. Make it public";
+  }
+
+  private void refuse(Method method, String obstacle) {
+    throw new IllegalStateException(
+        "@RunOnCoordinator needs a proxy of %s, which cannot intercept %s() because %s."
+            .formatted(type.getName(), method.getName(), obstacle));
+  }
+}

@@ -1,0 +1,61 @@
+package io.memberlist.spring.internal.jobs;
+
+import io.memberlist.cluster.Coordinator.Turn;
+import java.util.Objects;
+import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.core.KotlinDetector;
+import org.springframework.core.MethodParameter;
+import org.springframework.core.ReactiveAdapterRegistry;
+import reactor.core.publisher.Flux;
+
+/**
+ * Guards reactive methods and Kotlin's suspending functions. Spring calls a scheduled reactive
+ * method once and subscribes at every due time, so each subscription needs a turn.
+ */
+final class ReactiveJobs {
+
+  private static final String FLOW = "kotlinx.coroutines.flow.Flow";
+
+  private ReactiveJobs() {}
+
+  static Object guard(ProxyMethodInvocation invocation, JobGuard guard) {
+    var method = invocation.getMethod();
+    var guarded =
+        Flux.defer(
+            () ->
+                guard
+                    .ask(invocation, turn -> runLate(invocation, turn))
+                    .map(turn -> run(invocation, turn))
+                    .orElseGet(Flux::empty));
+    if (KotlinDetector.isSuspendingFunction(method)) {
+      // Spring's proxy turns this publisher into the result of the suspending function.
+      var result = new MethodParameter(method, -1).getParameterType();
+      return result.getName().equals(FLOW) ? guarded : guarded.singleOrEmpty();
+    }
+    var adapter = ReactiveAdapterRegistry.getSharedInstance().getAdapter(method.getReturnType());
+    Objects.requireNonNull(adapter);
+    return adapter.fromPublisher(adapter.isMultiValue() ? guarded : guarded.singleOrEmpty());
+  }
+
+  private static void runLate(ProxyMethodInvocation invocation, Turn turn) {
+    run(invocation, turn)
+        .subscribe(value -> {}, e -> JobGuard.log.error("{} failed", invocation.getMethod(), e));
+  }
+
+  private static Flux<Object> run(ProxyMethodInvocation invocation, Turn turn) {
+    return Flux.using(() -> turn, unused -> proceed(invocation), Turn::close);
+  }
+
+  private static Flux<Object> proceed(ProxyMethodInvocation invocation) {
+    try {
+      var result = invocation.invocableClone().proceed();
+      var adapter =
+          result == null
+              ? null
+              : ReactiveAdapterRegistry.getSharedInstance().getAdapter(result.getClass());
+      return adapter == null ? Flux.empty() : Flux.from(adapter.toPublisher(result));
+    } catch (Throwable e) {
+      return Flux.error(e);
+    }
+  }
+}

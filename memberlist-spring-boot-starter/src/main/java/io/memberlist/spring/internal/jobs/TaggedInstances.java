@@ -1,0 +1,80 @@
+package io.memberlist.spring.internal.jobs;
+
+import io.memberlist.Memberlist;
+import io.memberlist.Node;
+import io.memberlist.NodeState;
+import io.memberlist.cluster.Roster;
+import io.memberlist.spring.discovery.ServiceTags;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+
+/**
+ * Finds the instances of an application by the starter's tags. Members that do not name their
+ * application, such as nodes whose Delegate bean has metadata of its own, are taken for one
+ * application and ranked by name.
+ */
+public final class TaggedInstances implements Roster {
+
+  private final LongConsumer correction;
+
+  /** Creates a roster that passes a corrected start of the local node to {@code correction}. */
+  public TaggedInstances(LongConsumer correction) {
+    this.correction = correction;
+  }
+
+  /** Returns whether a member names its application. */
+  public static boolean isNamed(Node member) {
+    return member.tags().containsKey(ServiceTags.APP);
+  }
+
+  @Override
+  public boolean includes(Node local, Node member) {
+    var application = local.tags().get(ServiceTags.APP);
+    return Objects.equals(application, member.tags().get(ServiceTags.APP))
+        && (application != null || (local.meta().length == 0) == (member.meta().length == 0));
+  }
+
+  @Override
+  public long start(Node member) {
+    try {
+      var since = member.tags().getOrDefault(ServiceTags.SINCE, "");
+      return isNamed(member) ? Math.max(UNKNOWN, Long.parseLong(since)) : BY_NAME;
+    } catch (NumberFormatException e) {
+      return UNKNOWN;
+    }
+  }
+
+  @Override
+  public void announce(long start) {
+    correction.accept(start);
+  }
+
+  /** Returns the instance that an election would name, if the member list alone can tell. */
+  public Optional<String> oldest(Memberlist node, Duration settleTime, int minMembers) {
+    if (node.status() != Memberlist.Status.RUNNING) {
+      return Optional.empty();
+    }
+    var all =
+        node.node(node.config().name())
+            .map(local -> node.allNodes().stream().filter(each -> includes(local, each)).toList())
+            .orElse(List.of());
+    var now = Instant.now();
+    boolean settled =
+        settleTime.isZero()
+            || all.stream()
+                .allMatch(
+                    each -> Duration.between(each.stateChange(), now).compareTo(settleTime) > 0);
+    var alive =
+        all.stream().filter(each -> each.state() == NodeState.ALIVE && start(each) >= 0).toList();
+    return settled && alive.size() >= minMembers
+        ? alive.stream()
+            .min(Comparator.comparingLong(this::start).thenComparing(Node::name))
+            .map(Node::name)
+        : Optional.empty();
+  }
+}
