@@ -18,6 +18,20 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} saw a member fail"
 
+      - alert: MemberlistJobSkipped
+        expr: increase(memberlist_coordinator_skipped_total[10m]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} saw a scheduled job being skipped; its log names the job"
+
+      - alert: MemberlistNoCoordinator
+        expr: memberlist_coordinator_vacancy_seconds > 60
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has known of no coordinator for over a minute"
+
       - alert: MemberlistNodeSlow
         expr: memberlist_health_score > 2
         for: 5m

@@ -54,6 +54,29 @@ tests:
           - exp_labels: {instance: a, severity: warning}
             exp_annotations: {summary: a reaches some members over TCP only}
 
+  - name: a skipped job and a long vacancy raise alerts, and a change of coordinator does not
+    interval: 1m
+    input_series:
+      - series: memberlist_coordinator_skipped_total{instance="a"}
+        values: 0 0 1
+      - series: memberlist_coordinator_skipped_total{instance="b"}
+        values: 0 0 0
+      - series: memberlist_coordinator_vacancy_seconds{instance="a"}
+        values: 0 10 70
+      - series: memberlist_coordinator_vacancy_seconds{instance="b"}
+        values: 0 0 5
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: MemberlistJobSkipped
+        exp_alerts:
+          - exp_labels: {instance: a, severity: warning}
+            exp_annotations: {summary: a saw a scheduled job being skipped; its log names the job}
+      - eval_time: 2m
+        alertname: MemberlistNoCoordinator
+        exp_alerts:
+          - exp_labels: {instance: a, severity: warning}
+            exp_annotations: {summary: a has known of no coordinator for over a minute}
+
   - name: packets with another key raise an alert, and other damage does not
     interval: 1m
     input_series:

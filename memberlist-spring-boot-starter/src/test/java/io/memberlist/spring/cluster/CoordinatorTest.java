@@ -94,6 +94,8 @@ class CoordinatorTest {
         .contains("memberlist_coordinator{name=\"memberlist\"} 0.0");
     assertThat(a.get("/actuator/prometheus").text())
         .contains("memberlist_coordinator{name=\"memberlist\"} 1.0")
+        .contains("memberlist_coordinator_skipped_total{name=\"memberlist\"} 0.0")
+        .contains("memberlist_coordinator_vacancy_seconds{name=\"memberlist\"} 0.0")
         .contains("memberlist_cluster_events_total{name=\"memberlist\",outcome=\"unknown\"} 0.0");
 
     started.remove(a);

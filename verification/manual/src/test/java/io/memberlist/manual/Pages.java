@@ -21,6 +21,7 @@ public final class Pages {
       List.of(
           "spring-boot.md",
           "events.md",
+          "jobs.md",
           "ownership.md",
           "caches.md",
           "configuration.md",

@@ -215,6 +215,7 @@ class ReferencesTest {
   private static Set<String> meters() {
     var names = Arrays.stream(Metric.values()).map(Metric::meter).collect(Collectors.toSet());
     names.addAll(Set.of("memberlist.cluster.events", "memberlist.coordinator"));
+    names.addAll(Set.of("memberlist.coordinator.skipped", "memberlist.coordinator.vacancy"));
     names.add("memberlist.cache.clears");
     names.add("memberlist.join.jdbc.age");
     return names;

@@ -5,28 +5,16 @@ import io.memberlist.Node;
 import io.memberlist.channel.Channel;
 import io.memberlist.channel.Refusal;
 import io.memberlist.cluster.internal.coordinator.Message.Status;
-import java.time.Duration;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /** Keeps the other instances informed of this one's status, and asks for theirs. */
 final class Conversation {
-
-  private static final long STRANGER_NANOS = Duration.ofSeconds(5).toNanos();
-  private static final int MOST_STRANGERS = 100;
 
   private final Memberlist node;
   private final Channel channel;
   private final Peers peers;
   private final Ledger ledger;
-
-  /**
-   * The instances that have asked before they were listed here, each with the time. A restarted
-   * instance knows this one sooner than this one knows it, and must not miss a hand-over.
-   */
-  private final Map<String, Long> strangers = new LinkedHashMap<>();
 
   private Role role = Role.WAITING;
   private boolean released;
@@ -39,7 +27,6 @@ final class Conversation {
   }
 
   void reset() {
-    strangers.clear();
     role = Role.WAITING;
     released = false;
   }
@@ -49,14 +36,8 @@ final class Conversation {
     boolean news = newRole != role;
     role = newRole;
     released = nowReleased;
-    long now = channel.nanoTime();
-    strangers
-        .entrySet()
-        .removeIf(s -> now - s.getValue() > STRANGER_NANOS || peers.get(s.getKey()) != null);
     if (news) {
-      var status = status(0, 0);
-      peers.tell(status);
-      peers.tell(List.copyOf(strangers.keySet()), status);
+      peers.tell(status(0, 0));
     }
   }
 
@@ -91,8 +72,8 @@ final class Conversation {
       }
     }
     if (status.question() != 0) {
-      if (known == null && strangers.size() < MOST_STRANGERS) {
-        strangers.put(sender, channel.nanoTime());
+      if (known == null) {
+        peers.askedByStranger(sender);
       }
       peers.tell(List.of(sender), status(0, status.question()));
     }

@@ -121,6 +121,10 @@ final class DueTimes {
     if (steppedUp) {
       giveUpDoubtful();
     }
+    if (peers.takeUnheardLoss() && current == Phase.STARTING) {
+      var why = "an instance that may have run it went away before it was heard";
+      waiting.values().forEach(queue -> drop(queue, time -> !ranElsewhere(time), why));
+    }
     for (var queue : List.copyOf(waiting.values())) {
       prune(queue, latestOnly);
       if (mayStart) {

@@ -25,6 +25,8 @@ final class Peers {
   private static final long UPTIME_MARGIN_NANOS = Duration.ofMillis(100).toNanos();
 
   private static final int DRIFT_DIVISOR = 400;
+  private static final long STRANGER_NANOS = Duration.ofSeconds(5).toNanos();
+  private static final int MOST_STRANGERS = 100;
 
   /** For this long after its start, an instance distrusts its own clock more than another's. */
   private static final long NEWCOMER_NANOS = Duration.ofSeconds(10).toNanos();
@@ -37,11 +39,18 @@ final class Peers {
   private final Roster roster;
   private final Map<String, Peer> peers = new TreeMap<>();
 
+  /**
+   * The instances that have asked before they were listed here, each with the time. A restarted
+   * instance knows this one sooner than this one knows it, and must not miss what happens then.
+   */
+  private final Map<String, Long> strangers = new TreeMap<>();
+
   private List<String> counted = List.of();
   private long life;
   private long start;
   private long startedAt;
   private boolean lastOneLeft;
+  private boolean unheardLoss;
 
   Peers(Memberlist node, Channel channel, Roster roster) {
     this.node = node;
@@ -52,6 +61,7 @@ final class Peers {
   /** Begins a life of the node, which may have been running for a while. */
   void reset(Node local) {
     peers.clear();
+    strangers.clear();
     counted = List.of();
     life = channel.random().nextLong();
     startedAt = channel.nanoTime() - age(local);
@@ -93,6 +103,7 @@ final class Peers {
         peers.remove(peer.name());
         peer.left = node.node(peer.name()).filter(m -> m.state() == NodeState.LEFT).isPresent();
         lastOneLeft = peer.left;
+        unheardLoss |= peer.takesPart() && peer.status == null;
       }
     }
     for (var member : listed.values()) {
@@ -200,7 +211,25 @@ final class Peers {
 
   /** Sends a message to the peers that take part. */
   void tell(Message message) {
-    tell(all().stream().filter(Peer::takesPart).map(Peer::name).toList(), message);
+    long now = channel.nanoTime();
+    strangers.keySet().removeAll(peers.keySet());
+    strangers.values().removeIf(askedAt -> now - askedAt > STRANGER_NANOS);
+    var names = new ArrayList<>(strangers.keySet());
+    all().stream().filter(Peer::takesPart).forEach(peer -> names.add(peer.name()));
+    tell(names, message);
+  }
+
+  void askedByStranger(String name) {
+    if (strangers.size() < MOST_STRANGERS) {
+      strangers.put(name, channel.nanoTime());
+    }
+  }
+
+  /** Returns whether an instance has gone away unheard since the last call. */
+  boolean takeUnheardLoss() {
+    boolean lost = unheardLoss;
+    unheardLoss = false;
+    return lost;
   }
 
   void tell(List<String> names, Message message) {

@@ -76,6 +76,17 @@ final class ClusterMeters implements MeterBinder, AutoCloseable {
                           : 0)
               .description("1 if this node is the coordinator, otherwise 0");
       clusterMeters.put(gauge.tags(tags).register(registry), registry);
+      var skipped =
+          FunctionCounter.builder(
+                  "memberlist.coordinator.skipped", coordinator, MemberlistCoordinator::skipped)
+              .description("Due times and deferred calls that were skipped, or may have been");
+      clusterMeters.put(skipped.tags(tags).register(registry), registry);
+      var vacancy =
+          Gauge.builder(
+                  "memberlist.coordinator.vacancy", coordinator, c -> c.vacancy().toMillis() / 1e3)
+              .description("For how long there has been no coordinator")
+              .baseUnit("seconds");
+      clusterMeters.put(vacancy.tags(tags).register(registry), registry);
     }
     if (beans.containsBean("memberlistInstances")) {
       var counter =

@@ -1,0 +1,187 @@
+package io.memberlist.cluster;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import io.memberlist.Memberlist;
+import io.memberlist.Node;
+import io.memberlist.channel.ChannelHandler;
+import io.memberlist.channel.Refusal;
+import io.memberlist.test.VirtualCluster;
+import java.lang.reflect.Proxy;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Deferred calls, wrong clocks, and instances of older versions. */
+class CoordinatorRulesTest {
+
+  private final List<String> made = new ArrayList<>();
+
+  private void call(Coordinator coordinator, String name) {
+    coordinator
+        .call(
+            name,
+            turn -> {
+              made.add(name);
+              turn.close();
+            })
+        .ifPresent(Coordinator.Turn::close);
+  }
+
+  @Test
+  void callsAreDeferredInAHandOverButNotBesideACoordinatorOrAfterAFailure() {
+    var stage = Stage.of(1, 3, builder -> builder);
+    call(stage.coordinator(1), "beside a coordinator");
+    var job = stage.coordinator(0).call("long", turn -> {}).orElseThrow();
+    var unused = stage.coordinator(0).handOver();
+    stage.run(100);
+    call(stage.coordinator(1), "in a hand-over");
+    call(stage.coordinator(1), "in a hand-over");
+    call(stage.coordinator(2), "further back in line");
+    job.close();
+    stage.untilActing(1);
+    stage.run(100);
+
+    stage.deployment.kill(stage.line.get(1));
+    stage.untilVerdictOn(stage.line.get(1));
+    stage.run(1000);
+    call(stage.coordinator(2), "after a failure");
+    stage.untilActing(2);
+
+    assertThat(made).containsExactly("in a hand-over");
+  }
+
+  @Test
+  void aDueTimeIsNotMadeUpForBeyondTheMaximumLateness() {
+    var stage = Stage.of(1, 2, builder -> builder.maxLateness(ofSeconds(2)));
+
+    stage.deployment.kill(stage.line.get(0));
+    stage.untilActing(1);
+    stage.run(2000);
+
+    assertThat(stage.jobs.runs)
+        .filteredOn(run -> run.on() == stage.line.get(1))
+        .allMatch(run -> run.at() - run.due().second() * CronJobs.SECOND < 2.1 * CronJobs.SECOND);
+    assertThat(stage.jobs.warnings()).anyMatch(line -> line.contains("maximum lateness of PT2S"));
+  }
+
+  private static Roster starts(Map<String, Long> starts, List<Long> corrections) {
+    return new Roster() {
+      @Override
+      public boolean includes(Node local, Node member) {
+        return true;
+      }
+
+      @Override
+      public long start(Node member) {
+        return starts.getOrDefault(member.name(), UNKNOWN);
+      }
+
+      @Override
+      public void announce(long start) {
+        corrections.add(start);
+      }
+    };
+  }
+
+  @Test
+  void aNewcomerWhoseClockIsBehindAnnouncesALaterStart() {
+    var corrections = new ArrayList<Long>();
+    var roster = starts(Map.of("node-1", 600_000L, "late", 1L), corrections);
+    var cluster = VirtualCluster.of(1).nodes(1).started();
+    var first = Coordinator.builder(cluster.node(1).memberlist()).roster(roster).build();
+    cluster.advance(ofSeconds(6));
+
+    var late = cluster.add("late");
+    var second = Coordinator.builder(late.memberlist()).roster(roster).build();
+    late.restart();
+    cluster.advance(ofSeconds(10));
+
+    assertThat(corrections).containsExactly(600_001L);
+    assertThat(first.isCoordinator()).isTrue();
+    assertThat(second.current()).contains("node-1");
+  }
+
+  /** Makes members that run no coordinator look as if they had no channels at all. */
+  private static Memberlist amongOldVersions(Memberlist node) {
+    return (Memberlist)
+        Proxy.newProxyInstance(
+            Memberlist.class.getClassLoader(),
+            new Class<?>[] {Memberlist.class},
+            (proxy, method, arguments) -> {
+              if (method.getName().equals("channel")) {
+                var handler = (ChannelHandler) arguments[1];
+                arguments[1] =
+                    new ChannelHandler() {
+                      @Override
+                      public void received(String sender, byte[] message) {
+                        handler.received(sender, message);
+                      }
+
+                      @Override
+                      public void refused(Node member, Refusal why, Iterable<byte[]> messages) {
+                        handler.refused(member, Refusal.NO_CHANNELS, messages);
+                      }
+                    };
+              }
+              return method.invoke(node, arguments);
+            });
+  }
+
+  @Test
+  void besideAnOldVersionItsTimingAppliesAndWhatItMayHaveRunIsNotRepeated() {
+    var roster = starts(Map.of("node-1", 1L, "node-2", 2L, "node-3", 3L, "node-4", 4L), List.of());
+    var cluster = VirtualCluster.of(1).nodes(4).joined();
+    var second =
+        Coordinator.builder(amongOldVersions(cluster.node(2).memberlist())).roster(roster).build();
+    cluster.advance(ofSeconds(6));
+    assertThat(second.current()).contains("node-1");
+    second.runOnce("on the old one", Instant.EPOCH, Runnable::run, () -> made.add("repeated"));
+    cluster.advance(ofMillis(100));
+
+    cluster.node(1).memberlist().leave(ofSeconds(5));
+    second.runOnce("in between", Instant.EPOCH, Runnable::run, () -> made.add("made up"));
+    cluster.advance(ofSeconds(2));
+    cluster.node(4).memberlist().leave(ofSeconds(5));
+    cluster.advance(ofSeconds(4));
+    assertThat(second.isCoordinator()).as("every change restarts their settle time").isFalse();
+    cluster.advance(ofSeconds(2));
+
+    assertThat(second.isCoordinator()).isTrue();
+    assertThat(made).containsExactly("made up");
+  }
+
+  @Test
+  void membersWithoutACoordinatorAreNotInLineAndDoNotCount() {
+    var cluster = VirtualCluster.of(1).nodes(3).joined();
+    var second = Coordinator.builder(cluster.node(2).memberlist()).minMembers(2).build();
+    cluster.advance(ofSeconds(10));
+    assertThat(second.current()).isEmpty();
+
+    var third = Coordinator.builder(cluster.node(3).memberlist()).minMembers(2).build();
+    cluster.advance(ofSeconds(10));
+    assertThat(second.isCoordinator()).isTrue();
+
+    second.close();
+    cluster.advance(ofSeconds(10));
+    assertThat(second.isCoordinator()).isFalse();
+    assertThat(third.current()).isEmpty();
+  }
+
+  @Test
+  void aWrongSettingIsNamedWithItsValue() {
+    var builder = Coordinator.builder(VirtualCluster.of(1).nodes(1).off().node(1).memberlist());
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> builder.minMembers(0))
+        .withMessage("minMembers is 0, but must be at least 1");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> builder.settleTime(ofSeconds(-1)))
+        .withMessage("settleTime is PT-1S, but must not be negative");
+  }
+}
