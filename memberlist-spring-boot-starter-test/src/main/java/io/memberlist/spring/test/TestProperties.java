@@ -13,7 +13,7 @@ import org.springframework.test.context.TestContextAnnotationUtils;
 
 /**
  * Adds lowest-priority defaults to contexts with {@link AutoConfigureMemberlist}: the node joins
- * before the context is ready, and leaves without a delay.
+ * before the context is ready, leaves without a delay, and trusts its network, which is in memory.
  */
 final class TestProperties implements ContextCustomizerFactory {
 
@@ -44,6 +44,8 @@ final class TestProperties implements ContextCustomizerFactory {
                       PEERS,
                       peers,
                       "memberlist.join.fail-fast",
+                      true,
+                      "memberlist.trusted-network",
                       true,
                       "memberlist.leave.propagation-delay",
                       "0ms")));

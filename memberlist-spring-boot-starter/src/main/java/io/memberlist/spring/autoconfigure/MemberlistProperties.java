@@ -44,6 +44,12 @@ public class MemberlistProperties extends MemberlistConfigProperties {
    */
   private boolean standalone;
 
+  /**
+   * Whether only members can reach the gossip port. WebSocket, Spring Cloud Bus and requests then
+   * work without a key.
+   */
+  private boolean trustedNetwork;
+
   /** Tags of this node, announced to all members in Serf's encoding: at most 512 bytes. */
   private Map<String, String> tags = new LinkedHashMap<>();
 
@@ -112,6 +118,14 @@ public class MemberlistProperties extends MemberlistConfigProperties {
 
   public void setStandalone(boolean standalone) {
     this.standalone = standalone;
+  }
+
+  public boolean isTrustedNetwork() {
+    return trustedNetwork;
+  }
+
+  public void setTrustedNetwork(boolean trustedNetwork) {
+    this.trustedNetwork = trustedNetwork;
   }
 
   public Map<String, String> getTags() {

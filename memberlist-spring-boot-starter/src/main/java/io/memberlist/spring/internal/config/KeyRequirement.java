@@ -1,0 +1,84 @@
+package io.memberlist.spring.internal.config;
+
+import io.memberlist.ConfigException.Violation;
+import io.memberlist.Memberlist;
+import io.memberlist.spring.autoconfigure.InvalidMemberlistPropertyException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
+
+/**
+ * Keeps a feature that acts on what it receives from running on a node that anybody can send to.
+ * The node itself is asked, since its keys may come from a bean and can change while it runs.
+ */
+public final class KeyRequirement {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
+
+  private static final String WAIVER = "memberlist.trusted-network";
+
+  private final Memberlist node;
+  private final String risk;
+  private final boolean waived;
+  private volatile boolean warned;
+
+  private KeyRequirement(Memberlist node, Environment environment, String risk) {
+    this.node = node;
+    this.risk = risk;
+    var binder = Binder.get(environment);
+    // A Config bean of the application may ignore the property 'standalone'.
+    this.waived =
+        binder.bind(WAIVER, Boolean.class).orElseGet(() -> false)
+            || (binder.bind("memberlist.standalone", Boolean.class).orElseGet(() -> false)
+                && "127.0.0.1".equals(node.config().bindAddr()));
+  }
+
+  /**
+   * Fails the start unless the node refuses messages from outsiders, or the network is trusted.
+   *
+   * @param risk completes "whoever reaches the gossip port could ..."
+   * @throws InvalidMemberlistPropertyException with the reason and the remedies
+   */
+  public static KeyRequirement check(Memberlist node, Environment environment, String risk) {
+    var requirement = new KeyRequirement(node, environment, risk);
+    var problem = requirement.problem();
+    if (problem != null) {
+      throw new InvalidMemberlistPropertyException(
+          List.of(new Violation(WAIVER, "false", problem)));
+    }
+    return requirement;
+  }
+
+  /**
+   * Returns whether a message that has arrived may be acted on. That ends if verification is
+   * switched off at run time, which is logged once each time.
+   */
+  public boolean isMet() {
+    var problem = problem();
+    if (problem != null && !warned) {
+      log.error("Ignoring messages from other members: {}", problem);
+    }
+    warned = problem != null;
+    return problem == null;
+  }
+
+  private @Nullable String problem() {
+    if (waived) {
+      return null;
+    }
+    boolean hasKey = node.keyring().filter(keys -> keys.size() > 0).isPresent();
+    if (hasKey && node.config().gossipVerifyIncoming()) {
+      return null;
+    }
+    return "whoever reaches the gossip port could %s, because %s, or set %s=true if only members can reach the port"
+        .formatted(
+            risk,
+            hasKey
+                ? "unencrypted messages are accepted. Set memberlist.gossip-verify-incoming=true"
+                : "the node has no key. Give all members the same memberlist.secret-key",
+            WAIVER);
+  }
+}
