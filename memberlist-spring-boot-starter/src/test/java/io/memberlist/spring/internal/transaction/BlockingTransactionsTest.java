@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_NESTED;
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRED;
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRES_NEW;
+import static org.springframework.transaction.support.AbstractPlatformTransactionManager.SYNCHRONIZATION_ALWAYS;
+import static org.springframework.transaction.support.AbstractPlatformTransactionManager.SYNCHRONIZATION_NEVER;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.transaction.SavepointManager;
@@ -21,24 +21,14 @@ import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Runs with a manager like JDBC's, and with one that has no synchronization, like Kafka's. */
-@ParameterizedClass
-@ValueSource(
-    ints = {
-      AbstractPlatformTransactionManager.SYNCHRONIZATION_ALWAYS,
-      AbstractPlatformTransactionManager.SYNCHRONIZATION_NEVER
-    })
 class BlockingTransactionsTest {
 
   private final List<String> sent = new ArrayList<>();
   private final Manager manager = new Manager();
 
-  BlockingTransactionsTest(int synchronization) {
+  private void watch(int synchronization) {
     manager.setTransactionSynchronization(synchronization);
     manager.setNestedTransactionAllowed(true);
-  }
-
-  @BeforeEach
-  void watch() {
     var beans = new DefaultListableBeanFactory();
     beans.registerSingleton("manager", manager);
     new Transactions().watch(beans, () -> true);
@@ -60,8 +50,10 @@ class BlockingTransactionsTest {
         });
   }
 
-  @Test
-  void onlyWhatANestedTransactionDidIsUndoneWithIt() {
+  @ParameterizedTest
+  @ValueSource(ints = {SYNCHRONIZATION_ALWAYS, SYNCHRONIZATION_NEVER})
+  void onlyWhatANestedTransactionDidIsUndoneWithIt(int synchronization) {
+    watch(synchronization);
     transaction(
         PROPAGATION_REQUIRED,
         true,
@@ -78,8 +70,10 @@ class BlockingTransactionsTest {
     assertThat(sent).containsExactly("before", "kept", "joined", "outside");
   }
 
-  @Test
-  void onlyATransactionOfItsOwnSurvivesTheOuterRollback() {
+  @ParameterizedTest
+  @ValueSource(ints = {SYNCHRONIZATION_ALWAYS, SYNCHRONIZATION_NEVER})
+  void onlyATransactionOfItsOwnSurvivesTheOuterRollback(int synchronization) {
+    watch(synchronization);
     transaction(
         PROPAGATION_REQUIRED,
         false,
@@ -92,8 +86,10 @@ class BlockingTransactionsTest {
     assertThat(sent).containsExactly("own");
   }
 
-  @Test
-  void aConnectionThatIsLostDuringTheCommitLeavesDoubt() {
+  @ParameterizedTest
+  @ValueSource(ints = {SYNCHRONIZATION_ALWAYS, SYNCHRONIZATION_NEVER})
+  void aConnectionThatIsLostDuringTheCommitLeavesDoubt(int synchronization) {
+    watch(synchronization);
     manager.connected = false;
 
     assertThatThrownBy(() -> transaction(PROPAGATION_REQUIRED, true, () -> send("it")))
