@@ -138,6 +138,8 @@ public class MemberlistLifecycle implements SmartLifecycle, BeanFactoryAware {
     if (memberlist.status() == Memberlist.Status.LEFT) {
       memberlist.shutdown();
     }
+    // Ownership must not take the join of an earlier run for one of this run.
+    board.update(status -> JoinStatus.initial(seeds.configured()));
     if (memberlist.status() == Memberlist.Status.STOPPED) {
       left = false;
       memberlist.start();
@@ -147,7 +149,6 @@ public class MemberlistLifecycle implements SmartLifecycle, BeanFactoryAware {
     StartupLog.log(memberlist, autoConfigured ? properties.getPreset() : null, seeds.configured());
     InetSocketAddress address = memberlist.localNode().address();
     events.add(origin -> new MemberlistStartedEvent(origin, address));
-    board.update(status -> JoinStatus.initial(seeds.configured()));
     if (seeds.any()) {
       join(waitForJoin);
     }

@@ -107,9 +107,16 @@ final class Readiness implements SmartApplicationListener, NodeWatcher {
     timers.schedule(POLL_INTERVAL, this::poll);
     boolean up = announcement == null || announcement.isUp();
     synchronized (this) {
-      joined |= !hasSeeds || node.numMembers() > 1 || board.isAlone();
+      joined |= hasJoined();
       declare(joined && up && accepting && !closing);
     }
+  }
+
+  /** While no attempt is due, the application or an operator may have joined the node by hand. */
+  private boolean hasJoined() {
+    var join = board.status();
+    boolean byHand = join.nextAttempt() == null && node.numMembers() > 1;
+    return !hasSeeds || join.joined() || board.isAlone() || byHand;
   }
 
   private void declare(boolean ready) {

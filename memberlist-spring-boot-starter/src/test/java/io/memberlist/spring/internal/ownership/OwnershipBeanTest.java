@@ -137,15 +137,31 @@ class OwnershipBeanTest {
         .withPropertyValues("memberlist.join.retry.delay=200ms")
         .run(
             context -> {
-              var ownership = (ManagedOwnership) context.getBean(Ownership.class);
-              var board = context.getBean(JoinBoard.class);
-              await().atMost(PATIENCE).until(() -> board.status().attempts() >= 3);
-              assertThat(ownership.status()).isEqualTo(Status.NOT_READY);
+              assertUnreadyAfterThreeAttempts(context);
 
               seeds.set(List.of(seedOf(context)));
 
-              awaitOwning(ownership);
+              awaitOwning(context.getBean(Ownership.class));
             });
+  }
+
+  @Test
+  @Tag("long")
+  void aTwinWhoseNameIsTakenOwnsNothing() {
+    var twin = runner.withPropertyValues("memberlist.name=a", "memberlist.join.retry.delay=200ms");
+    runner
+        .withPropertyValues("memberlist.name=a")
+        .run(
+            first ->
+                twin.withPropertyValues("memberlist.join.seeds=" + seedOf(first))
+                    .run(OwnershipBeanTest::assertUnreadyAfterThreeAttempts));
+  }
+
+  private static void assertUnreadyAfterThreeAttempts(ApplicationContext context) {
+    var ownership = (ManagedOwnership) context.getBean(Ownership.class);
+    var board = context.getBean(JoinBoard.class);
+    await().atMost(PATIENCE).until(() -> board.status().attempts() >= 3);
+    assertThat(ownership.status()).isEqualTo(Status.NOT_READY);
   }
 
   private static String seedOf(ApplicationContext context) {
