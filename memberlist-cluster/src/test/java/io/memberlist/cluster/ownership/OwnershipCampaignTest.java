@@ -56,11 +56,12 @@ class OwnershipCampaignTest {
 
   @Test
   void aTakeoverWithoutDelayIsFound() {
+    var faults = EnumSet.of(Fault.BAD_NETWORK, ROLLING_RESTART, KILL);
     assertThatThrownBy(
             () -> {
-              for (long seed = 1; seed <= 50; seed++) {
+              for (long seed = 1; seed <= 25; seed++) {
                 ApplicationCampaign.run(
-                    seed, MOST_NODES, OF_PROCESSES, each -> new Promise(each, Duration.ZERO, 1));
+                    seed, MOST_NODES, faults, each -> new Promise(each, Duration.ZERO, 1));
               }
             })
         .hasMessageContaining("two owners");

@@ -4,6 +4,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.memberlist.NodeState;
 import io.memberlist.cluster.ManagedOwnership.Status;
 import io.memberlist.simulator.network.LinkConditions;
 import java.util.List;
@@ -57,6 +58,25 @@ class OwnershipFaultsTest {
 
     shop.timeUntil(() -> shop.of(sleeper).status() == Status.OWNING);
     shop.run(ofSeconds(3));
+    shop.assertSettled();
+    assertThat(shop.overlap()).isZero();
+  }
+
+  /** The newcomer never hears of the suspect, so it divides the shards among fewer instances. */
+  @Test
+  void aNewcomerBesideAVanishedMachineTakesNoShardThatAnotherHas() {
+    var shop = new Shop(1, 4, 1);
+    var late = shop.instance(3);
+    var vanished = shop.instance(2);
+    var witnesses = List.of(shop.instance(0).machine(), shop.instance(1).machine());
+    shop.deployment.stop(late);
+    shop.deployment.powerOff(vanished);
+    shop.timeUntil(
+        () -> witnesses.stream().allMatch(w -> w.sees(vanished.machine()) == NodeState.SUSPECT));
+
+    shop.deployment.launch(late.machine());
+    shop.run(ofSeconds(30));
+
     shop.assertSettled();
     assertThat(shop.overlap()).isZero();
   }

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** What a node says of itself. A later version may append fields, which this one ignores. */
-record Announcement(String application, boolean ready, List<ShardSet> shards) {
+record Announcement(String application, boolean ready, List<ShardSet> shards, Roster roster) {
 
   /** The first byte of an announcement that asks for the receiver's in return. */
   static final byte ASK = 1;
@@ -28,6 +28,7 @@ record Announcement(String application, boolean ready, List<ShardSet> shards) {
         out.writeUTF(set.name());
         out.writeInt(set.count());
       }
+      roster.write(out);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -43,13 +44,17 @@ record Announcement(String application, boolean ready, List<ShardSet> shards) {
       for (int left = in.readUnsignedByte(); left > 0; left--) {
         shards.add(new ShardSet(in.readUTF(), in.readInt()));
       }
-      return new Announcement(application, ready, shards);
+      return new Announcement(application, ready, shards, Roster.read(in));
     } catch (IllegalArgumentException e) {
       throw new IOException(e.getMessage(), e);
     }
   }
 
   Announcement withoutShards() {
-    return new Announcement(application, ready, List.of());
+    return new Announcement(application, ready, List.of(), roster);
+  }
+
+  Announcement withoutRoster() {
+    return new Announcement(application, ready, shards, Roster.EMPTY);
   }
 }

@@ -20,6 +20,7 @@ final class Notifier {
   private final ApplicationOwners owners;
   private final Consumer<OwnershipChange> listener;
   private final AtomicBoolean due = new AtomicBoolean();
+  private final AtomicBoolean keysMoved = new AtomicBoolean();
   private final Map<String, Set<Integer>> reported = new HashMap<>();
 
   Notifier(Channel lane, ApplicationOwners owners, Consumer<OwnershipChange> listener) {
@@ -35,7 +36,12 @@ final class Notifier {
     }
   }
 
-  void changed() {
+  void keysMoved() {
+    keysMoved.set(true);
+    shardsMayHaveMoved();
+  }
+
+  void shardsMayHaveMoved() {
     if (!due.getAndSet(true)) {
       lane.execute(this::deliver);
     }
@@ -47,6 +53,7 @@ final class Notifier {
 
   private void deliver() {
     due.set(false);
+    boolean moved = keysMoved.getAndSet(false);
     var gained = new HashMap<String, Set<Integer>>();
     var lost = new HashMap<String, Set<Integer>>();
     for (var shards : owners.allShards()) {
@@ -56,7 +63,9 @@ final class Notifier {
       putDifference(gained, shards.name(), mine, before);
       putDifference(lost, shards.name(), before, mine);
     }
-    listener.accept(new OwnershipChange(owners.instances(), gained, lost));
+    if (moved || !gained.isEmpty() || !lost.isEmpty()) {
+      listener.accept(new OwnershipChange(owners.instances(), gained, lost));
+    }
   }
 
   private static void putDifference(

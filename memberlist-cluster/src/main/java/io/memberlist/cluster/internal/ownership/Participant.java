@@ -36,6 +36,7 @@ final class Participant implements Standing.User {
   private final Peers peers;
   private final Applications applications;
   private final ApplicationOwners own;
+  private final Announcer announcer;
   private final Standing standing;
   private final Takeover takeover;
   private final Notifier notifier;
@@ -58,6 +59,7 @@ final class Participant implements Standing.User {
     peers = new Peers(node, channel, settings.candidates());
     own = new ApplicationOwners(channel, this::share, () -> channel.execute(this::shardsAdded));
     applications = new Applications(channel, peers, log, application, own, this::refresh);
+    announcer = new Announcer(application, peers);
     standing = new Standing(node, channel, settings.minMembers(), this);
     takeover =
         new Takeover(
@@ -112,7 +114,7 @@ final class Participant implements Standing.User {
 
   void close() {
     withdrawals.incrementAndGet();
-    peers.sayGoodbye(new Announcement(application, false, List.of()));
+    peers.sayGoodbye(new Announcement(application, false, List.of(), Roster.EMPTY));
     channel.close();
     notifier.close();
   }
@@ -163,9 +165,7 @@ final class Participant implements Standing.User {
   private void shardsAdded() {
     peers.askAll(); // The answers show whether another instance has a different count.
     refresh();
-    if (!decision.share.isEmpty()) {
-      notifier.changed();
-    }
+    notifier.shardsMayHaveMoved();
   }
 
   /** Brings everything up to date with the member list and the announcements. */
@@ -175,7 +175,7 @@ final class Participant implements Standing.User {
       membershipVersion = version;
       peers.readMembers();
     }
-    peers.send(announcement(), applications.names());
+    announcer.announce(announced, own, applications.names());
     others =
         peers.thatSaid(said -> said.application().equals(application)).stream()
             .map(Node::name)
@@ -184,30 +184,26 @@ final class Participant implements Standing.User {
     decide();
   }
 
-  private Announcement announcement() {
-    return new Announcement(application, announced, own.shardSets());
-  }
-
   private void decide() {
     boolean willing = ready && peers.local() != null;
-    boolean able =
-        willing && standing.hasMajority() && (announced || applications.hasHeardFromAll());
-    if (able != announced) {
-      announced = able;
-      peers.send(announcement(), applications.names());
-      if (able) {
-        standing.confirm();
-      }
-    }
-    var before = own.division().names();
+    boolean before = announced;
+    announced = willing && standing.hasMajority() && (before || applications.hasHeardFromAll());
+    var names = own.division().names();
     applications.update(announced ? peers.local() : null);
+    var lag = announcer.announce(announced, own, applications.names());
+    if (announced && !before) {
+      standing.confirm();
+    }
     var division = announced && standing.isConfirmed() ? own.division() : Division.NOBODY;
-    var share = takeover.update(division, channel.nanoTime());
-    boolean changed = !share.equals(decision.share) || !before.equals(own.division().names());
+    var dissent = peers.dissenting(application, division.roster());
+    var share = takeover.update(division, dissent, channel.nanoTime(), lag);
+    var previous = decision.share;
     decision = new Decision(share, statusWith(share, willing), readyAfter);
     log.status(decision.status, own.division().names().size());
-    if (changed) {
-      notifier.changed();
+    if (!share.hasKeysOf(previous) || !names.equals(own.division().names())) {
+      notifier.keysMoved();
+    } else if (!share.equals(previous)) {
+      notifier.shardsMayHaveMoved();
     }
   }
 
@@ -242,8 +238,9 @@ final class Participant implements Standing.User {
 
   @Override
   public void tick() {
+    boolean heldBack = announcer.tick();
     // A member that was restarted quickly may differ in nothing but its incarnation.
-    if (node.membershipVersion() != membershipVersion || applications.isWaiting()) {
+    if (heldBack || node.membershipVersion() != membershipVersion || applications.isWaiting()) {
       refresh();
     }
   }

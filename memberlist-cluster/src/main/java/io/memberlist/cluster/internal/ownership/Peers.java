@@ -9,8 +9,12 @@ import io.memberlist.cluster.internal.standing.Channels;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -28,7 +32,9 @@ final class Peers {
   private static final long UNLISTED_NANOS = SECONDS.toNanos(60);
 
   /** A sender beyond this bound loses nothing: it is asked when it appears in the member list. */
-  private static final int MOST_UNLISTED = 4096;
+  private static final int MOST_UNLISTED = 1024;
+
+  private record Message(Announcement content, byte type) {}
 
   private static final class Peer {
     /** The entry of the member list, or null while there is none. */
@@ -145,26 +151,26 @@ final class Peers {
 
   /** Asks the members that are due, and tells those in touch what they have not heard yet. */
   void send(Announcement own, Collection<String> applications) {
-    var asked = new ArrayList<String>();
-    var told = new ArrayList<String>();
+    var brief = own.withoutRoster();
+    var receivers = new LinkedHashMap<Message, List<String>>();
     peers.forEach(
         (name, peer) -> {
           var member = peer.member;
           if (member == null) {
             return;
           }
-          if (peer.toAsk && (peer.inTouch || isCandidate(member, applications))) {
-            peer.awaited = peer.said == null;
-            peer.told = own;
-            asked.add(name);
-          } else if (peer.inTouch && !own.equals(peer.told)) {
-            peer.told = own;
-            told.add(name);
+          boolean asks = peer.toAsk && (peer.inTouch || isCandidate(member, applications));
+          boolean sibling = peer.said != null && peer.said.application().equals(own.application());
+          var content = sibling ? own : brief;
+          if (asks || (peer.inTouch && !content.equals(peer.told))) {
+            peer.awaited |= asks && peer.said == null;
+            peer.told = content;
+            var message = new Message(content, asks ? Announcement.ASK : Announcement.TELL);
+            receivers.computeIfAbsent(message, key -> new ArrayList<>()).add(name);
           }
           peer.toAsk = false;
         });
-    send(asked, own, Announcement.ASK);
-    send(told, own, Announcement.TELL);
+    receivers.forEach((message, names) -> send(names, message.content, message.type));
     audience = members(peer -> peer.inTouch || peer.awaited).stream().map(Node::name).toList();
   }
 
@@ -198,6 +204,23 @@ final class Peers {
 
   void stopAwaiting(List<String> names) {
     peers.forEach((name, peer) -> peer.awaited &= !names.contains(name));
+  }
+
+  /** Returns the ready instances of an application that have announced another roster. */
+  Map<Roster, Set<String>> dissenting(String application, Roster own) {
+    var dissent = new HashMap<Roster, Set<String>>();
+    peers.forEach(
+        (name, peer) -> {
+          var said = peer.member == null ? null : peer.said;
+          if (said != null
+              && said.ready()
+              && said.application().equals(application)
+              && !said.roster().equals(own)
+              && !said.roster().equals(Roster.EMPTY)) {
+            dissent.computeIfAbsent(said.roster(), key -> new HashSet<>()).add(name);
+          }
+        });
+    return dissent;
   }
 
   /** Returns the other members whose announcement matches, sorted by name. */

@@ -9,20 +9,23 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * What the local instance owns: whatever every recent division has assigned to it. So it loses a
- * key with the first division that says so, and gains one when all that disagreed have expired.
+ * key with the first division that says so, and gains one when all that disagreed have expired. It
+ * leaves out a shard that another instance assigns to itself, see {@link Roster}.
  */
 final class Share {
 
-  static final Share NOTHING = new Share("", List.of(Division.NOBODY));
+  static final Share NOTHING = new Share("", List.of(Division.NOBODY), Map.of());
 
   private final String local;
   private final List<Division> divisions;
+  private final Map<Roster, Set<String>> dissent;
   private final boolean empty;
   private final long localHash;
   private final long[] rivals;
   private final Map<ShardSet, Set<Integer>> shards = new ConcurrentHashMap<>();
 
-  Share(String local, List<Division> divisions) {
+  Share(String local, List<Division> divisions, Map<Roster, Set<String>> dissent) {
+    this.dissent = dissent;
     this.local = local;
     this.divisions = List.copyOf(divisions);
     this.empty = divisions.stream().anyMatch(division -> !division.names().contains(local));
@@ -40,8 +43,12 @@ final class Share {
     return empty;
   }
 
-  boolean isBasedOn(List<Division> recent) {
-    return divisions.equals(recent);
+  boolean isBasedOn(List<Division> recent, Map<Roster, Set<String>> others) {
+    return divisions.equals(recent) && dissent.equals(others);
+  }
+
+  boolean hasKeysOf(Share other) {
+    return divisions.equals(other.divisions);
   }
 
   boolean contains(long key) {
@@ -61,11 +68,22 @@ final class Share {
   private Set<Integer> select(ShardSet set) {
     var mine = new TreeSet<Integer>();
     for (int shard = 0; shard < set.count(); shard++) {
-      if (contains(set, shard)) {
+      if (contains(set, shard) && !isDisputed(set, shard)) {
         mine.add(shard);
       }
     }
     return Collections.unmodifiableSet(mine);
+  }
+
+  private boolean isDisputed(ShardSet set, int shard) {
+    for (var group : dissent.entrySet()) {
+      for (var name : group.getValue()) {
+        if (group.getKey().assigns(set, shard, Hash.ofInstance(name))) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   private boolean contains(ShardSet set, int shard) {

@@ -3,6 +3,8 @@ package io.memberlist.cluster.internal.ownership;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Keeps each division in force for the delay of a takeover after it has been replaced. */
@@ -23,21 +25,25 @@ final class Takeover {
     this.wakeUpAfter = wakeUpAfter;
   }
 
-  /** Returns the share under the given division: the same object for as long as it is the same. */
-  Share update(Division division, long now) {
+  /**
+   * Returns the share under the given division: the same object for as long as it is the same.
+   *
+   * @param lag how much later than now the others are told of this division
+   */
+  Share update(Division division, Map<Roster, Set<String>> dissent, long now, Duration lag) {
     if (division.names().isEmpty()) {
       former.clear();
     } else if (!division.names().equals(current.names())) {
-      former.add(new Former(current, now + delay.toNanos()));
-      wakeUpAfter.accept(delay);
+      former.add(new Former(current, now + delay.plus(lag).toNanos()));
+      wakeUpAfter.accept(delay.plus(lag));
     }
     current = division;
     former.removeIf(each -> now - each.until >= 0);
     var recent = new ArrayList<Division>();
     former.forEach(each -> recent.add(each.division));
     recent.add(current);
-    if (!share.isBasedOn(recent)) {
-      var next = new Share(local, recent);
+    if (!share.isBasedOn(recent, dissent)) {
+      var next = new Share(local, recent, dissent);
       share = next.isEmpty() ? Share.NOTHING : next;
     }
     return share;
