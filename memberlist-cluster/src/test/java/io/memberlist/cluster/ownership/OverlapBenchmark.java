@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Prints for how long keys have two owners or none, in virtual time. */
 class OverlapBenchmark {
 
-  private static final int SEEDS = Integer.getInteger("seeds", 20);
+  private static final int SEEDS = Integer.getInteger("seeds", 10);
 
   @Test
   void printTheTable() {
