@@ -12,6 +12,7 @@
  *
  * <p>{@link io.memberlist.spring.autoconfigure.actuate.MemberlistDescriptor}, {@link
  * io.memberlist.spring.autoconfigure.actuate.MemberDescriptor}, {@link
+ * io.memberlist.spring.autoconfigure.actuate.OwnershipDescriptor}, {@link
  * io.memberlist.spring.autoconfigure.actuate.EventDescriptor} and {@link
  * io.memberlist.spring.autoconfigure.actuate.OperationDescriptors} describe the responses. Programs
  * read them, so fields may be added, but keep their names and order. Absent ones are left out.

@@ -11,6 +11,10 @@
  * caches. Exclude {@link
  * io.memberlist.spring.autoconfigure.cluster.MemberlistCacheEvictionAutoConfiguration} to disable
  * their eviction.
+ *
+ * <p>{@link io.memberlist.spring.autoconfigure.cluster.MemberlistOwnershipAutoConfiguration}
+ * configures ownership from {@link
+ * io.memberlist.spring.autoconfigure.cluster.MemberlistOwnershipProperties}.
  */
 @NullMarked
 package io.memberlist.spring.autoconfigure.cluster;
