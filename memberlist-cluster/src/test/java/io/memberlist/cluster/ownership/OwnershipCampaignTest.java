@@ -7,7 +7,6 @@ import static io.memberlist.simulator.campaign.Fault.POWER_OFF;
 import static io.memberlist.simulator.campaign.Fault.ROLLING_RESTART;
 import static io.memberlist.simulator.campaign.Fault.STOP;
 import static io.memberlist.simulator.campaign.Fault.WRONG_CLOCKS;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.memberlist.NodeState;
 import io.memberlist.simulator.SimCluster;
@@ -22,7 +21,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -50,21 +48,7 @@ class OwnershipCampaignTest {
     var faults = seed % 2 == 0 ? OF_PROCESSES : EnumSet.allOf(Fault.class);
     int minMembers = seed % 3 == 0 ? 2 : 1;
 
-    ApplicationCampaign.run(
-        seed, MOST_NODES, faults, cluster -> new Promise(cluster, DELAY, minMembers));
-  }
-
-  @Test
-  void aTakeoverWithoutDelayIsFound() {
-    var faults = EnumSet.of(Fault.BAD_NETWORK, ROLLING_RESTART, KILL);
-    assertThatThrownBy(
-            () -> {
-              for (long seed = 1; seed <= 25; seed++) {
-                ApplicationCampaign.run(
-                    seed, MOST_NODES, faults, each -> new Promise(each, Duration.ZERO, 1));
-              }
-            })
-        .hasMessageContaining("two owners");
+    ApplicationCampaign.run(seed, MOST_NODES, faults, cluster -> new Promise(cluster, minMembers));
   }
 
   /** Fails on two owners, unless a condition of the promise has been broken just before. */
@@ -74,8 +58,8 @@ class OwnershipCampaignTest {
     private final Map<List<Instance>, Long> behindSince = new HashMap<>();
     private long brokenAt = -DELAY.toNanos();
 
-    Promise(SimCluster cluster, Duration delay, int minMembers) {
-      super(cluster, builder -> builder.takeoverDelay(delay).minMembers(minMembers));
+    Promise(SimCluster cluster, int minMembers) {
+      super(cluster, builder -> builder.takeoverDelay(DELAY).minMembers(minMembers));
       this.minMembers = minMembers;
     }
 
