@@ -361,7 +361,7 @@
 
   <profiles>
     <!--
-      What applications see: only our own build sets the property, in .mvn/maven.config. Gradle takes each version in a POM as a
+      What applications see: only our own builds set the property, in each maven.config. Gradle takes each version in a POM as a
       minimum, so whatever we pass on and Spring Boot manages has the version of the oldest Spring Boot that we support.
     -->
     <profile>
