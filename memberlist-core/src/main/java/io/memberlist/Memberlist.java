@@ -194,8 +194,7 @@ public interface Memberlist extends AutoCloseable {
    * @throws IllegalStateException if a channel of that name is open
    */
   default Channel channel(String name, ChannelHandler handler) {
-    throw new UnsupportedOperationException(
-        getClass().getName() + " must forward channel(name, handler) to the Memberlist it wraps");
+    return MemberlistFactory.behind(this).channel(name, handler);
   }
 
   /** Sends an application message as a single datagram, which may be lost. */

@@ -3,6 +3,7 @@ package io.memberlist.internal.driver;
 import io.memberlist.Config;
 import io.memberlist.Memberlist;
 import io.memberlist.internal.node.DefaultMemberlist;
+import io.memberlist.internal.node.WrappedNodes;
 
 /** Creates nodes that run on real threads. */
 public final class MemberlistFactory {
@@ -12,5 +13,10 @@ public final class MemberlistFactory {
   /** Creates a node, which has no threads or sockets until it is started. */
   public static Memberlist of(Config config) {
     return new DefaultMemberlist(config, ThreadedSession::open);
+  }
+
+  /** Returns the node that an application's wrapper forwards to, or throws if there is none. */
+  public static Memberlist behind(Memberlist wrapper) {
+    return WrappedNodes.behind(wrapper);
   }
 }

@@ -53,6 +53,7 @@ public final class DefaultMemberlist implements Memberlist {
   /** Creates a node without starting it. */
   public DefaultMemberlist(Config config, Session.Factory sessionFactory) {
     lifecycle = new NodeLifecycle(config, sessionFactory);
+    WrappedNodes.register(lifecycle.measurements().statistics(), this);
   }
 
   @Override
