@@ -217,6 +217,7 @@ class ReferencesTest {
     names.addAll(Set.of("memberlist.cluster.events", "memberlist.coordinator"));
     names.addAll(Set.of("memberlist.coordinator.skipped", "memberlist.coordinator.vacancy"));
     names.add("memberlist.cache.clears");
+    names.addAll(Set.of("memberlist.ownership.instances", "memberlist.ownership.owning"));
     names.add("memberlist.join.jdbc.age");
     return names;
   }
