@@ -60,7 +60,7 @@ public final class Deployment {
     try {
       instance.memberlist().start();
     } catch (IllegalStateException e) {
-      if (instance.crashed()) {
+      if (!instance.running()) {
         return; // Another process blocked during the start, and a fault came meanwhile.
       }
       throw e;
