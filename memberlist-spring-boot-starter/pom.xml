@@ -68,6 +68,11 @@
       <artifactId>spring-tx</artifactId>
       <optional>true</optional>
     </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-messaging</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- to look through a transaction-aware cache, and to list the keys of a Caffeine cache -->
     <dependency>
       <groupId>org.springframework</groupId>
@@ -121,6 +126,11 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-actuator</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-websocket</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -1,0 +1,54 @@
+package io.memberlist.spring.autoconfigure.cluster;
+
+import io.memberlist.Memberlist;
+import io.memberlist.spring.autoconfigure.ConditionalOnSwitch;
+import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.autoconfigure.MemberlistDiscoveryProperties;
+import io.memberlist.spring.autoconfigure.MemberlistProperties;
+import io.memberlist.spring.internal.relay.LossMeters;
+import io.memberlist.spring.internal.websocket.WebSocketRelay;
+import java.util.stream.Stream;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.util.StringUtils;
+
+/** Auto-configuration that lets the simple STOMP broker reach the clients of all instances. */
+@AutoConfiguration(after = MemberlistAutoConfiguration.class)
+@ConditionalOnClass(name = "org.springframework.messaging.simp.SimpMessagingTemplate")
+@ConditionalOnSwitch("memberlist.websocket.enabled")
+@ConditionalOnBean(MemberlistAutoConfiguration.class)
+@ConditionalOnSingleCandidate(Memberlist.class)
+public final class MemberlistWebSocketAutoConfiguration {
+
+  MemberlistWebSocketAutoConfiguration() {}
+
+  @Bean
+  @Lazy(false)
+  WebSocketRelay memberlistWebSocketRelay(
+      ApplicationContext context, MemberlistDiscoveryProperties discovery) {
+    var application =
+        Stream.of(
+                discovery.getServiceId(),
+                context.getEnvironment().getProperty("spring.application.name"))
+            .filter(StringUtils::hasText)
+            .findFirst()
+            .orElse("application");
+    return new WebSocketRelay(context, application);
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(name = "io.micrometer.core.instrument.binder.MeterBinder")
+  static class Meters {
+
+    @Bean
+    LossMeters memberlistWebSocketMeters(WebSocketRelay relay, MemberlistProperties properties) {
+      return new LossMeters(relay.losses(), properties.getMetricLabels());
+    }
+  }
+}

@@ -1,0 +1,57 @@
+package io.memberlist.spring.internal.relay;
+
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLongArray;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Counts and logs what a relay could not deliver. */
+public final class Losses {
+
+  /** Why something was lost. */
+  public enum Reason {
+    TOO_LARGE,
+    UNSENT,
+    GAP,
+    UNREADABLE,
+    UNVERIFIED;
+
+    String tag() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
+
+  private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  private final String relay;
+  private final AtomicLongArray counts = new AtomicLongArray(Reason.values().length);
+  private final AtomicLongArray loggedAt = new AtomicLongArray(Reason.values().length);
+
+  /** Creates the counts of the relay of that name. */
+  public Losses(String relay) {
+    this.relay = relay;
+  }
+
+  /** Counts a loss. Each reason is logged at most once in ten seconds. */
+  @SuppressWarnings("EnumOrdinal") // the index never leaves this class
+  public void add(Reason reason, String detail) {
+    long count = counts.incrementAndGet(reason.ordinal());
+    long now = System.nanoTime();
+    if (count == 1 || now - loggedAt.get(reason.ordinal()) > QUIET_NANOS) {
+      loggedAt.set(reason.ordinal(), now);
+      log.warn("{} relay: {} ({} so far)", relay, detail.replaceAll("\\p{Cntrl}", "?"), count);
+    }
+  }
+
+  @SuppressWarnings("EnumOrdinal")
+  long count(Reason reason) {
+    return counts.get(reason.ordinal());
+  }
+
+  String relay() {
+    return relay;
+  }
+}

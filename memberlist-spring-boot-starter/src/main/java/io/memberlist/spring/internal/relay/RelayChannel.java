@@ -1,0 +1,97 @@
+package io.memberlist.spring.internal.relay;
+
+import io.memberlist.Memberlist;
+import io.memberlist.Node;
+import io.memberlist.channel.Audience;
+import io.memberlist.channel.Channel;
+import io.memberlist.channel.ChannelHandler;
+import io.memberlist.channel.Gap;
+import io.memberlist.channel.Refusal;
+import io.memberlist.spring.internal.config.KeyRequirement;
+import io.memberlist.spring.internal.relay.Losses.Reason;
+import java.io.IOException;
+import java.util.function.Predicate;
+import org.msgpack.core.MessagePackException;
+
+/** A channel that accepts only verified messages, and accounts for every loss. */
+public final class RelayChannel implements AutoCloseable {
+
+  /** The relay's side of the channel. */
+  public interface Receiver {
+
+    /** Handles a message, or throws if it cannot be read. */
+    void received(String sender, byte[] message) throws IOException;
+
+    /** Returns whether it is a loss that this member does not have the channel. */
+    default boolean isExpected(Node member) {
+      return false;
+    }
+  }
+
+  private final Channel channel;
+  private final Audience audience;
+  private final Losses losses;
+
+  /** Opens the channel to the members that match the filter. */
+  public RelayChannel(
+      Memberlist node,
+      String name,
+      Predicate<Node> filter,
+      KeyRequirement key,
+      Losses losses,
+      Receiver receiver) {
+    this.losses = losses;
+    this.channel = node.channel(name, new Handler(key, losses, receiver));
+    this.audience = channel.to(filter);
+  }
+
+  /**
+   * Sends a message. A failure is counted instead of thrown, so that this instance still gets it.
+   *
+   * @param subject names the message in the log
+   */
+  public void send(byte[] message, String subject) {
+    try {
+      audience.send(message);
+    } catch (IllegalArgumentException e) {
+      losses.add(Reason.TOO_LARGE, subject + " stays on this instance: " + e.getMessage());
+    } catch (IllegalStateException e) {
+      losses.add(Reason.UNSENT, subject + " stays on this instance, whose node is not running");
+    }
+  }
+
+  @Override
+  public void close() {
+    channel.close();
+  }
+
+  private record Handler(KeyRequirement key, Losses losses, Receiver receiver)
+      implements ChannelHandler {
+
+    @Override
+    public void received(String sender, byte[] message) {
+      if (!key.isMet()) {
+        losses.add(Reason.UNVERIFIED, "ignored an unverified message from " + sender);
+        return;
+      }
+      try {
+        receiver.received(sender, message);
+      } catch (IOException | MessagePackException e) {
+        losses.add(Reason.UNREADABLE, "cannot read a message from " + sender + ": " + e);
+      }
+    }
+
+    @Override
+    public void missed(Gap gap) {
+      losses.add(Reason.GAP, "messages of " + gap.sender() + " may be missing: " + gap.cause());
+    }
+
+    @Override
+    public void refused(Node member, Refusal reason, Iterable<byte[]> messages) {
+      if (receiver.isExpected(member)) {
+        var detail = member.name() + " gets no messages: it has this relay off, or is too old";
+        messages.forEach(message -> losses.add(Reason.UNSENT, detail));
+      }
+    }
+  }
+}
