@@ -115,6 +115,11 @@ public final class Coordinator implements AutoCloseable {
     return election.retire();
   }
 
+  /** Returns whether a turn is open, so that a hand-over would wait for it. */
+  public boolean isBusy() {
+    return election.isBusy();
+  }
+
   /** Returns how many due times and deferred calls this instance has reported as skipped. */
   public long skipped() {
     return election.skipped();

@@ -259,7 +259,13 @@ public final class MemberlistCoordinator
     stopped = true;
     var entered = election;
     if (entered != null) {
-      await(entered.handOver(), properties.getHandOverTimeout().plus(BRIEFLY));
+      var handedOver = entered.handOver();
+      // A node in a test's virtual time stands still now, so only a running job is worth waiting
+      // for.
+      await(handedOver, BRIEFLY);
+      if (entered.isBusy()) {
+        await(handedOver, properties.getHandOverTimeout());
+      }
       await(listeners.submit(() -> {}), BRIEFLY);
     }
   }

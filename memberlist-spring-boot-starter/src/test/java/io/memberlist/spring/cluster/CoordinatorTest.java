@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -103,6 +104,44 @@ class CoordinatorTest {
 
     await().until(() -> coordinator(b).isCoordinator());
     await().until(() -> events(b).contains("granted"));
+  }
+
+  /** Works for as long as it has the role, on the thread of the listeners. */
+  static class Loop {
+    @EventListener
+    void on(CoordinatorGrantedEvent event) {
+      await().forever().until(() -> !event.getCoordinator().isCoordinator());
+    }
+  }
+
+  @Tag("long")
+  @Test
+  void aStopWaitsForTheRunningJobButNotForAListenerNorForTheSettleTime() {
+    var a =
+        TestApplication.start(
+            List.of(Loop.class),
+            "spring.application.name=orders",
+            "memberlist.coordinator.settle-time=0");
+    started.add(a);
+    await().until(() -> coordinator(a).isCoordinator());
+    var b =
+        TestApplication.start(
+            List.of(Listener.class),
+            "spring.application.name=orders",
+            "memberlist.coordinator.settle-time=1h",
+            "memberlist.join.seeds=" + a.seed());
+    started.add(b);
+    await().until(() -> coordinator(b).current().isPresent());
+    var job = coordinator(a).election().orElseThrow().call("job", turn -> {}).orElseThrow();
+
+    started.remove(a);
+    var stop = CompletableFuture.runAsync(a::close);
+    await().until(() -> coordinator(b).current().isEmpty());
+    assertThat(stop).isNotDone();
+    job.close();
+
+    await().until(() -> events(b).equals(List.of("granted")));
+    stop.join();
   }
 
   @Tag("long")

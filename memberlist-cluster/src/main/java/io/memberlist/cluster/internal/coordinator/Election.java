@@ -129,6 +129,11 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
     return channel.isRunning() ? result : CompletableFuture.completedFuture(null);
   }
 
+  /** Returns whether a turn is open. */
+  public boolean isBusy() {
+    return !turns.isIdle();
+  }
+
   /** Returns the number of skipped due times and calls. */
   public long skipped() {
     return skips.count();
