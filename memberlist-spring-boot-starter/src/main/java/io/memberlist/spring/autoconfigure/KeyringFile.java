@@ -116,10 +116,29 @@ public final class KeyringFile {
       if (!Files.isWritable(file)) {
         return false;
       }
-      WholeFile.write(file, json(keyring));
+      synchronized (keyring) { // A rotation must not save newer keys between reading and writing.
+        WholeFile.write(file, json(keyring));
+      }
       return true;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * Writes the keys for a rotation, which must not go on without them.
+   *
+   * @throws IOException if they were not written; the message names the file and the remedy
+   */
+  public void save(Keyring keyring) throws IOException {
+    try {
+      if (!write(keyring)) {
+        throw new IOException(
+            "%s is read-only or gone; point '%s' at a writable file"
+                .formatted(resource.getDescription(), PROPERTY));
+      }
+    } catch (UncheckedIOException e) {
+      throw new IOException(resource.getDescription() + " was not written: " + e.getMessage(), e);
     }
   }
 

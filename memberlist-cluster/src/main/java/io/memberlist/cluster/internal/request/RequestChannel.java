@@ -35,10 +35,15 @@ public final class RequestChannel implements NodeWatcher {
   }
 
   public static RequestChannel open(Memberlist node, RequestLimits limits) {
+    return open(node, "memberlist.requests", limits);
+  }
+
+  /** Opens requests on another channel, whose handlers the application's requests cannot reach. */
+  public static RequestChannel open(Memberlist node, String name, RequestLimits limits) {
     var ready = new CompletableFuture<RequestChannel>(); // a running node may deliver at once
     var channel =
         node.channel(
-            "memberlist.requests",
+            name,
             new ChannelHandler() {
               @Override
               public void received(String sender, byte[] message) {
@@ -84,6 +89,11 @@ public final class RequestChannel implements NodeWatcher {
   public <Q, A> CompletableFuture<Answers<A>> ask(
       Collection<String> members, RequestType<Q, A> type, Q request, Duration timeout) {
     return asker.ask(members, type, request, timeout);
+  }
+
+  /** Returns the channel, for its clock and timers. */
+  public Channel channel() {
+    return channel;
   }
 
   public long count(Counter counter) {

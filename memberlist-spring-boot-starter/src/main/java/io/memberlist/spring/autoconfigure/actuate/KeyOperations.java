@@ -1,15 +1,13 @@
 package io.memberlist.spring.autoconfigure.actuate;
 
+import static io.memberlist.cluster.keys.KeyRotation.fingerprint;
+
 import io.memberlist.InvalidKeyException;
 import io.memberlist.Keyring;
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.actuate.OperationDescriptors.Key;
 import io.memberlist.spring.autoconfigure.actuate.OperationDescriptors.Keys;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -17,8 +15,6 @@ import org.springframework.util.StringUtils;
 
 /** The endpoint's operations on this node's keyring. Keys are identified by fingerprint. */
 final class KeyOperations {
-
-  private static final int FINGERPRINT_BYTES = 8;
 
   private final Memberlist memberlist;
 
@@ -95,7 +91,7 @@ final class KeyOperations {
     return EndpointException.notFound("There is no key with this fingerprint.");
   }
 
-  private static byte[] decode(@Nullable String text) {
+  static byte[] decode(@Nullable String text) {
     if (text == null || text.isBlank()) {
       throw EndpointException.badRequest("A base64-encoded key is required.", "key");
     }
@@ -104,15 +100,6 @@ final class KeyOperations {
     } catch (InvalidKeyException e) {
       var problem = StringUtils.capitalize(String.valueOf(e.getMessage())) + ".";
       throw EndpointException.badRequest(problem, "key");
-    }
-  }
-
-  static String fingerprint(byte[] key) {
-    try {
-      var digest = MessageDigest.getInstance("SHA-256").digest(key);
-      return HexFormat.of().formatHex(Arrays.copyOf(digest, FINGERPRINT_BYTES));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
     }
   }
 }

@@ -32,6 +32,7 @@ public class MemberlistEndpoint {
   private final Supplier<MemberlistDescriptor> cluster;
   private final ConfigReport config;
   private final KeyOperations keys;
+  private final ClusterKeyOperations clusterKeys;
   private final NodeOperations node;
   private final EventHistory events;
 
@@ -41,12 +42,14 @@ public class MemberlistEndpoint {
       ConfigReport config,
       NodeOperations node,
       KeyOperations keys,
+      ClusterKeyOperations clusterKeys,
       EventHistory events) {
     this.memberlist = memberlist;
     this.cluster = cluster;
     this.config = config;
     this.node = node;
     this.keys = keys;
+    this.clusterKeys = clusterKeys;
     this.events = events;
   }
 
@@ -86,11 +89,12 @@ public class MemberlistEndpoint {
   }
 
   /**
-   * Performs {@code join}, {@code leave}, {@code start}, {@code sync} or {@code keys} (adds a key).
+   * Performs {@code join}, {@code leave}, {@code start}, {@code sync}, {@code keys} (adds a key) or
+   * {@code cluster-keys} (makes a key the primary one of all members).
    *
    * @param seeds for join, separated by commas; null for the configured ones
    * @param timeout for join and leave; null for 10 s
-   * @param key for keys, in base64
+   * @param key for keys and cluster-keys, in base64
    * @param primary for keys, whether to make it the primary key
    */
   public @Nullable Object operate(
@@ -104,6 +108,7 @@ public class MemberlistEndpoint {
       case "leave" -> node.leave(timeout);
       case "start" -> node.start();
       case "keys" -> keys.add(key, Boolean.TRUE.equals(primary));
+      case "cluster-keys" -> clusterKeys.rotate(key, primary);
       case "sync" -> {
         node.sync();
         yield null;
@@ -122,15 +127,22 @@ public class MemberlistEndpoint {
   }
 
   /**
-   * Removes an entry from {@code tags} or {@code members} by name, or {@code keys} by fingerprint.
+   * Removes an entry from {@code tags} or {@code members} by name, or from {@code keys} or {@code
+   * cluster-keys} by fingerprint.
    *
-   * @return always null
+   * @return null, except for cluster-keys
    */
   public @Nullable Object remove(String section, String... name) {
     switch (section) {
       case "tags" -> node.removeTag(join(name));
       case "keys" -> keys.remove(join(name));
-      case "members" -> node.forget(join(name));
+      case "cluster-keys" -> {
+        return clusterKeys.remove(join(name));
+      }
+      case "members" -> {
+        node.forget(join(name));
+        clusterKeys.dismiss(join(name));
+      }
       default -> throw unknown(section);
     }
     return null;

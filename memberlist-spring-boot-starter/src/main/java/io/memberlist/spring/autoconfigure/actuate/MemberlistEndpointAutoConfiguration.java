@@ -1,6 +1,7 @@
 package io.memberlist.spring.autoconfigure.actuate;
 
 import io.memberlist.Memberlist;
+import io.memberlist.cluster.keys.KeyRotation;
 import io.memberlist.spring.autoconfigure.ConditionalOnNotExcluded;
 import io.memberlist.spring.autoconfigure.JoinBoard;
 import io.memberlist.spring.autoconfigure.KeyringFile;
@@ -101,6 +102,7 @@ public final class MemberlistEndpointAutoConfiguration {
         ObjectProvider<MemberlistShutdownLifecycle> shutdown,
         ObjectProvider<NodeTags> tags,
         ObjectProvider<KeyringFile> keyringFile,
+        ObjectProvider<KeyRotation> rotation,
         ObjectProvider<MemberlistCoordinator> coordinator,
         ConfigurableListableBeanFactory beans,
         EventHistory events) {
@@ -117,6 +119,7 @@ public final class MemberlistEndpointAutoConfiguration {
           new ConfigReport(memberlist, properties, environment),
           new NodeOperations(memberlist, seeds::forJoin, lifecycle, shutdown, tags.getIfUnique()),
           new KeyOperations(memberlist, ring -> keyringFile.ifAvailable(file -> file.update(ring))),
+          new ClusterKeyOperations(memberlist, board, rotation.getIfUnique()),
           events);
     }
 

@@ -85,7 +85,9 @@ public class MemberlistEndpointWebExtension {
     return respond(() -> delegate.entry(section, name));
   }
 
-  /** Calls {@link MemberlistEndpoint#operate}. Status codes: 200, 204, 400, 404, 409, 502, 503. */
+  /**
+   * Calls {@link MemberlistEndpoint#operate}. Status codes: 200, 204, 400, 404, 409, 502 to 504.
+   */
   public WebEndpointResponse<Object> operate(
       String operation,
       @Nullable String seeds,
@@ -100,7 +102,7 @@ public class MemberlistEndpointWebExtension {
     return respond(() -> delegate.change(section, name, value));
   }
 
-  /** Calls {@link MemberlistEndpoint#remove}. Status codes: 204, 404, 409, 503. */
+  /** Calls {@link MemberlistEndpoint#remove}. Status codes: 200, 204, 400, 404, 409, 503, 504. */
   public WebEndpointResponse<Object> remove(String section, String... name) {
     return respond(() -> delegate.remove(section, name));
   }

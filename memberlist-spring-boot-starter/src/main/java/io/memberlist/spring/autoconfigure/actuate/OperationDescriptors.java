@@ -28,6 +28,30 @@ public final class OperationDescriptors {
    */
   public record Key(String fingerprint, int bits, boolean primary) {}
 
+  /**
+   * The result of a change of keys on all members.
+   *
+   * @param members the members, all of which have confirmed it
+   * @param keys the fingerprints of the keys that any member holds
+   * @param changed whether the keys of any member have changed
+   * @param outdated the members that could not rejoin after a restart
+   * @param warning what to do about them; null if there are none
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record KeyChange(
+      List<String> members,
+      List<String> keys,
+      boolean changed,
+      List<String> outdated,
+      @Nullable String warning) {}
+
+  /**
+   * The reason a change of keys on all members was refused.
+   *
+   * @param members the obstacle and its remedy, by the name of the member
+   */
+  public record Obstacles(String error, Map<String, String> members) {}
+
   /** The effective configuration, keyed by property name. */
   public record Configuration(Map<String, Object> config) {}
 

@@ -1,0 +1,198 @@
+package io.memberlist.cluster.internal.keys;
+
+import static io.memberlist.cluster.internal.keys.KeyHolder.log;
+
+import io.memberlist.Memberlist;
+import io.memberlist.cluster.internal.keys.Step.Kind;
+import io.memberlist.cluster.internal.request.RequestChannel;
+import io.memberlist.cluster.keys.ClusterKeys;
+import io.memberlist.cluster.keys.KeyRotationException;
+import io.memberlist.cluster.request.Answer;
+import io.memberlist.cluster.request.Answers;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+
+/** Leads one rotation or removal through its rounds. */
+public final class Call {
+
+  public static final Duration STEP_TIMEOUT = Duration.ofSeconds(10);
+
+  private static final byte[] NO_KEY = {};
+
+  private final Memberlist node;
+  private final RequestChannel requests;
+  private final Set<String> dismissed;
+  private final String fingerprint;
+  private final String self;
+  private final Map<String, Long> tickets = new TreeMap<>();
+  private Map<String, Report> claims = Map.of();
+
+  public Call(Memberlist node, RequestChannel requests, Set<String> dismissed, String fingerprint) {
+    this.node = node;
+    this.requests = requests;
+    this.dismissed = dismissed;
+    this.fingerprint = fingerprint;
+    self = node.config().name();
+  }
+
+  public CompletableFuture<ClusterKeys> rotate(byte[] key) {
+    return logged(
+        "rotation to",
+        claim()
+            .thenCompose(claimed -> round(Kind.INSTALL, key))
+            .thenCompose(installed -> commit(Kind.USE)));
+  }
+
+  public CompletableFuture<ClusterKeys> remove() {
+    return logged(
+        "removal of",
+        claim()
+            .thenRun(this::requireUnused)
+            .thenCompose(unused -> round(Kind.DRAIN, NO_KEY))
+            .thenCompose(drained -> commit(Kind.REMOVE)));
+  }
+
+  private CompletableFuture<Void> claim() {
+    tickets.put(self, 0L);
+    node.members().forEach(member -> tickets.put(member.name(), 0L));
+    return round(Kind.CLAIM, NO_KEY)
+        .thenAccept(
+            reports -> {
+              claims = reports;
+              reports.forEach((member, report) -> tickets.put(member, report.ticket()));
+            });
+  }
+
+  private void requireUnused() {
+    var users = new TreeMap<String, String>();
+    claims.forEach(
+        (member, report) -> {
+          if (report.keys().indexOf(fingerprint) == 0) {
+            users.put(member, "encrypts with this key; rotate to another one first");
+          }
+        });
+    if (!users.isEmpty()) {
+      throw new KeyRotationException(users);
+    }
+  }
+
+  /**
+   * A node that has joined or restarted since the last round may have only the old key. The members
+   * go back to that key, or no repeated call could reach the node.
+   */
+  private CompletableFuture<ClusterKeys> commit(Kind kind) {
+    return round(kind, NO_KEY)
+        .thenApply(this::result)
+        .exceptionallyCompose(
+            failure ->
+                ask(Kind.UNDO, NO_KEY)
+                    .handle((answers, ignored) -> failure)
+                    .thenCompose(CompletableFuture::failedFuture));
+  }
+
+  private CompletableFuture<Map<String, Report>> round(Kind kind, byte[] key) {
+    return ask(kind, key).thenApply(this::requireAll);
+  }
+
+  private CompletableFuture<Answers<Report>> ask(Kind kind, byte[] key) {
+    if (!KeyHolder.insistsOnEncryption(node)) {
+      return refused(KeyHolder.UNENCRYPTED);
+    }
+    if (node.status() != Memberlist.Status.RUNNING) {
+      return refused("has left or stopped; call another one");
+    }
+    var timeout = kind == Kind.DRAIN ? STEP_TIMEOUT.plus(KeyHolder.DRAIN_TIME) : STEP_TIMEOUT;
+    try {
+      var step = new Step(kind, tickets, fingerprint, key);
+      return requests.ask(tickets.keySet(), Step.TYPE, step, timeout);
+    } catch (IllegalStateException e) {
+      return refused("is stopping; call another one");
+    } catch (RejectedExecutionException e) {
+      return refused("is making too many calls; make one at a time");
+    }
+  }
+
+  private <T> CompletableFuture<T> refused(String obstacle) {
+    return CompletableFuture.failedFuture(new KeyRotationException(Map.of(self, obstacle)));
+  }
+
+  private Map<String, Report> requireAll(Answers<Report> answers) {
+    var obstacles = new TreeMap<String, String>();
+    answers.missing().forEach(name -> obstacles.put(name, "has not answered; repeat the call"));
+    answers.failures().forEach(failure -> obstacles.put(failure.member(), describe(failure)));
+    var reports = answers.values();
+    reports.forEach((member, report) -> addObstacles(member, report, obstacles));
+    if (!obstacles.isEmpty()) {
+      throw new KeyRotationException(obstacles);
+    }
+    return reports;
+  }
+
+  /** Every member's view counts, because the caller may have started after a failure. */
+  private void addObstacles(String member, Report report, Map<String, String> obstacles) {
+    if (!report.obstacle().isEmpty()) {
+      obstacles.put(member, report.obstacle());
+    }
+    for (var name : report.strangers()) {
+      obstacles.putIfAbsent(name, "has just joined or gone; repeat the call");
+    }
+    for (var name : report.missing()) {
+      var text = "is missing; wait until it returns, or dismiss it on '%s' and call there";
+      if (member.equals(self)) {
+        obstacles.put(name, text.formatted(member));
+      } else if (!dismissed.contains(name)) {
+        obstacles.putIfAbsent(name, text.formatted(member));
+      }
+    }
+  }
+
+  private static String describe(Answer.Failure<Report> failure) {
+    return failure.cause() == Answer.Failure.Cause.NO_HANDLER
+        ? "does not take part; set 'memberlist.encryption.rotation.enabled' there or, if it is a Go"
+            + " program or an older release, change the keys member by member"
+        : "has failed: " + failure.message();
+  }
+
+  private ClusterKeys result(Map<String, Report> reports) {
+    var members = reports.keySet().stream().sorted().toList();
+    return new ClusterKeys(
+        members,
+        reports.values().stream()
+            .flatMap(each -> each.keys().stream())
+            .distinct()
+            .sorted()
+            .toList(),
+        claims.entrySet().stream()
+            .anyMatch(
+                claim -> !claim.getValue().keys().equals(reportOf(claim.getKey(), reports).keys())),
+        members.stream().filter(member -> reportOf(member, reports).outdated()).toList());
+  }
+
+  private static Report reportOf(String member, Map<String, Report> reports) {
+    return Objects.requireNonNull(reports.get(member));
+  }
+
+  private CompletableFuture<ClusterKeys> logged(String what, CompletableFuture<ClusterKeys> call) {
+    return call.whenComplete(
+        (keys, failure) -> {
+          if (failure != null) {
+            var cause = failure.getCause() == null ? failure : failure.getCause();
+            log.warn("The {} key {} has not finished. {}", what, fingerprint, cause.getMessage());
+          } else if (keys.outdated().isEmpty()) {
+            log.info("The {} key {} has finished on all members", what, fingerprint);
+          } else {
+            log.warn(
+                "The {} key {} has finished. Change the configured keys of {} now, or they cannot"
+                    + " rejoin after a restart",
+                what,
+                fingerprint,
+                keys.outdated());
+          }
+        });
+  }
+}

@@ -1,0 +1,47 @@
+package io.memberlist.cluster.internal.keys;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * A member's answer to a step.
+ *
+ * @param obstacle why the member has not taken the step, or empty if it has
+ * @param keys the fingerprints of its keys, the primary one first
+ * @param strangers the living members that it knows and the call does not cover
+ * @param missing the failed members that it waits for and the call does not cover
+ * @param outdated whether it could not rejoin after a restart
+ */
+public record Report(
+    String obstacle,
+    long ticket,
+    List<String> keys,
+    List<String> strangers,
+    List<String> missing,
+    boolean outdated) {
+
+  static Report refusal(String obstacle) {
+    return new Report(obstacle, 0, List.of(), List.of(), List.of(), false);
+  }
+
+  void write(DataOutputStream out) throws IOException {
+    out.writeUTF(obstacle);
+    out.writeLong(ticket);
+    Wire.writeTexts(keys, out);
+    Wire.writeTexts(strangers, out);
+    Wire.writeTexts(missing, out);
+    out.writeBoolean(outdated);
+  }
+
+  static Report read(DataInputStream in) throws IOException {
+    return new Report(
+        in.readUTF(),
+        in.readLong(),
+        Wire.readTexts(in),
+        Wire.readTexts(in),
+        Wire.readTexts(in),
+        in.readBoolean());
+  }
+}

@@ -1,0 +1,121 @@
+package io.memberlist.cluster.keys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.memberlist.Node;
+import io.memberlist.simulator.SimCluster;
+import io.memberlist.simulator.campaign.ApplicationCampaign;
+import io.memberlist.simulator.campaign.Fault;
+import io.memberlist.simulator.campaign.Instance;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Operators rotate and remove keys at random, often at once, while disks fill up and all kinds of
+ * fault strike. {@code -Dcampaigns=1000} runs more seeds, from {@code -Dfirst.seed} on.
+ */
+@Tag("long")
+class KeyRotationCampaignTest {
+
+  static LongStream seeds() {
+    long first = Long.getLong("first.seed", 1);
+    return LongStream.range(first, first + Long.getLong("campaigns", 12));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void allCanAlwaysReadEachOtherAndTheCallCanBeRepeated(long seed) {
+    var faults = EnumSet.allOf(Fault.class);
+    if (seed % 2 == 0) { // With every member alive, more calls get to their last round.
+      faults = EnumSet.of(Fault.BAD_NETWORK, Fault.BAD_LINKS, Fault.ONE_WAY, Fault.PAUSE);
+    }
+    ApplicationCampaign.run(seed, 6, faults, Operators::new);
+  }
+
+  private static final class Operators extends Fleet {
+
+    private static final List<byte[]> KEYS = List.of(OLD, NEW, THIRD);
+
+    private final Random random;
+    private final List<CompletableFuture<ClusterKeys>> calls = new ArrayList<>();
+    private boolean ended;
+
+    Operators(SimCluster cluster) {
+      super(cluster, true);
+      random = new Random(cluster.seed());
+      cluster.clock().after(Duration.ofSeconds(12), this::operate);
+    }
+
+    private void operate() {
+      if (ended) {
+        return;
+      }
+      int pause = List.of(3, 300, 8000).get(random.nextInt(3));
+      cluster.clock().after(Duration.ofMillis(random.nextInt(pause)), this::operate);
+      readOnly.clear();
+      if (random.nextInt(10) == 0) {
+        readOnly.add(cluster.node(random.nextInt(cluster.size())).name());
+      }
+      var callers = running().stream().filter(this::canBeCalled).toList();
+      if (!callers.isEmpty()) {
+        var rotation = processes.get(callers.get(random.nextInt(callers.size())));
+        var key = KEYS.get(random.nextInt(KEYS.size()));
+        calls.add(
+            random.nextBoolean()
+                ? rotation.rotate(key)
+                : rotation.remove(KeyRotation.fingerprint(key)));
+      }
+    }
+
+    /** A node that has left, or has not joined yet, is no member, and the promise leaves it out. */
+    private boolean canBeCalled(Instance instance) {
+      var node = instance.memberlist();
+      var known = Stream.concat(node.members().stream(), node.missing().stream());
+      return !instance.stalled() && known.map(Node::name).distinct().count() == cluster.size();
+    }
+
+    @Override
+    public void faultsEnded() {
+      ended = true;
+      readOnly.clear();
+    }
+
+    @Override
+    public void checkAtEnd() {
+      cluster.run(Duration.ofSeconds(60)); // Late requests would overtake the last calls.
+      assertThat(calls).anyMatch(call -> call.isDone() && !call.isCompletedExceptionally());
+      var caller = running().get(0);
+      var rotation = processes.get(caller);
+      for (var machine : cluster.nodes()) {
+        if (!machine.running()) {
+          files.remove(machine.name());
+          caller.memberlist().forget(machine.name());
+          rotation.dismiss(machine.name());
+        }
+      }
+      finish(rotation.rotate(NEW));
+      finish(rotation.remove(KeyRotation.fingerprint(OLD)));
+      finish(rotation.remove(KeyRotation.fingerprint(THIRD)));
+      for (var instance : running()) {
+        assertThat(ring(instance).keys()).containsExactly(NEW);
+        assertThat(files.get(instance.name())).containsExactly(NEW);
+      }
+      cluster.run(Duration.ofSeconds(10));
+      assertThat(cluster.converged()).isTrue();
+    }
+
+    private void finish(CompletableFuture<ClusterKeys> call) {
+      cluster.runUntil(call::isDone, Duration.ofMinutes(1));
+      assertThat(call.join().members()).hasSameSizeAs(running());
+    }
+  }
+}

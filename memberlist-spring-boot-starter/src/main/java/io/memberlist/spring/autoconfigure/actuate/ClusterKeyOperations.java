@@ -1,0 +1,102 @@
+package io.memberlist.spring.autoconfigure.actuate;
+
+import io.memberlist.Memberlist;
+import io.memberlist.cluster.keys.ClusterKeys;
+import io.memberlist.cluster.keys.KeyRotation;
+import io.memberlist.cluster.keys.KeyRotationException;
+import io.memberlist.spring.autoconfigure.JoinBoard;
+import io.memberlist.spring.autoconfigure.actuate.OperationDescriptors.KeyChange;
+import io.memberlist.spring.autoconfigure.actuate.OperationDescriptors.Obstacles;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** The endpoint's operations on the keyrings of all members. */
+final class ClusterKeyOperations {
+
+  /** Each round has a limit of its own, so this one ends only a call whose node has failed. */
+  private static final int WAIT_SECONDS = 60;
+
+  private static final String OUTDATED =
+      "The outdated members have no keyring file, and cannot rejoin with the keys that they were"
+          + " started with. Change their configuration before they restart.";
+
+  private final Memberlist memberlist;
+  private final JoinBoard board;
+  private final @Nullable KeyRotation rotation;
+
+  ClusterKeyOperations(Memberlist memberlist, JoinBoard board, @Nullable KeyRotation rotation) {
+    this.memberlist = memberlist;
+    this.board = board;
+    this.rotation = rotation;
+  }
+
+  KeyChange rotate(@Nullable String key, @Nullable Boolean primary) {
+    if (Boolean.FALSE.equals(primary)) {
+      throw EndpointException.badRequest("This call always makes the key primary.", "primary");
+    }
+    var decoded = KeyOperations.decode(key);
+    return await(rotation().rotate(decoded));
+  }
+
+  KeyChange remove(String fingerprint) {
+    try {
+      return await(rotation().remove(fingerprint));
+    } catch (IllegalArgumentException e) {
+      throw EndpointException.badRequest(
+          "The path must end with a fingerprint of 16 hexadecimal digits.", "fingerprint");
+    }
+  }
+
+  void dismiss(String member) {
+    if (rotation != null) {
+      rotation.dismiss(member);
+    }
+  }
+
+  private KeyRotation rotation() {
+    if (rotation == null) {
+      throw EndpointException.conflict(
+          "Member '%s' does not take part; set 'memberlist.encryption.rotation.enabled' on all."
+              .formatted(memberlist.config().name()));
+    }
+    if (memberlist.status() != Memberlist.Status.RUNNING) {
+      throw EndpointException.status(memberlist.status());
+    }
+    var join = board.status();
+    boolean searching = !join.joined() && (!join.seeds().isEmpty() || join.lastFailure() != null);
+    if (searching && memberlist.numMembers() == 1) {
+      throw EndpointException.conflict(
+          "This instance has not joined its cluster, and would change only its own keys. Call"
+              + " another one, or use '/keys' if it is the only one.");
+    }
+    return rotation;
+  }
+
+  private static KeyChange await(CompletableFuture<ClusterKeys> call) {
+    try {
+      var keys = call.get(WAIT_SECONDS, TimeUnit.SECONDS);
+      var warning = keys.outdated().isEmpty() ? null : OUTDATED;
+      return new KeyChange(keys.members(), keys.keys(), keys.changed(), keys.outdated(), warning);
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof KeyRotationException refusal) {
+        var error = String.valueOf(refusal.getMessage());
+        throw new EndpointException(
+            EndpointException.CONFLICT, new Obstacles(error, refusal.members()), error);
+      }
+      throw new IllegalStateException("the change of keys has failed", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw unfinished();
+    } catch (TimeoutException e) {
+      throw unfinished();
+    }
+  }
+
+  private static EndpointException unfinished() {
+    return EndpointException.of(
+        EndpointException.GATEWAY_TIMEOUT, "The call has not finished; repeat it.", null);
+  }
+}

@@ -1,0 +1,33 @@
+package io.memberlist.spring.autoconfigure.cluster;
+
+import io.memberlist.Memberlist;
+import io.memberlist.cluster.keys.KeyRotation;
+import io.memberlist.spring.autoconfigure.ConditionalOnSwitch;
+import io.memberlist.spring.autoconfigure.KeyringFile;
+import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+
+/** Auto-configuration that lets the node take part in changing the key of the whole cluster. */
+@AutoConfiguration(after = MemberlistAutoConfiguration.class)
+@ConditionalOnSwitch("memberlist.encryption.rotation.enabled")
+@ConditionalOnBean(MemberlistAutoConfiguration.class)
+@ConditionalOnSingleCandidate(Memberlist.class)
+public final class MemberlistKeyRotationAutoConfiguration {
+
+  MemberlistKeyRotationAutoConfiguration() {}
+
+  /** The bean is never lazy, because it answers the calls of other members. */
+  @Bean
+  @Lazy(false)
+  @ConditionalOnMissingBean
+  KeyRotation memberlistKeyRotation(Memberlist memberlist, ObjectProvider<KeyringFile> files) {
+    var file = files.getIfAvailable();
+    return KeyRotation.open(memberlist, file == null ? null : file::save);
+  }
+}
