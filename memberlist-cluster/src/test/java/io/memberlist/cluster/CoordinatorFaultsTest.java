@@ -61,7 +61,7 @@ class CoordinatorFaultsTest {
   @Seeded
   void aJobThatNeverEndsHoldsUpTheHandOverUntilTheLimit(long seed) {
     var stage = Stage.of(seed, 3, builder -> builder.handOverTimeout(ofSeconds(3)));
-    stage.coordinator(0).call("endless", turn -> {}).orElseThrow();
+    assertThat(stage.coordinator(0).call("endless", turn -> {})).isPresent();
 
     var unused = stage.coordinator(0).handOver();
 
