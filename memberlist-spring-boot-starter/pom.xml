@@ -105,6 +105,18 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-bus</artifactId>
+      <optional>true</optional>
+      <exclusions>
+        <!-- Spring Boot would configure Spring Integration in every test -->
+        <exclusion>
+          <groupId>org.springframework.integration</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
       <optional>true</optional>

@@ -1,0 +1,76 @@
+package io.memberlist.spring.autoconfigure.cluster;
+
+import io.memberlist.Memberlist;
+import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.autoconfigure.MemberlistProperties;
+import io.memberlist.spring.cluster.JacksonClusterEventCodec;
+import io.memberlist.spring.cluster.JsonClusterEventCodec;
+import io.memberlist.spring.internal.boot3.Jackson2Mapping;
+import io.memberlist.spring.internal.bus.BusCodec;
+import io.memberlist.spring.internal.bus.MemberlistBusBridge;
+import io.memberlist.spring.internal.relay.LossMeters;
+import org.springframework.boot.SpringBootVersion;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigureOrder;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.cloud.bus.BusBridge;
+import org.springframework.cloud.bus.BusConsumer;
+import org.springframework.cloud.bus.ServiceMatcher;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.Ordered;
+import org.springframework.messaging.converter.MessageConverter;
+
+/** Auto-configuration that carries Spring Cloud Bus, unless it has another bridge. */
+@AutoConfiguration(
+    after = MemberlistAutoConfiguration.class,
+    afterName = {
+      "org.springframework.cloud.bus.BusAutoConfiguration",
+      "org.springframework.cloud.bus.BusStreamAutoConfiguration"
+    })
+@AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
+@ConditionalOnClass(BusBridge.class)
+@ConditionalOnBean({MemberlistAutoConfiguration.class, BusConsumer.class})
+@ConditionalOnSingleCandidate(Memberlist.class)
+@ConditionalOnMissingBean(BusBridge.class)
+@ImportRuntimeHints(MemberlistBusBridge.Hints.class)
+public final class MemberlistBusAutoConfiguration {
+
+  private static final String CONVERTER = "busJsonConverter";
+
+  MemberlistBusAutoConfiguration() {}
+
+  @Bean
+  @Lazy(false)
+  MemberlistBusBridge memberlistBusBridge(
+      Memberlist node, BusConsumer consumer, ServiceMatcher matcher, ApplicationContext context) {
+    if (!context.containsBean(CONVERTER)) {
+      throw new IllegalStateException(
+          "Spring Cloud Bus needs Jackson to send its events. Add spring-boot-starter-json");
+    }
+    var json =
+        SpringBootVersion.getVersion().startsWith("3.")
+            ? new JsonClusterEventCodec(
+                standard -> Jackson2Mapping.ofApplication(context, standard),
+                Jackson2Mapping::standard)
+            : JacksonClusterEventCodec.ofApplication(context);
+    var codec = new BusCodec(json, context.getBean(CONVERTER, MessageConverter.class));
+    return new MemberlistBusBridge(node, context.getEnvironment(), codec, consumer, matcher);
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(name = "io.micrometer.core.instrument.binder.MeterBinder")
+  static class Meters {
+
+    @Bean
+    LossMeters memberlistBusMeters(MemberlistBusBridge bridge, MemberlistProperties properties) {
+      return new LossMeters(bridge.losses(), properties.getMetricLabels());
+    }
+  }
+}

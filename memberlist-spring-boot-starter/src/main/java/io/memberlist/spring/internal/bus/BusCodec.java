@@ -1,0 +1,92 @@
+package io.memberlist.spring.internal.bus;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.memberlist.spring.cluster.ClusterEventCodec;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import org.msgpack.core.MessagePack;
+import org.msgpack.core.MessageUnpacker;
+import org.springframework.cloud.bus.event.AckRemoteApplicationEvent;
+import org.springframework.cloud.bus.event.RemoteApplicationEvent;
+import org.springframework.cloud.bus.event.UnknownRemoteApplicationEvent;
+import org.springframework.messaging.converter.MessageConverter;
+import org.springframework.messaging.support.MessageBuilder;
+
+/**
+ * Writes an event as the JSON that a broker would carry, and reads it with the bus's converter,
+ * which knows only the types that were scanned. An acknowledgement has a form of its own, because
+ * reading its JSON would load the class that it names.
+ */
+public final class BusCodec {
+
+  /** Jackson writes the type first, and obeys the first that it reads. */
+  private static final Pattern TYPE =
+      Pattern.compile("\\s*\\{\\s*\"type\"\\s*:\\s*\"([^\"\\\\]*)\"");
+
+  private final ClusterEventCodec json;
+  private final MessageConverter converter;
+
+  /** The types that this instance has written or read, which an acknowledgement can name. */
+  private final Map<String, Class<? extends RemoteApplicationEvent>> seen =
+      new ConcurrentHashMap<>();
+
+  /** Creates a codec that writes with {@code json} and reads with the bus's {@code converter}. */
+  public BusCodec(ClusterEventCodec json, MessageConverter converter) {
+    this.json = json;
+    this.converter = converter;
+  }
+
+  byte[] encode(RemoteApplicationEvent event) {
+    try (var out = MessagePack.newDefaultBufferPacker()) {
+      out.packBoolean(event instanceof AckRemoteApplicationEvent);
+      if (event instanceof AckRemoteApplicationEvent ack) {
+        out.packString(ack.getOriginService()).packString(ack.getDestinationService());
+        out.packString(ack.getAckDestinationService()).packString(ack.getAckId());
+        out.packString(ack.getEvent().getName());
+      } else {
+        seen.put(event.getClass().getName(), event.getClass());
+        out.addPayload(json.write(event));
+      }
+      return out.toByteArray();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  RemoteApplicationEvent decode(byte[] bytes) throws IOException {
+    try (var in = MessagePack.newDefaultUnpacker(bytes)) {
+      return in.unpackBoolean() ? ack(in) : event(in.readPayload(bytes.length - 1));
+    }
+  }
+
+  private RemoteApplicationEvent ack(MessageUnpacker in) throws IOException {
+    var origin = in.unpackString();
+    var destination = in.unpackString();
+    return new AckRemoteApplicationEvent(
+        this,
+        origin,
+        () -> destination,
+        in.unpackString(),
+        in.unpackString(),
+        seen.getOrDefault(in.unpackString(), UnknownRemoteApplicationEvent.class));
+  }
+
+  private RemoteApplicationEvent event(byte[] body) throws IOException {
+    var type = TYPE.matcher(new String(body, ISO_8859_1));
+    if (!type.lookingAt()
+        || type.group(1).equals(AckRemoteApplicationEvent.class.getSimpleName())) {
+      throw new IOException("it is not an event of the bus");
+    }
+    var message = MessageBuilder.withPayload(body).build();
+    if (!(converter.fromMessage(message, RemoteApplicationEvent.class)
+        instanceof RemoteApplicationEvent event)) {
+      throw new IOException("Jackson cannot create a " + type.group(1) + " from it");
+    }
+    seen.put(event.getClass().getName(), event.getClass());
+    return event;
+  }
+}

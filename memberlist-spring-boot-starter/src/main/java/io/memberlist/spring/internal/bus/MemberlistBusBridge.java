@@ -1,0 +1,89 @@
+package io.memberlist.spring.internal.bus;
+
+import io.memberlist.Memberlist;
+import io.memberlist.spring.internal.config.KeyRequirement;
+import io.memberlist.spring.internal.relay.Losses;
+import io.memberlist.spring.internal.relay.RelayChannel;
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.cloud.bus.BusBridge;
+import org.springframework.cloud.bus.BusConsumer;
+import org.springframework.cloud.bus.ServiceMatcher;
+import org.springframework.cloud.bus.event.RemoteApplicationEvent;
+import org.springframework.cloud.bus.event.UnknownRemoteApplicationEvent;
+import org.springframework.core.env.Environment;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Gives each event to all members, as a broker would. That includes the sender, which acknowledges
+ * and traces its own events when they come back. Each receiver matches the destination itself.
+ */
+public final class MemberlistBusBridge implements BusBridge, AutoCloseable {
+
+  private static final Field ORIGIN =
+      Objects.requireNonNull(
+          ReflectionUtils.findField(RemoteApplicationEvent.class, "originService"));
+
+  private final Memberlist node;
+  private final BusCodec codec;
+  private final BusConsumer consumer;
+  private final ServiceMatcher matcher;
+  private final Losses losses = new Losses("Bus");
+  private final RelayChannel channel;
+
+  /** Opens the channel, or fails the start if anybody could send on it. */
+  public MemberlistBusBridge(
+      Memberlist node,
+      Environment environment,
+      BusCodec codec,
+      BusConsumer consumer,
+      ServiceMatcher matcher) {
+    this.node = node;
+    this.codec = codec;
+    this.consumer = consumer;
+    this.matcher = matcher;
+    var key = KeyRequirement.check(node, environment, "change properties through Spring Cloud Bus");
+    channel = new RelayChannel(node, "memberlist.bus", member -> true, key, losses, this::received);
+  }
+
+  public Losses losses() {
+    return losses;
+  }
+
+  @Override
+  public void send(RemoteApplicationEvent event) {
+    channel.send(codec.encode(event), event.getClass().getSimpleName());
+  }
+
+  private void received(String sender, byte[] bytes) throws IOException {
+    var event = codec.decode(bytes);
+    boolean own = sender.equals(node.config().name());
+    if (own && event instanceof UnknownRemoteApplicationEvent unknown) {
+      throw new IOException(unknown.getTypeInfo() + " is not in a @RemoteApplicationEventScan");
+    }
+    if (!own && matcher.isFromSelf(event)) {
+      // Two instances have the same id. The bus would drop the event, or else send it again.
+      ReflectionUtils.makeAccessible(ORIGIN);
+      ReflectionUtils.setField(ORIGIN, event, event.getOriginService() + "@" + sender);
+    }
+    consumer.accept(event);
+  }
+
+  @Override
+  public void close() {
+    channel.close();
+  }
+
+  /** Lets a native image set the origin of an event. */
+  public static final class Hints implements RuntimeHintsRegistrar {
+
+    @Override
+    public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
+      hints.reflection().registerField(ORIGIN);
+    }
+  }
+}
