@@ -29,6 +29,7 @@ class OtherRegistriesTest {
 
   private final ApplicationContextRunner runner =
       new ApplicationContextRunner()
+          .withPropertyValues("spring.cloud.bus.enabled=false")
           .withPropertyValues(
               "memberlist.bind-addr=127.0.0.1",
               "memberlist.bind-port=0",

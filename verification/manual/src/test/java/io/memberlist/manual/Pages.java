@@ -24,6 +24,8 @@ public final class Pages {
           "jobs.md",
           "ownership.md",
           "caches.md",
+          "websocket.md",
+          "bus.md",
           "configuration.md",
           "monitoring.md",
           "deployment.md",

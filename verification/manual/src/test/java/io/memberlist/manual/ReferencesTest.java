@@ -216,6 +216,7 @@ class ReferencesTest {
     var names = Arrays.stream(Metric.values()).map(Metric::meter).collect(Collectors.toSet());
     names.addAll(Set.of("memberlist.cluster.events", "memberlist.coordinator"));
     names.addAll(Set.of("memberlist.coordinator.skipped", "memberlist.coordinator.vacancy"));
+    names.add("memberlist.relay.lost");
     names.add("memberlist.cache.clears");
     names.addAll(Set.of("memberlist.ownership.instances", "memberlist.ownership.owning"));
     names.add("memberlist.join.jdbc.age");

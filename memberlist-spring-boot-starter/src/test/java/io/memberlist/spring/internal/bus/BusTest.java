@@ -16,17 +16,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.msgpack.core.MessagePack;
-import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
-import org.springframework.cloud.bus.BusAutoConfiguration;
 import org.springframework.cloud.bus.BusBridge;
-import org.springframework.cloud.bus.BusRefreshAutoConfiguration;
-import org.springframework.cloud.bus.PathServiceMatcherAutoConfiguration;
 import org.springframework.cloud.bus.ServiceMatcher;
 import org.springframework.cloud.bus.event.AckRemoteApplicationEvent;
 import org.springframework.cloud.bus.event.RefreshRemoteApplicationEvent;
 import org.springframework.cloud.bus.event.RemoteApplicationEvent;
 import org.springframework.cloud.bus.event.UnknownRemoteApplicationEvent;
-import org.springframework.cloud.bus.jackson.BusJacksonAutoConfiguration;
 import org.springframework.cloud.bus.jackson.RemoteApplicationEventScan;
 import org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent;
 import org.springframework.context.annotation.Bean;
@@ -189,12 +184,6 @@ class BusTest {
 
   @Configuration(proxyBeanMethods = false)
   @RemoteApplicationEventScan(basePackageClasses = Said.class)
-  @ImportAutoConfiguration({
-    PathServiceMatcherAutoConfiguration.class,
-    BusAutoConfiguration.class,
-    BusRefreshAutoConfiguration.class,
-    BusJacksonAutoConfiguration.class
-  })
   static class Heard {
     final List<Object> events = new CopyOnWriteArrayList<>();
 
