@@ -3,7 +3,7 @@ package io.memberlist.cluster.request;
 /** How a request ended at one addressee: as a value, a failure or missing. */
 public sealed interface Answer<A> {
 
-  /** Returns the name of the addressee. */
+  /** Returns the name of the addressee, which is empty if the owner of a key was not found. */
   String member();
 
   /** The handler has returned a value. */
@@ -41,7 +41,9 @@ public sealed interface Answer<A> {
       /** The addressee is no member, has left or has been declared dead. */
       GONE,
       /** The asker's own node is stopping. */
-      STOPPED
+      STOPPED,
+      /** No instance is ready to own the key, so nobody was asked. */
+      NO_OWNER
     }
   }
 }

@@ -2,10 +2,13 @@ package io.memberlist.cluster.request;
 
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
+import io.memberlist.cluster.Owners;
 import io.memberlist.cluster.internal.request.RequestChannel;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
@@ -54,6 +57,18 @@ public final class Requests implements AutoCloseable {
   }
 
   /**
+   * Opens the requests of a node for a program that has its own settings for the limits.
+   *
+   * @param settings what refusals call {@code timeout}, {@code maxOpen}, {@code maxBytes} and
+   *     {@code handlers}
+   */
+  public static Requests open(Memberlist node, RequestLimits limits, Map<String, String> settings) {
+    var requests = open(node, limits);
+    requests.channel.nameSettings(settings);
+    return requests;
+  }
+
+  /**
    * Sets the handler of a type.
    *
    * @throws IllegalStateException if a type of that name has one
@@ -95,6 +110,26 @@ public final class Requests implements AutoCloseable {
       Collection<String> members, RequestType<Q, A> type, Q request, Duration timeout) {
     RequestLimits.checkTimeout(timeout);
     return channel.ask(members, type, request, timeout);
+  }
+
+  /** Asks the owner of a key, and waits for the default time. */
+  public <Q, A> CompletableFuture<Answer<A>> askOwner(
+      Owners owners, String key, RequestType<Q, A> type, Q request) {
+    return askOwner(owners, key, type, request, limits.timeout());
+  }
+
+  /**
+   * Asks the instance to which a key is assigned, as soon as the owners are known. The request is
+   * not repeated if the key moves, and may arrive before that instance has taken the key over. It
+   * throws like {@link #ask(Collection, RequestType, Object, Duration)}.
+   */
+  public <Q, A> CompletableFuture<Answer<A>> askOwner(
+      Owners owners, String key, RequestType<Q, A> type, Q request, Duration timeout) {
+    RequestLimits.checkTimeout(timeout);
+    Objects.requireNonNull(key, "key");
+    return channel
+        .askOwner(owners, key, type, request, timeout)
+        .thenApply(answers -> answers.all().get(0));
   }
 
   /** Returns a counter, which only grows. */

@@ -13,6 +13,7 @@ import io.memberlist.spring.internal.delegate.DelegateBeans;
 import io.memberlist.spring.internal.lifecycle.KeepAlive;
 import io.memberlist.spring.internal.lifecycle.WorkerThreads;
 import io.memberlist.spring.internal.ownership.OwnershipListeners;
+import io.memberlist.spring.request.HandlerScan;
 import io.memberlist.transport.TransportFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -48,11 +49,13 @@ public final class MemberlistAutoConfiguration implements SmartInitializingSingl
   }
 
   /**
-   * Looks for listeners here, because a bean for that would slow down every application's start.
+   * Looks for listeners and handlers here, because a bean for that would slow down every
+   * application's start.
    */
   @Override
   public void afterSingletonsInstantiated() {
     OwnershipListeners.createOwnershipIfAny(context);
+    HandlerScan.registerHandlersIfAny(context);
   }
 
   @Bean

@@ -61,7 +61,7 @@ public final class RecordClusterEventCodec implements ClusterEventCodec {
   }
 
   /** Returns whether a field of this type is supported. */
-  boolean supportsValue(ResolvableType type) {
+  public boolean supportsValue(ResolvableType type) {
     return supports(type, new HashSet<>());
   }
 
@@ -148,8 +148,13 @@ public final class RecordClusterEventCodec implements ClusterEventCodec {
 
   @Override
   public <T> T read(byte[] body, Class<T> type) {
+    return type.cast(readValue(body, ResolvableType.forClass(type)));
+  }
+
+  /** Reads a value of any type that a field can have. */
+  public Object readValue(byte[] body, ResolvableType type) {
     try (var unpacker = MessagePack.newDefaultUnpacker(body)) {
-      var event = type.cast(read(unpacker, ResolvableType.forClass(type), body.length));
+      var event = read(unpacker, type, body.length);
       if (event == null) {
         throw new IllegalArgumentException("null is not an event");
       }

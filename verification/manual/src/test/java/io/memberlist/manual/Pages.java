@@ -23,6 +23,7 @@ public final class Pages {
           "events.md",
           "jobs.md",
           "ownership.md",
+          "requests.md",
           "caches.md",
           "websocket.md",
           "bus.md",

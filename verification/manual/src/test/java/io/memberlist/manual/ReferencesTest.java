@@ -218,6 +218,8 @@ class ReferencesTest {
     names.addAll(Set.of("memberlist.coordinator.skipped", "memberlist.coordinator.vacancy"));
     names.add("memberlist.relay.lost");
     names.add("memberlist.cache.clears");
+    names.addAll(Set.of("memberlist.requests.answers", "memberlist.requests.refused"));
+    names.add("memberlist.requests.handled");
     names.addAll(Set.of("memberlist.ownership.instances", "memberlist.ownership.owning"));
     names.add("memberlist.join.jdbc.age");
     return names;

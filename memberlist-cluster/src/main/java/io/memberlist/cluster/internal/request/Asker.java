@@ -1,9 +1,12 @@
 package io.memberlist.cluster.internal.request;
 
+import static io.memberlist.cluster.internal.request.OpenRequest.UNKNOWN;
+
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
 import io.memberlist.channel.Channel;
+import io.memberlist.cluster.Owners;
 import io.memberlist.cluster.request.Answer;
 import io.memberlist.cluster.request.Answer.Failure;
 import io.memberlist.cluster.request.Answer.Missing;
@@ -47,30 +50,70 @@ final class Asker {
 
   <Q, A> CompletableFuture<Answers<A>> ask(
       Collection<String> members, RequestType<Q, A> type, Q question, Duration timeout) {
-    var body = type.request().writer().apply(question);
-    if (body.length > limits.maxBytes()) {
-      var text = "request '%s' has %d bytes; send less, or raise the limit on its size from %d";
-      throw new IllegalArgumentException(
-          refuse(text.formatted(type.name(), body.length, limits.maxBytes())));
-    }
-    var request = new OpenRequest<>(channel.random().nextLong(), type, members, timeout);
+    var body = write(type, question);
+    var request = new OpenRequest<>(nextId(), type, members, timeout);
     if (members.isEmpty()) {
       return CompletableFuture.completedFuture(request.read());
     }
     register(request);
-    var listed = new ArrayList<String>();
-    var gone = new ArrayList<String>();
-    request.awaited().forEach(name -> (isListed(state(name)) ? listed : gone).add(name));
     try {
-      var message = new Message.Question(request.id, (int) timeout.toMillis(), type.name(), body);
-      channel.send(listed, message.encode());
+      send(request, body, timeout);
     } catch (RuntimeException e) {
       remove(request);
       throw e;
     }
     startTimer(request);
-    gone.forEach(name -> end(request, new Missing<>(name, Missing.Cause.GONE)));
     return request.result;
+  }
+
+  /** The request is open, and its time runs, while the owners are not yet known. */
+  <Q, A> CompletableFuture<Answers<A>> askOwner(
+      Owners owners, String key, RequestType<Q, A> type, Q question, Duration timeout) {
+    var body = write(type, question);
+    var request = new OpenRequest<>(nextId(), type, List.of(UNKNOWN), timeout);
+    var known = owners.whenKnown();
+    long start = channel.nanoTime();
+    register(request);
+    startTimer(request);
+    known.thenRun(
+        () -> {
+          var owner = owners.ownerOf(key).map(Node::name).orElse(null);
+          if (owner == null) {
+            end(request, new Missing<>(UNKNOWN, Missing.Cause.NO_OWNER));
+          } else if (request.address(owner)) {
+            try {
+              send(request, body, timeout.minusNanos(channel.nanoTime() - start));
+            } catch (IllegalArgumentException e) { // larger than the node's backlog
+              end(request, new Failure<>(owner, Failure.Cause.BAD_REQUEST, e.toString()));
+            }
+          }
+        });
+    return request.result;
+  }
+
+  private long nextId() {
+    return channel.random().nextLong();
+  }
+
+  private <Q> byte[] write(RequestType<Q, ?> type, Q question) {
+    var body = type.request().writer().apply(question);
+    if (body.length > limits.maxBytes()) {
+      var text = "request '%s' has %d bytes; send less, or raise %s from %d bytes";
+      var setting = outcomes.setting("maxBytes");
+      throw new IllegalArgumentException(
+          refuse(text.formatted(type.name(), body.length, setting, limits.maxBytes())));
+    }
+    return body;
+  }
+
+  private void send(OpenRequest<?> request, byte[] body, Duration timeLeft) {
+    var listed = new ArrayList<String>();
+    var gone = new ArrayList<String>();
+    request.awaited().forEach(name -> (isListed(state(name)) ? listed : gone).add(name));
+    int millis = (int) timeLeft.toMillis();
+    channel.send(
+        listed, new Message.Question(request.id, millis, request.type.name(), body).encode());
+    gone.forEach(name -> end(request, new Missing<>(name, Missing.Cause.GONE)));
   }
 
   private void register(OpenRequest<?> request) {
@@ -83,9 +126,9 @@ final class Asker {
         return;
       }
     }
-    var text = "request '%s' is refused because %d are open; ask less often, or raise that limit";
+    var text = "request '%s' is refused because %d are open; ask less often, or raise %s";
     throw new RejectedExecutionException(
-        refuse(text.formatted(request.type.name(), limits.maxOpen())));
+        refuse(text.formatted(request.type.name(), limits.maxOpen(), outcomes.setting("maxOpen"))));
   }
 
   private String refuse(String text) {
@@ -117,8 +160,11 @@ final class Asker {
       return;
     }
     if (answer instanceof Answer.Value<byte[]> value && value.value().length > limits.maxBytes()) {
-      var text = "the answer has %d bytes, and the asker's limit is %d";
-      text = text.formatted(value.value().length, limits.maxBytes());
+      var text = "the answer has %d bytes; answer less, or raise the asker's %s from %d bytes";
+      text = text.formatted(value.value().length, outcomes.setting("maxBytes"), limits.maxBytes());
+      outcomes.count(Counter.REFUSED);
+      outcomes.warn(
+          "answer refused", "Refused an answer of " + answer.member() + ": " + text, null);
       end(request, new Failure<>(answer.member(), Failure.Cause.BAD_ANSWER, text));
     } else {
       end(request, answer);
@@ -130,7 +176,7 @@ final class Asker {
       for (var member : request.awaited()) {
         Runnable endIfGone =
             () -> {
-              if (!isListed(state(member))) {
+              if (!member.equals(UNKNOWN) && !isListed(state(member))) {
                 end(request, new Missing<>(member, Missing.Cause.GONE));
               }
             };
@@ -171,15 +217,28 @@ final class Asker {
               ? Counter.VALUE
               : answer instanceof Failure ? Counter.FAILURE : Counter.MISSING);
     }
-    var missing = answers.missing();
-    if (!missing.isEmpty()) {
-      var text = "Request '%s' got no answer from %d members, among them %s";
-      outcomes.warn(
-          "missing " + request.type.name(),
-          text.formatted(request.type.name(), missing.size(), missing.get(0)),
-          null);
-    }
+    warnOfMissing(request, answers);
     request.result.complete(answers);
+  }
+
+  private void warnOfMissing(OpenRequest<?> request, Answers<?> answers) {
+    for (var answer : answers.all()) {
+      if (answer instanceof Missing<?> first) {
+        var name = request.type.name();
+        var who = first.member().equals(UNKNOWN) ? "the owner of its key" : first.member();
+        var why =
+            first.cause() == Missing.Cause.TIMED_OUT
+                ? "%d ms have passed; see %s"
+                    .formatted(request.timeout.toMillis(), outcomes.setting("timeout"))
+                : first.cause();
+        var text = "Request '%s' lacks %d of %d answers, among them that of %s: %s";
+        outcomes.warn(
+            "missing " + name,
+            text.formatted(name, answers.missing().size(), answers.all().size(), who, why),
+            null);
+        return;
+      }
+    }
   }
 
   /** Gives new timers and workers to the requests that a failure of the node has left open. */

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 /** A request of this node, with the answers that it has so far. */
 final class OpenRequest<A> {
 
+  /** Stands for the addressee until the owner of a key is known. No member has this name. */
+  static final String UNKNOWN = "";
+
   final long id;
   final RequestType<?, A> type;
   final Duration timeout;
@@ -36,6 +39,11 @@ final class OpenRequest<A> {
 
   synchronized List<String> awaited() {
     return List.copyOf(awaited);
+  }
+
+  /** Names the addressee that was unknown, and returns false if the request has ended. */
+  synchronized boolean address(String member) {
+    return awaited.remove(UNKNOWN) && awaited.add(member);
   }
 
   /** Takes the first answer of an addressee, and returns whether it was the last one awaited. */

@@ -19,9 +19,19 @@ final class Outcomes {
   private final AtomicLongArray counts = new AtomicLongArray(Counter.values().length);
   private final Map<String, Long> loggedAt = new HashMap<>();
   private final Channel clock;
+  private volatile Map<String, String> settings = Map.of();
 
   Outcomes(Channel clock) {
     this.clock = clock;
+  }
+
+  void nameSettings(Map<String, String> names) {
+    settings = Map.copyOf(names);
+  }
+
+  /** Returns the name under which the user sets a component of the limits. */
+  String setting(String limit) {
+    return settings.getOrDefault(limit, "RequestLimits." + limit);
   }
 
   void count(Counter counter) {

@@ -6,6 +6,7 @@ import io.memberlist.channel.Channel;
 import io.memberlist.channel.ChannelHandler;
 import io.memberlist.channel.NodeWatcher;
 import io.memberlist.channel.Refusal;
+import io.memberlist.cluster.Owners;
 import io.memberlist.cluster.request.Answer;
 import io.memberlist.cluster.request.Answer.Failure;
 import io.memberlist.cluster.request.Answers;
@@ -15,6 +16,7 @@ import io.memberlist.cluster.request.RequestType;
 import io.memberlist.cluster.request.Requests.Counter;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -84,6 +86,15 @@ public final class RequestChannel implements NodeWatcher {
   public <Q, A> void handle(
       RequestType<Q, A> type, RequestHandler<Q, ? extends CompletionStage<A>> handler) {
     responder.handle(type, handler);
+  }
+
+  public void nameSettings(Map<String, String> settings) {
+    outcomes.nameSettings(settings);
+  }
+
+  public <Q, A> CompletableFuture<Answers<A>> askOwner(
+      Owners owners, String key, RequestType<Q, A> type, Q request, Duration timeout) {
+    return asker.askOwner(owners, key, type, request, timeout);
   }
 
   public <Q, A> CompletableFuture<Answers<A>> ask(

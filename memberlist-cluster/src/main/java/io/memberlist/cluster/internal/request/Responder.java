@@ -68,13 +68,25 @@ final class Responder {
     if (handler == null) {
       fail(call, Cause.NO_HANDLER, "there is no handler for '" + question.type() + "'");
     } else if (size > limits.maxBytes()) {
-      var text = "the request has %d bytes, and the limit of this member is %d";
-      refuse(call, Cause.BAD_REQUEST, text.formatted(size, limits.maxBytes()));
+      refuse(call, Cause.BAD_REQUEST, tooLarge("request", size));
     } else if (!admit(call)) {
-      refuse(call, Cause.BUSY, "too many requests are waiting for handlers");
+      var text = "too many requests are waiting for handlers; at most %d (%s) and %d times %s may";
+      refuse(
+          call,
+          Cause.BUSY,
+          text.formatted(
+              limits.maxOpen(),
+              outcomes.setting("maxOpen"),
+              WAITING_BYTES_FACTOR,
+              outcomes.setting("maxBytes")));
     } else {
       workers.execute(() -> run(handler, call));
     }
+  }
+
+  private String tooLarge(String what, int size) {
+    return "the %s has %d bytes; send less, or raise %s from %d bytes where it is handled"
+        .formatted(what, size, outcomes.setting("maxBytes"), limits.maxBytes());
   }
 
   private synchronized boolean admit(Call call) {
@@ -93,7 +105,8 @@ final class Responder {
 
   private <Q, A> void run(Handler<Q, A> handler, Call call) {
     if (channel.nanoTime() > call.deadline) {
-      refuse(call, Cause.BUSY, "no handler was free before the asker's time ran out");
+      var text = "no handler was free before the asker's time ran out; raise %s from %d";
+      refuse(call, Cause.BUSY, text.formatted(outcomes.setting("handlers"), limits.handlers()));
       return;
     }
     Q request;
@@ -127,8 +140,7 @@ final class Responder {
     try {
       var body = type.answer().writer().apply(value);
       if (body.length > limits.maxBytes()) {
-        var text = "the answer has %d bytes, and the limit of this member is %d";
-        refuse(call, Cause.BAD_ANSWER, text.formatted(body.length, limits.maxBytes()));
+        refuse(call, Cause.BAD_ANSWER, tooLarge("answer", body.length));
       } else {
         reply(call, new Message.Value(call.question.id(), body));
       }

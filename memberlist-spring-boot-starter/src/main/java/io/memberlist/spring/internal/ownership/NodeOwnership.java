@@ -9,6 +9,7 @@ import io.memberlist.cluster.Ownership;
 import io.memberlist.cluster.OwnershipChange;
 import io.memberlist.spring.cluster.OwnershipChangedEvent;
 import io.memberlist.spring.discovery.ServiceTags;
+import io.memberlist.spring.internal.FeatureMeters;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,7 @@ public final class NodeOwnership implements AutoCloseable {
   private final Duration takeoverDelay;
   private final ManagedOwnership ownership;
   private volatile @Nullable Readiness readiness;
-  private @Nullable OwnershipMeters meters;
+  private @Nullable FeatureMeters meters;
 
   public NodeOwnership(
       Memberlist memberlist,

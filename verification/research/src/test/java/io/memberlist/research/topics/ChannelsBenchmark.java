@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
  */
 class ChannelsBenchmark {
 
-  private static final String ALL_ROWS = "events,bytes,latency,tenfold,evictions,loss,receivers";
+  private static final String ALL_ROWS =
+      "events,bytes,latency,ask,tenfold,evictions,loss,receivers";
   private static final String ALL_SIZES = "3,8";
   private static final List<String> ROWS = setting("channels.rows", ALL_ROWS);
   private static final List<String> SIZES = setting("channels.members", ALL_SIZES);
@@ -45,6 +46,7 @@ class ChannelsBenchmark {
     for (var members : SIZES) {
       events(members);
       bytes(members);
+      ask(members);
     }
     if (ROWS.contains("evictions")) {
       var result = TrialProcess.launch(EvictionTrial.class);
@@ -100,6 +102,14 @@ class ChannelsBenchmark {
       var theirs = trial(Contender.JGROUPS, members, List.of("rate"));
       var ours = trial(Contender.CHANNEL, members, List.of("rate"));
       ratio("messages a second on a channel, beside JGroups", members, "rate", ours, theirs);
+    }
+  }
+
+  private void ask(String members) throws Exception {
+    if (ROWS.contains("ask")) {
+      var theirs = TrialProcess.launch(RequestTrial.class, "jgroups", members, SECONDS);
+      var ours = TrialProcess.launch(RequestTrial.class, "requests", members, SECONDS);
+      ratio("asking all, ms, beside JGroups' RpcDispatcher", members, "ask", ours, theirs);
     }
   }
 

@@ -1,0 +1,19 @@
+package io.memberlist.spring.request;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.springframework.aot.hint.annotation.Reflective;
+
+/** Names a {@link Question}. No class name travels, so each application may have its own copy. */
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+@Documented
+@Reflective(RequestHints.class)
+public @interface ClusterRequest {
+
+  /** The name that identifies the type on the wire. Must be the same in every application. */
+  String value();
+}

@@ -1,0 +1,40 @@
+package io.memberlist.spring.request;
+
+import io.memberlist.Memberlist;
+import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+
+/**
+ * Auto-configuration for requests. All of it is lazy: nothing is created unless something asks for
+ * {@link ClusterRequests} or has a {@link ClusterRequestHandler}.
+ */
+@Lazy
+@AutoConfiguration(after = MemberlistAutoConfiguration.class)
+@ConditionalOnBean(MemberlistAutoConfiguration.class)
+@ConditionalOnSingleCandidate(Memberlist.class)
+@RegisterReflectionForBinding(MemberlistRequestsProperties.class)
+public final class MemberlistRequestsAutoConfiguration {
+
+  MemberlistRequestsAutoConfiguration() {}
+
+  @Bean
+  NodeRequests memberlistNodeRequests(
+      Memberlist memberlist, ConfigurableApplicationContext context) {
+    var properties =
+        Binder.get(context.getEnvironment())
+            .bindOrCreate("memberlist.requests", MemberlistRequestsProperties.class);
+    return new NodeRequests(memberlist, properties.toLimits(), context);
+  }
+
+  @Bean
+  ClusterRequests memberlistClusterRequests(NodeRequests node) {
+    return new ClusterRequests(node, node.limits().timeout());
+  }
+}

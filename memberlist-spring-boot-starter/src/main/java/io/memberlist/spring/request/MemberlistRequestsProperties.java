@@ -1,0 +1,91 @@
+package io.memberlist.spring.request;
+
+import io.memberlist.cluster.request.RequestLimits;
+import io.memberlist.spring.autoconfigure.InvalidMemberlistPropertyException;
+import io.memberlist.spring.autoconfigure.PropertyViolations;
+import io.memberlist.spring.internal.config.Durations;
+import java.time.Duration;
+import java.util.Map;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.util.unit.DataSize;
+
+/** Properties {@code memberlist.requests.*}: the bounds of asking and answering. */
+@ConfigurationProperties("memberlist.requests")
+public class MemberlistRequestsProperties {
+
+  /** The property for each component of {@link RequestLimits}, which refusals name. */
+  static final Map<String, String> SETTINGS =
+      Map.of(
+          "timeout", "memberlist.requests.timeout",
+          "maxOpen", "memberlist.requests.max-open",
+          "maxBytes", "memberlist.requests.max-size",
+          "handlers", "memberlist.requests.handlers");
+
+  /** How long a request waits for its answers, up to 60s. */
+  private Duration timeout = Duration.ofSeconds(5);
+
+  /**
+   * Maximum number of this instance's requests that wait for answers, and of other members'
+   * requests that wait for its handlers.
+   */
+  private int maxOpen = 1024;
+
+  /** Maximum size of a request or an answer, up to 16MB. */
+  private DataSize maxSize = DataSize.ofMegabytes(1);
+
+  /** Maximum number of handlers that run at a time, up to 256. */
+  private int handlers = 16;
+
+  public Duration getTimeout() {
+    return timeout;
+  }
+
+  public void setTimeout(Duration timeout) {
+    this.timeout = timeout;
+  }
+
+  public int getMaxOpen() {
+    return maxOpen;
+  }
+
+  public void setMaxOpen(int maxOpen) {
+    this.maxOpen = maxOpen;
+  }
+
+  public DataSize getMaxSize() {
+    return maxSize;
+  }
+
+  public void setMaxSize(DataSize maxSize) {
+    this.maxSize = maxSize;
+  }
+
+  public int getHandlers() {
+    return handlers;
+  }
+
+  public void setHandlers(int handlers) {
+    this.handlers = handlers;
+  }
+
+  /** These properties are no bean, so that only an application that uses them binds them. */
+  RequestLimits toLimits() {
+    var violations = new PropertyViolations("memberlist.requests.").positive("timeout", timeout);
+    if (timeout.compareTo(RequestLimits.MAX_TIMEOUT) > 0) {
+      violations.refuse("timeout", Durations.format(timeout), "must be at most 60s");
+    }
+    if (maxOpen < 1 || maxOpen > 1_000_000) {
+      violations.refuse("max-open", maxOpen, "must be within 1..1000000");
+    }
+    if (maxSize.toBytes() < 1 || maxSize.compareTo(DataSize.ofMegabytes(16)) > 0) {
+      violations.refuse("max-size", maxSize, "must be within 1B..16MB");
+    }
+    if (handlers < 1 || handlers > 256) {
+      violations.refuse("handlers", handlers, "must be within 1..256");
+    }
+    if (!violations.all().isEmpty()) {
+      throw new InvalidMemberlistPropertyException(violations.all());
+    }
+    return new RequestLimits(timeout, maxOpen, (int) maxSize.toBytes(), handlers);
+  }
+}

@@ -1,0 +1,145 @@
+package io.memberlist.spring.request;
+
+import io.memberlist.Config;
+import io.memberlist.Memberlist;
+import io.memberlist.Node;
+import io.memberlist.cluster.Owners;
+import io.memberlist.cluster.request.RequestLimits;
+import io.memberlist.cluster.request.RequestType;
+import io.memberlist.cluster.request.Requests;
+import io.memberlist.spring.cluster.ClusterEventCodec;
+import io.memberlist.spring.discovery.ServiceTags;
+import io.memberlist.spring.internal.config.KeyRequirement;
+import io.memberlist.spring.internal.ownership.NodeOwnership;
+import java.lang.reflect.Method;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
+
+/** The requests of the application's node, with their types and handlers. */
+final class NodeRequests implements AutoCloseable {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.cluster.requests");
+
+  private final Memberlist node;
+  private final RequestLimits limits;
+  private final Requests requests;
+  private final Payloads payloads;
+  private final String configuredName;
+  private final Supplier<NodeOwnership> ownership;
+  private final Runnable removeMeters;
+  private final Map<Class<?>, RequestType<Object, Object>> types = new ConcurrentHashMap<>();
+  private final Map<String, HandlerMethod> handlers = new HashMap<>();
+  private volatile String lastUnknown = "";
+
+  NodeRequests(
+      Memberlist memberlist, RequestLimits limits, ConfigurableApplicationContext context) {
+    var environment = context.getEnvironment();
+    // A mock has no configuration and no channels; a node that never starts stands in for it.
+    boolean mock = memberlist.config() == null;
+    node = mock ? Memberlist.of(Config.lan().name("mock").build()) : memberlist;
+    BooleanSupplier trusted =
+        mock
+            ? () -> true
+            : KeyRequirement.check(node, environment, "call the methods that answer requests")
+                ::isMet;
+    this.limits = limits;
+    payloads =
+        new Payloads(
+            context.getBeanProvider(ClusterEventCodec.class).orderedStream().toList(), trusted);
+    configuredName =
+        environment.getProperty(
+            "memberlist.discovery.service-id",
+            environment.getProperty("spring.application.name", "application"));
+    ownership = SingletonSupplier.of(() -> context.getBean(NodeOwnership.class));
+    requests = Requests.open(node, limits, MemberlistRequestsProperties.SETTINGS);
+    removeMeters =
+        ClassUtils.isPresent(
+                "io.micrometer.core.instrument.MeterRegistry", getClass().getClassLoader())
+            ? RequestMeters.register(requests, context)
+            : () -> {};
+  }
+
+  Requests requests() {
+    return requests;
+  }
+
+  RequestLimits limits() {
+    return limits;
+  }
+
+  /** Returns the name that this instance announces, or else the one that it would announce. */
+  String application() {
+    return node.node(node.config().name())
+        .map(self -> self.tags().get(ServiceTags.APP))
+        .orElse(configuredName);
+  }
+
+  List<String> instancesOf(String application) {
+    if (node.status() == Memberlist.Status.STOPPED) {
+      throw new IllegalStateException("the node is not running, so it cannot ask");
+    }
+    var names =
+        node.members().stream().filter(each -> runs(each, application)).map(Node::name).toList();
+    if (names.isEmpty() && !application.equals(lastUnknown)) {
+      lastUnknown = application;
+      log.warn(
+          "A request is addressed to application '{}', but no member announces that name",
+          application);
+    }
+    return names;
+  }
+
+  private boolean runs(Node member, String application) {
+    boolean local = member.name().equals(node.config().name());
+    return application.equalsIgnoreCase(local ? application() : member.tags().get(ServiceTags.APP));
+  }
+
+  Owners ownersOf(String application) {
+    return ownership.get().ownersOf(application);
+  }
+
+  @SuppressWarnings("unchecked") // the codec of the answer is made from the request's declaration
+  <A> RequestType<Object, A> typeOf(Question<A> request) {
+    return (RequestType<Object, A>) type(request.getClass());
+  }
+
+  private RequestType<Object, Object> type(Class<?> request) {
+    return types.computeIfAbsent(request, payloads::typeOf);
+  }
+
+  /** Lets a method answer, or fails the start with the reason why it cannot. */
+  void register(String beanName, Object bean, Method method) {
+    var name =
+        "%s.%s of bean '%s'"
+            .formatted(method.getDeclaringClass().getSimpleName(), method.getName(), beanName);
+    try {
+      var handler = new HandlerMethod(name, bean, method);
+      var type = type(handler.requestType());
+      var other = handlers.putIfAbsent(type.name(), handler);
+      if (other != null) {
+        throw new IllegalArgumentException(
+            "request '%s' can have only one handler, and %s answers it already"
+                .formatted(type.name(), other));
+      }
+      requests.handleAsync(type, handler);
+    } catch (IllegalArgumentException | IllegalStateException e) {
+      throw new IllegalStateException(
+          name + " cannot be a @ClusterRequestHandler: " + e.getMessage());
+    }
+  }
+
+  @Override
+  public void close() {
+    removeMeters.run();
+    requests.close();
+  }
+}
