@@ -189,6 +189,7 @@ public final class CacheEvictions
   public void destroy() {
     if (channel != null) {
       channel.close();
+      outbox.close();
     }
   }
 
@@ -208,6 +209,11 @@ public final class CacheEvictions
     @Override
     public void cleared(String cache, Gap.Cause cause) {
       clears.merge(new Clear(cache, cause), 1L, Long::sum);
+    }
+
+    @Override
+    public void replaced(long evictions) {
+      own.counts().count(Outcome.DROPPED, evictions);
     }
 
     @Override

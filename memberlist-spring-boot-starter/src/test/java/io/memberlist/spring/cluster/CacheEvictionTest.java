@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -349,7 +350,7 @@ class CacheEvictionTest {
   }
 
   @Test
-  void aClearAfterAGapIsLoggedAndCounted(CapturedOutput output) {
+  void whatHappensWithoutARunningNodeIsLoggedAndCounted(CapturedOutput output) {
     try (var alone = start("alone")) {
       var clears =
           alone
@@ -363,13 +364,20 @@ class CacheEvictionTest {
       fill(alone, "A-1", "A-2");
       cache(alone, "prices").evict("A-1");
       assertThat(has(alone, "A-1")).as("evicted without a running node").isFalse();
+      IntStream.range(0, 10_000).forEach(cache(alone, "prices")::evict);
 
       alone.memberlist().start();
 
       await().until(() -> output.toString().contains("Cleared cache 'prices'"));
       assertThat(clears.count()).isOne();
       assertThat(has(alone, "A-2")).isFalse();
+      var counts = alone.context().getBean(ClusterEvents.class).counts();
+      assertThat(counts.get(ClusterEventCounts.Outcome.DROPPED)).isEqualTo(10_001);
+
+      alone.memberlist().shutdown();
+      cache(alone, "prices").evict("A-3");
     }
+    assertThat(output).containsOnlyOnce("Evictions from cache 'prices' were not sent");
   }
 
   @Test

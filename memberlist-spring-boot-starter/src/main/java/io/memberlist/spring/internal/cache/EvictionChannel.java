@@ -32,6 +32,9 @@ public final class EvictionChannel implements AutoCloseable {
     /** Says that a cache was cleared because evictions may be missing. */
     default void cleared(String cache, Gap.Cause cause) {}
 
+    /** Says how many evictions were sent as a clear, because too many had waited for the node. */
+    default void replaced(long evictions) {}
+
     /** Returns an eviction that a member without channels has to get in another way. */
     default void refused(Node member, Eviction eviction) {}
   }
@@ -204,7 +207,7 @@ public final class EvictionChannel implements AutoCloseable {
       witness.started();
       clears.restart();
       searches.restart();
-      outbox.flush();
+      listener.replaced(outbox.flush());
     }
 
     @Override

@@ -27,6 +27,8 @@ public final class Outbox {
   private @Nullable Channel channel;
   private long run;
   private long number;
+  private long replaced;
+  private boolean closed;
 
   /** Creates an outbox, which keeps evictions until an {@link EvictionChannel} takes it. */
   public Outbox() {}
@@ -42,11 +44,28 @@ public final class Outbox {
     }
   }
 
-  /** Sends what has waited for the node. */
-  synchronized void flush() {
+  /** Sends what has waited for the node, and returns how many evictions a clear has replaced. */
+  synchronized long flush() {
     var all = List.copyOf(waiting.values());
     waiting.clear();
     all.forEach(evictions -> evictions.forEach(this::send));
+    long count = replaced;
+    replaced = 0;
+    return count;
+  }
+
+  /** Warns of the evictions that will never be sent, now and from now on, once for each cache. */
+  public synchronized void close() {
+    closed = true;
+    waiting.keySet().forEach(Outbox::warnOfLoss);
+  }
+
+  private static void warnOfLoss(String cache) {
+    log.warn(
+        "Evictions from cache '{}' were not sent, because the node was not running and the"
+            + " application has ended; other members may keep stale entries. If a background task"
+            + " made them, give its executor the phase of the web server, so that it ends first",
+        cache);
   }
 
   private boolean trySend(Eviction eviction) {
@@ -65,6 +84,9 @@ public final class Outbox {
   }
 
   private void keep(Eviction eviction) {
+    if (closed && !waiting.containsKey(eviction.cache())) {
+      warnOfLoss(eviction.cache());
+    }
     var clear = new Eviction(eviction.cache(), null);
     var kept = waiting.computeIfAbsent(eviction.cache(), unused -> new LinkedHashSet<>());
     if (!kept.contains(clear)) {
@@ -76,6 +98,7 @@ public final class Outbox {
               + " members will clear that cache instead",
           MOST_WAITING,
           eviction.cache());
+      replaced += kept.size();
       kept.clear();
       kept.add(clear);
     }
