@@ -20,6 +20,6 @@ public final class AfterCommit {
 
   /** Like {@link #run}, but also runs the task if the outcome of the transaction is unknown. */
   public static void unlessRolledBack(Runnable task) {
-    Transactions.afterCommit(task, task);
+    Transactions.unlessRolledBack(task);
   }
 }

@@ -65,6 +65,11 @@ final class BlockingTransactions {
     }
 
     @Override
+    public void beforeCommit(boolean readOnly) {
+      tasks.beforeCommit();
+    }
+
+    @Override
     public void afterCompletion(int status) {
       tasks.complete(status);
     }
@@ -87,6 +92,14 @@ final class BlockingTransactions {
         open.element().savepoint(transaction);
       } else {
         open.push(new HeldTasks());
+      }
+    }
+
+    @Override
+    public void beforeCommit(TransactionExecution transaction) {
+      var open = UNSYNCHRONIZED.get();
+      if (open != null && !transaction.isNested()) {
+        open.element().beforeCommit();
       }
     }
 

@@ -13,15 +13,27 @@ final class HeldTasks {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
-  private record Task(Runnable committed, Runnable inDoubt) {}
+  /**
+   * What to do for each outcome but a plain rollback.
+   *
+   * @param commitFailed runs for a rollback after a failed commit, which may have reached the
+   *     database all the same: JPA reports a connection that broke during the commit in this way
+   */
+  record Task(Runnable committed, Runnable inDoubt, Runnable commitFailed) {}
 
   private final List<Task> tasks = new ArrayList<>();
 
   /** The number of tasks at the time of each savepoint. */
   private final Map<Object, Integer> savepoints = new IdentityHashMap<>();
 
-  synchronized void add(Runnable committed, Runnable inDoubt) {
-    tasks.add(new Task(committed, inDoubt));
+  private volatile boolean committing;
+
+  synchronized void add(Task task) {
+    tasks.add(task);
+  }
+
+  void beforeCommit() {
+    committing = true;
   }
 
   synchronized void savepoint(Object savepoint) {
@@ -36,13 +48,16 @@ final class HeldTasks {
 
   /** Takes a status of {@link TransactionSynchronization}, which its reactive twin shares. */
   void complete(int status) {
-    if (status == TransactionSynchronization.STATUS_ROLLED_BACK) {
+    if (status == TransactionSynchronization.STATUS_ROLLED_BACK && !committing) {
       return;
     }
     for (var task : snapshot()) {
       try {
-        (status == TransactionSynchronization.STATUS_COMMITTED ? task.committed : task.inDoubt)
-            .run();
+        switch (status) {
+          case TransactionSynchronization.STATUS_COMMITTED -> task.committed.run();
+          case TransactionSynchronization.STATUS_ROLLED_BACK -> task.commitFailed.run();
+          default -> task.inDoubt.run();
+        }
       } catch (RuntimeException e) {
         log.error("Could not tell the other members of a finished transaction", e);
       }

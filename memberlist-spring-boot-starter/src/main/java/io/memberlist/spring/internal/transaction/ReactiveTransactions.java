@@ -61,6 +61,11 @@ final class ReactiveTransactions {
     }
 
     @Override
+    public Mono<Void> beforeCommit(boolean readOnly) {
+      return Mono.fromRunnable(tasks::beforeCommit);
+    }
+
+    @Override
     public Mono<Void> afterCompletion(int status) {
       return Mono.fromRunnable(() -> tasks.complete(status));
     }

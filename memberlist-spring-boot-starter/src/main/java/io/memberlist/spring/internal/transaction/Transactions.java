@@ -1,5 +1,6 @@
 package io.memberlist.spring.internal.transaction;
 
+import io.memberlist.spring.internal.transaction.HeldTasks.Task;
 import java.util.function.BooleanSupplier;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.transaction.ConfigurableTransactionManager;
@@ -26,14 +27,23 @@ public final class Transactions implements AutoCloseable {
    * unknown, {@code inDoubt} runs instead. After a rollback, also to a savepoint, neither does.
    */
   public static void afterCommit(Runnable committed, Runnable inDoubt) {
+    hold(new Task(committed, inDoubt, () -> {}));
+  }
+
+  /** Runs a task now or, within a transaction, at its end if it may have committed. */
+  public static void unlessRolledBack(Runnable task) {
+    hold(new Task(task, task, task));
+  }
+
+  private static void hold(Task task) {
     var tasks = PRESENT ? BlockingTransactions.current() : null;
     if (tasks == null && reactive) {
       tasks = ReactiveTransactions.current();
     }
     if (tasks == null) {
-      committed.run();
+      task.committed().run();
     } else {
-      tasks.add(committed, inDoubt);
+      tasks.add(task);
     }
   }
 

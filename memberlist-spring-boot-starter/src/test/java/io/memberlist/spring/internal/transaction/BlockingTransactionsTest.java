@@ -8,11 +8,13 @@ import static org.springframework.transaction.TransactionDefinition.PROPAGATION_
 import static org.springframework.transaction.support.AbstractPlatformTransactionManager.SYNCHRONIZATION_ALWAYS;
 import static org.springframework.transaction.support.AbstractPlatformTransactionManager.SYNCHRONIZATION_NEVER;
 
+import io.memberlist.spring.cluster.AfterCommit;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.transaction.SavepointManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionSystemException;
@@ -90,7 +92,7 @@ class BlockingTransactionsTest {
   @ValueSource(ints = {SYNCHRONIZATION_ALWAYS, SYNCHRONIZATION_NEVER})
   void aConnectionThatIsLostDuringTheCommitLeavesDoubt(int synchronization) {
     watch(synchronization);
-    manager.connected = false;
+    manager.failure = new TransactionSystemException("connection lost");
 
     assertThatThrownBy(() -> transaction(PROPAGATION_REQUIRED, true, () -> send("it")))
         .isInstanceOf(TransactionSystemException.class);
@@ -98,11 +100,31 @@ class BlockingTransactionsTest {
     assertThat(sent).containsExactly("doubt about it");
   }
 
+  /** JPA's manager throws such an exception, and then finds nothing left to roll back. */
+  @ParameterizedTest
+  @ValueSource(ints = {SYNCHRONIZATION_ALWAYS, SYNCHRONIZATION_NEVER})
+  void aFailedCommitThatIsReportedAsARollbackSendsOnlyEvictions(int synchronization) {
+    watch(synchronization);
+    manager.failure = new DataAccessResourceFailureException("connection lost");
+    Runnable change =
+        () -> {
+          send("event");
+          AfterCommit.unlessRolledBack(() -> sent.add("eviction"));
+        };
+
+    transaction(PROPAGATION_REQUIRED, false, change);
+    assertThat(sent).isEmpty();
+    assertThatThrownBy(() -> transaction(PROPAGATION_REQUIRED, true, change))
+        .isSameAs(manager.failure);
+
+    assertThat(sent).containsExactly("eviction");
+  }
+
   private static final class Manager extends AbstractPlatformTransactionManager
       implements SavepointManager {
     private static final long serialVersionUID = 1L;
 
-    boolean connected = true;
+    RuntimeException failure;
     private boolean open;
 
     @Override
@@ -133,8 +155,8 @@ class BlockingTransactionsTest {
     @Override
     protected void doCommit(DefaultTransactionStatus status) {
       open = false;
-      if (!connected) {
-        throw new TransactionSystemException("connection lost");
+      if (failure != null) {
+        throw failure;
       }
     }
 
