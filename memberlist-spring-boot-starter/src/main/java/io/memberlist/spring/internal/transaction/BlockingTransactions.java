@@ -16,6 +16,14 @@ final class BlockingTransactions {
   /** The thread's transactions that have no synchronization, innermost first. */
   private static final ThreadLocal<@Nullable Deque<HeldTasks>> UNSYNCHRONIZED = new ThreadLocal<>();
 
+  /**
+   * The tasks of the thread's transaction if it has many synchronizations. Spring copies and sorts
+   * them all to list them, and an import may register one for each row.
+   */
+  private static final ThreadLocal<@Nullable HeldTasks> FOUND = new ThreadLocal<>();
+
+  private static final int FEW_SYNCHRONIZATIONS = 16;
+
   private static final TransactionExecutionListener LISTENER = new Unsynchronized();
 
   private BlockingTransactions() {}
@@ -26,8 +34,16 @@ final class BlockingTransactions {
       var open = UNSYNCHRONIZED.get();
       return open == null ? null : open.peek();
     }
-    for (var each : TransactionSynchronizationManager.getSynchronizations()) {
+    var found = FOUND.get();
+    if (found != null && !found.hasEnded()) {
+      return found;
+    }
+    var all = TransactionSynchronizationManager.getSynchronizations();
+    for (var each : all) {
       if (each instanceof Synchronization own) {
+        if (all.size() > FEW_SYNCHRONIZATIONS) {
+          FOUND.set(own.tasks);
+        }
         return own.tasks;
       }
     }
@@ -55,6 +71,17 @@ final class BlockingTransactions {
     }
 
     @Override
+    public void suspend() {
+      FOUND.remove();
+    }
+
+    /** JTA may call {@code afterCompletion} much later, and on another thread. */
+    @Override
+    public void beforeCompletion() {
+      FOUND.remove();
+    }
+
+    @Override
     public void savepoint(Object savepoint) {
       tasks.savepoint(savepoint);
     }
@@ -71,6 +98,7 @@ final class BlockingTransactions {
 
     @Override
     public void afterCompletion(int status) {
+      FOUND.remove();
       tasks.complete(status);
     }
   }

@@ -27,9 +27,14 @@ final class HeldTasks {
   private final Map<Object, Integer> savepoints = new IdentityHashMap<>();
 
   private volatile boolean committing;
+  private volatile boolean ended;
 
   synchronized void add(Task task) {
     tasks.add(task);
+  }
+
+  boolean hasEnded() {
+    return ended;
   }
 
   void beforeCommit() {
@@ -48,6 +53,7 @@ final class HeldTasks {
 
   /** Takes a status of {@link TransactionSynchronization}, which its reactive twin shares. */
   void complete(int status) {
+    ended = true;
     if (status == TransactionSynchronization.STATUS_ROLLED_BACK && !committing) {
       return;
     }

@@ -10,7 +10,10 @@ import static org.springframework.transaction.support.AbstractPlatformTransactio
 
 import io.memberlist.spring.cluster.AfterCommit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
@@ -20,6 +23,8 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionSystemException;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Runs with a manager like JDBC's, and with one that has no synchronization, like Kafka's. */
@@ -118,6 +123,39 @@ class BlockingTransactionsTest {
         .isSameAs(manager.failure);
 
     assertThat(sent).containsExactly("eviction");
+  }
+
+  /** A transaction-aware cache and a transactional listener register one for each row. */
+  @Test
+  void anImportDoesNotSortAllSynchronizationsForEachRow() {
+    int rows = 1000;
+    var comparisons = new AtomicInteger();
+    Runnable row =
+        () -> {
+          TransactionSynchronizationManager.registerSynchronization(
+              new TransactionSynchronization() {
+                @Override
+                public int getOrder() {
+                  comparisons.incrementAndGet();
+                  return 0;
+                }
+              });
+          send("row");
+        };
+
+    transaction(
+        PROPAGATION_REQUIRED,
+        true,
+        () -> {
+          Collections.nCopies(rows, row).forEach(Runnable::run);
+          transaction(PROPAGATION_REQUIRES_NEW, true, () -> send("own"));
+          assertThat(sent).containsExactly("own");
+          send("last");
+        });
+    transaction(PROPAGATION_REQUIRED, true, () -> send("next"));
+
+    assertThat(sent).hasSize(rows + 3).endsWith("row", "last", "next");
+    assertThat(comparisons).hasValueLessThan(50 * rows);
   }
 
   private static final class Manager extends AbstractPlatformTransactionManager
