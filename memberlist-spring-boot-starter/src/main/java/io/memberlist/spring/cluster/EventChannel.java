@@ -2,6 +2,7 @@ package io.memberlist.spring.cluster;
 
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
+import io.memberlist.NodeState;
 import io.memberlist.channel.Audience;
 import io.memberlist.channel.Channel;
 import io.memberlist.channel.ChannelHandler;
@@ -83,6 +84,7 @@ final class EventChannel {
       here = member.equals(name);
       if (!here) {
         channel.send(member, bytes);
+        warnIfGone(member, message);
       }
     } else if (message.target().equals(EventMessage.ALL)) {
       channel.send(bytes);
@@ -94,6 +96,20 @@ final class EventChannel {
     }
     if (here) {
       local.add(event, message.id(), message.at(), bytes.length);
+    }
+  }
+
+  /** The channel reports no loss for a node that is gone, and leaves that to its return. */
+  private void warnIfGone(String member, EventMessage message) {
+    var state = node.node(member).map(Node::state).orElse(NodeState.DEAD);
+    if (state == NodeState.DEAD || state == NodeState.LEFT) {
+      parts.losses.lost(
+          Outcome.UNSENT,
+          1,
+          "Cluster event '{}' is addressed to {}, which is not a member; it is lost unless that"
+              + " node is heard from within 60 s",
+          message.name(),
+          member);
     }
   }
 

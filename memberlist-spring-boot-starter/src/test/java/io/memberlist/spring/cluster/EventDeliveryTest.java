@@ -126,6 +126,23 @@ class EventDeliveryTest {
   }
 
   @Test
+  void aTargetThatHasLeftIsNamed(CapturedOutput output) {
+    var a = member("a", "orders");
+    var b = member("b", "orders");
+    var toB = a.events.to(b.node.localNode());
+    toB.publish(note(1));
+    awaitHeard(b, 1);
+    b.node.leave(Duration.ofSeconds(5));
+    b.node.shutdown();
+    await().until(() -> a.node.numMembers() == 1);
+
+    toB.publish(note(2));
+
+    assertThat(a.count(Outcome.UNSENT)).isOne();
+    assertThat(output).contains("Cluster event 'note' is addressed to b, which is not a member");
+  }
+
+  @Test
   void aListenerThatFallsFarBehindItsOwnEventsIsTold(CapturedOutput output) {
     var a = member("a", "orders");
     var free = new CompletableFuture<Void>();
