@@ -31,7 +31,7 @@ final class SharedCache {
   private final Set<Cache> seen =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
-  /** The classes of keys and of exceptions that have been logged. */
+  /** The classes of keys, caches, managers and exceptions that have been logged. */
   private final Set<Class<?>> logged = ConcurrentHashMap.newKeySet();
 
   SharedCache(String name, Iterable<CacheManager> managers) {
@@ -107,9 +107,15 @@ final class SharedCache {
     // Asking a manager for a cache that it does not list could create that cache.
     var listed = new ArrayList<Cache>();
     for (var manager : managers) {
-      var cache = manager.getCacheNames().contains(name) ? manager.getCache(name) : null;
-      if (cache != null) {
-        listed.add(Decorators.unwrap(cache));
+      try {
+        var cache = manager.getCacheNames().contains(name) ? manager.getCache(name) : null;
+        if (cache != null) {
+          listed.add(Decorators.unwrap(cache));
+        }
+      } catch (RuntimeException e) {
+        if (logged.add(manager.getClass())) {
+          log.warn("Could not ask {} for cache '{}'", manager.getClass().getName(), name, e);
+        }
       }
     }
     listed.addAll(seen);
