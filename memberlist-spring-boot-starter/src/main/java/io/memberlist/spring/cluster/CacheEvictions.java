@@ -217,6 +217,11 @@ public final class CacheEvictions
     }
 
     @Override
+    public boolean isApplication(Node member) {
+      return own.isOldApplication(member);
+    }
+
+    @Override
     public void refused(Node member, Eviction eviction) {
       own.sendToOldMember(member, CacheEviction.of(eviction));
     }

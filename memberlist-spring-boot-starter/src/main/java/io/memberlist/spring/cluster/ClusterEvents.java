@@ -249,9 +249,14 @@ public final class ClusterEvents
     losses.lost(Outcome.UNSENT, 1, "Cluster event '{}' was not sent: {}", message.name(), why);
   }
 
+  /** Returns whether a member without channels is a Spring application, not a Go program. */
+  boolean isOldApplication(Node member) {
+    return parts.old().isApplication(member, memberlist.get());
+  }
+
   /**
-   * Sends an event at once, outside any transaction, to a member that has no channels. It blocks
-   * only while the node shuts down, and does nothing unless the member is a Spring application.
+   * Sends an event at once, outside any transaction, to an application that has no channels. It
+   * blocks only while the node shuts down.
    */
   void sendToOldMember(Node member, Object event) {
     var message = writer.write(event, EventMessage.ALL);

@@ -120,11 +120,9 @@ final class EventChannel {
   }
 
   void sendToOldMember(Node member, EventMessage message, int size) {
-    if (parts.old.isApplication(member, node)) {
-      watch();
-      oldQueues.add(member.name(), size, () -> parts.old.encode(message.toEnvelope(name)));
-      flushIfStopping();
-    }
+    watch();
+    oldQueues.add(member.name(), size, () -> parts.old.encode(message.toEnvelope(name)));
+    flushIfStopping();
   }
 
   /** A stopping node waits for its handlers, but knows nothing of the threads for old members. */

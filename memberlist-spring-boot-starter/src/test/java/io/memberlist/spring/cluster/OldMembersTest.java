@@ -2,6 +2,7 @@ package io.memberlist.spring.cluster;
 
 import static io.memberlist.spring.cluster.EventMember.note;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 import static org.awaitility.Awaitility.await;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.doAnswer;
@@ -21,9 +22,12 @@ import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
 import io.memberlist.spring.cluster.EventMember.Note;
 import io.memberlist.spring.discovery.ServiceTags;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -32,8 +36,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 
 /** Members without channels, behind a mock. The interop module has real ones. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -129,6 +136,39 @@ class OldMembersTest {
     assertThat(output)
         .contains("Member old did not get cluster event 'note', which has a target")
         .containsOnlyOnce("such as serf");
+  }
+
+  /** Evictions from others wait meanwhile, and each Go member refuses every eviction. */
+  @Test
+  void evictionsAreConvertedOnlyForOldApplications() {
+    var beans = new DefaultListableBeanFactory();
+    beans.registerSingleton("node", node);
+    var handlers = new HashMap<String, ChannelHandler>();
+    var channel = mock(Channel.class);
+    when(channel.isRunning()).thenReturn(true);
+    when(channel.random()).thenReturn(new Random(1));
+    doAnswer(call -> onChannel.add(call.getArgument(0))).when(channel).send(any());
+    doAnswer(
+            call -> {
+              handlers.put(call.getArgument(0), call.getArgument(1));
+              return channel;
+            })
+        .when(node)
+        .channel(any(), any());
+    var maps = new ConcurrentMapCacheManager("prices");
+    var evictions = new CacheEvictions(Set.of("prices"), () -> local.events, () -> List.of(maps));
+    evictions.setBeanFactory(beans);
+    var manager = (CacheManager) evictions.postProcessAfterInitialization(maps, "maps");
+    evictions.afterSingletonsInstantiated();
+    manager.getCache("prices").evict("tea");
+    var caches = handlers.get("memberlist.caches");
+
+    caches.refused(member("serf", Map.of()), Refusal.NO_CHANNELS, () -> fail("they were read"));
+    caches.refused(member("old", APPLICATION), Refusal.NO_CHANNELS, onChannel);
+
+    await().until(() -> !received.get("old").isEmpty());
+    assertThat(CODEC.read(Envelope.decode(received.get("old").get(0)).body(), CacheEviction.class))
+        .isEqualTo(new CacheEviction("prices", "text", "tea"));
   }
 
   @Test

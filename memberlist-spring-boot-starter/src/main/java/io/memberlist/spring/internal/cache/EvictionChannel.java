@@ -35,6 +35,11 @@ public final class EvictionChannel implements AutoCloseable {
     /** Says how many evictions were sent as a clear, because too many had waited for the node. */
     default void replaced(long evictions) {}
 
+    /** Returns whether a member without channels has any use for evictions. */
+    default boolean isApplication(Node member) {
+      return false;
+    }
+
     /** Returns an eviction that a member without channels has to get in another way. */
     default void refused(Node member, Eviction eviction) {}
   }
@@ -186,7 +191,7 @@ public final class EvictionChannel implements AutoCloseable {
 
     @Override
     public void refused(Node member, Refusal reason, Iterable<byte[]> messages) {
-      if (reason != Refusal.NO_CHANNELS) {
+      if (reason != Refusal.NO_CHANNELS || !listener.isApplication(member)) {
         return;
       }
       for (var message : messages) {
