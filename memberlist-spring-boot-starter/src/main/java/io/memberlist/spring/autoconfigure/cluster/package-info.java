@@ -15,6 +15,9 @@
  * <p>{@link io.memberlist.spring.autoconfigure.cluster.MemberlistOwnershipAutoConfiguration}
  * configures ownership from {@link
  * io.memberlist.spring.autoconfigure.cluster.MemberlistOwnershipProperties}.
+ *
+ * <p>{@link io.memberlist.spring.autoconfigure.cluster.MemberlistKeyRotationAutoConfiguration} lets
+ * the node take part in changing the key of the whole cluster.
  */
 @NullMarked
 package io.memberlist.spring.autoconfigure.cluster;
