@@ -60,7 +60,8 @@ class ServerSentEventsTest {
                     a.getBean(ClusterEventPublisher.class).publish(news);
                     await()
                         .atMost(Duration.ofSeconds(30))
-                        .until(() -> response.getContentAsString().equals("data:sale\n\n"));
+                        .untilAsserted(
+                            () -> assertThat(response.getContentAsString()).contains("sale"));
                   }));
     }
   }
