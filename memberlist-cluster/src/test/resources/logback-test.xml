@@ -4,6 +4,8 @@
       <pattern>%-5level %logger{20} %msg%n</pattern>
     </encoder>
   </appender>
+  <!-- The campaigns of key rotation provoke thousands of refusals. -->
+  <logger name="io.memberlist.cluster.keys" level="ERROR"/>
   <root level="WARN">
     <appender-ref ref="console"/>
   </root>

@@ -276,11 +276,15 @@ class SnippetsTest {
   void examplesOfJsonAreWhatTheEndpointWrites() {
     var examples =
         Pages.blocks("json").stream().filter(block -> !block.page().equals("cli.md")).toList();
-    assertThat(examples).hasSize(2);
+    assertThat(examples).hasSize(3);
 
     for (var block : examples) {
       var tree = JSON.readTree(block.text());
-      var type = tree.has("members") ? MemberlistDescriptor.class : OperationDescriptors.Keys.class;
+      Class<?> type =
+          tree.has("status") ? MemberlistDescriptor.class : OperationDescriptors.Keys.class;
+      if (tree.has("changed")) {
+        type = OperationDescriptors.KeyChange.class;
+      }
       var written = JSON.writeValueAsString(JSON.readValue(block.text(), type));
       assertThat(written).isEqualTo(tree.toString());
     }
