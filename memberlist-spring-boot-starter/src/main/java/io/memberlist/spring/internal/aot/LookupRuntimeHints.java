@@ -24,7 +24,9 @@ final class LookupRuntimeHints implements RuntimeHintsRegistrar {
           "org.springframework.cache.transaction.TransactionAwareCacheDecorator",
           "org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier",
           "org.springframework.cloud.task.listener.TaskLifecycleListener",
-          "org.springframework.transaction.TransactionManager");
+          "org.springframework.transaction.TransactionManager",
+          "reactor.core.publisher.Flux",
+          "reactor.core.publisher.Mono");
 
   @Override
   public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
