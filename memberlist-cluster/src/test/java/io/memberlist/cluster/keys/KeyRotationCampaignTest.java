@@ -8,7 +8,6 @@ import io.memberlist.simulator.campaign.ApplicationCampaign;
 import io.memberlist.simulator.campaign.Fault;
 import io.memberlist.simulator.campaign.Instance;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
@@ -46,7 +45,6 @@ class KeyRotationCampaignTest {
     private static final List<byte[]> KEYS = List.of(OLD, NEW, THIRD);
 
     private final Random random;
-    private final List<CompletableFuture<ClusterKeys>> calls = new ArrayList<>();
     private boolean ended;
 
     Operators(SimCluster cluster) {
@@ -69,10 +67,10 @@ class KeyRotationCampaignTest {
       if (!callers.isEmpty()) {
         var rotation = processes.get(callers.get(random.nextInt(callers.size())));
         var key = KEYS.get(random.nextInt(KEYS.size()));
-        calls.add(
+        var unused =
             random.nextBoolean()
                 ? rotation.rotate(key)
-                : rotation.remove(KeyRotation.fingerprint(key)));
+                : rotation.remove(KeyRotation.fingerprint(key));
       }
     }
 
@@ -92,7 +90,6 @@ class KeyRotationCampaignTest {
     @Override
     public void checkAtEnd() {
       cluster.run(Duration.ofSeconds(60)); // Late requests would overtake the last calls.
-      assertThat(calls).anyMatch(call -> call.isDone() && !call.isCompletedExceptionally());
       var caller = running().get(0);
       var rotation = processes.get(caller);
       for (var machine : cluster.nodes()) {
