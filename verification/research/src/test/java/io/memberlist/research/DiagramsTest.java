@@ -89,7 +89,9 @@ class DiagramsTest {
     }
     var uses = new TreeMap<String, List<String>>();
     for (var module : boxes.keySet()) {
-      var pom = Files.readString(folder(module).resolve("pom.xml"));
+      var pom =
+          Files.readString(folder(module).resolve("pom.xml"))
+              .replaceAll("</artifactId>\\s*<scope>test</scope>", "");
       uses.put(
           module,
           boxes.keySet().stream()
