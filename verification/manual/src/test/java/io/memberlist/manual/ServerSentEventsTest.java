@@ -61,7 +61,9 @@ class ServerSentEventsTest {
                     await()
                         .atMost(Duration.ofSeconds(30))
                         .untilAsserted(
-                            () -> assertThat(response.getContentAsString()).contains("sale"));
+                            () ->
+                                assertThat(response.getContentAsString())
+                                    .isEqualTo("data:sale\n\n"));
                   }));
     }
   }
