@@ -89,7 +89,7 @@ class StartClassesTest {
       Pattern.compile(
           "\\] ((?:io\\.memberlist\\."
               + "(?!spring\\.(?:ui|discovery|autoconfigure\\.(?:cloud|docker|ui))\\.)"
-              + "|org\\.msgpack\\.)(?:(?!Lambda|\\$\\$|Test)[\\w.$])+) source: ");
+              + "|org\\.msgpack\\.)(?:(?!Lambda|\\$Proxy|\\$\\$|Test)[\\w.$])+) source: ");
 
   @Configuration(proxyBeanMethods = false)
   @EnableAutoConfiguration

@@ -21,6 +21,7 @@ public final class Pages {
       List.of(
           "spring-boot.md",
           "events.md",
+          "calls.md",
           "jobs.md",
           "ownership.md",
           "requests.md",

@@ -17,7 +17,7 @@ public class MemberlistJdbcProperties implements CheckedProperties {
   /** Whether instances find each other through a table in the application's DataSource. */
   private boolean enabled = false;
 
-  /** In which databases the table is created if it is missing. */
+  /** In which databases the table is created if it is missing: "always", "embedded" or "never". */
   private InitializeSchema initializeSchema = InitializeSchema.EMBEDDED;
 
   /** Name of the table, which may include a schema. */
