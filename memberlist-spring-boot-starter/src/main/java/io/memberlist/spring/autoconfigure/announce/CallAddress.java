@@ -1,5 +1,6 @@
 package io.memberlist.spring.autoconfigure.announce;
 
+import io.memberlist.Internal;
 import io.memberlist.Node;
 import io.memberlist.spring.autoconfigure.MemberlistDiscoveryProperties;
 import java.net.InetAddress;
@@ -19,8 +20,11 @@ import org.springframework.util.StringUtils;
 /**
  * Works out the name and address by which others call this application. Where they will not be able
  * to, it logs one line that names the property.
+ *
+ * @hidden
  */
-final class CallAddress {
+@Internal
+public final class CallAddress {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.discovery");
 
@@ -31,12 +35,14 @@ final class CallAddress {
   private final Environment environment;
   private final Set<String> said = ConcurrentHashMap.newKeySet();
 
-  CallAddress(ApplicationContext context) {
+  /** Reads the environment of the given context. */
+  public CallAddress(ApplicationContext context) {
     this.context = context;
     this.environment = context.getEnvironment();
   }
 
-  String serviceId(MemberlistDiscoveryProperties properties) {
+  /** Returns the name of the service. A blank property counts as unset. */
+  public String serviceId(MemberlistDiscoveryProperties properties) {
     var configured = properties.getServiceId();
     if (configured != null && !configured.isBlank()) {
       return configured;

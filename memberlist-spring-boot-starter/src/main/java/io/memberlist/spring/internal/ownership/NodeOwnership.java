@@ -7,6 +7,8 @@ import io.memberlist.cluster.ManagedOwnership;
 import io.memberlist.cluster.Owners;
 import io.memberlist.cluster.Ownership;
 import io.memberlist.cluster.OwnershipChange;
+import io.memberlist.spring.autoconfigure.MemberlistDiscoveryProperties;
+import io.memberlist.spring.autoconfigure.announce.CallAddress;
 import io.memberlist.spring.cluster.OwnershipChangedEvent;
 import io.memberlist.spring.discovery.ServiceTags;
 import io.memberlist.spring.internal.FeatureMeters;
@@ -43,11 +45,8 @@ public final class NodeOwnership implements AutoCloseable {
         memberlist.config() == null ? Memberlist.of(Config.lan().name("mock").build()) : memberlist;
     this.context = context;
     this.takeoverDelay = takeoverDelay;
-    var environment = context.getEnvironment();
     application =
-        environment.getProperty(
-            "memberlist.discovery.service-id",
-            environment.getProperty("spring.application.name", "application"));
+        new CallAddress(context).serviceId(context.getBean(MemberlistDiscoveryProperties.class));
     ownership = builderFor(node).minMembers(minMembers).listener(this::publish).build();
   }
 
@@ -69,7 +68,8 @@ public final class NodeOwnership implements AutoCloseable {
 
   /** A member without the tag may have had no room for it, or a Delegate with its own metadata. */
   private static boolean mayBeInstance(String application, Node member) {
-    return member.tags().getOrDefault(ServiceTags.APP, application).equalsIgnoreCase(application);
+    var announced = member.tags().getOrDefault(ServiceTags.APP, "");
+    return announced.isBlank() || announced.equalsIgnoreCase(application);
   }
 
   /** Makes this instance take a share of the keys whenever it is ready. */

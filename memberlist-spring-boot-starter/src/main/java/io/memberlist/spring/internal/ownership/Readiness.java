@@ -35,7 +35,12 @@ final class Readiness implements SmartApplicationListener, NodeWatcher {
   private final boolean hasSeeds;
   private final @Nullable ServiceAnnouncement announcement;
 
-  private boolean accepting;
+  private final @Nullable ApplicationAvailability availability;
+  private final ReadinessState initial;
+
+  /** The state in the latest event, or null before the first. */
+  private @Nullable ReadinessState heard;
+
   private boolean closing;
   private boolean joined;
   private boolean declared;
@@ -50,11 +55,8 @@ final class Readiness implements SmartApplicationListener, NodeWatcher {
     boolean reported = context.getBeanNamesForType(ApplicationArguments.class).length > 0;
     announcement =
         reported ? context.getBeanProvider(ServiceAnnouncement.class).getIfUnique() : null;
-    var initial = reported ? ReadinessState.REFUSING_TRAFFIC : ReadinessState.ACCEPTING_TRAFFIC;
-    var availability = context.getBeanProvider(ApplicationAvailability.class).getIfUnique();
-    var state =
-        availability == null ? initial : availability.getState(ReadinessState.class, initial);
-    accepting = state == ReadinessState.ACCEPTING_TRAFFIC;
+    initial = reported ? ReadinessState.REFUSING_TRAFFIC : ReadinessState.ACCEPTING_TRAFFIC;
+    availability = context.getBeanProvider(ApplicationAvailability.class).getIfUnique();
     timers = node.channel("memberlist.ownership.readiness", (sender, message) -> {});
   }
 
@@ -84,14 +86,23 @@ final class Readiness implements SmartApplicationListener, NodeWatcher {
     }
     if (event instanceof AvailabilityChangeEvent<?> change) {
       if (change.getState() instanceof ReadinessState state) {
-        accepting = state == ReadinessState.ACCEPTING_TRAFFIC;
+        heard = state;
       }
     } else {
       closing = true;
     }
-    if (closing || !accepting) {
+    if (closing || !isAccepting()) {
       declare(false);
     }
+  }
+
+  /** A listener that is added while an event is being published does not get that event. */
+  private boolean isAccepting() {
+    var state = heard;
+    if (state == null) {
+      state = availability == null ? initial : availability.getState(ReadinessState.class, initial);
+    }
+    return state == ReadinessState.ACCEPTING_TRAFFIC;
   }
 
   @Override
@@ -108,7 +119,7 @@ final class Readiness implements SmartApplicationListener, NodeWatcher {
     boolean up = announcement == null || announcement.isUp();
     synchronized (this) {
       joined |= hasJoined();
-      declare(joined && up && accepting && !closing);
+      declare(joined && up && isAccepting() && !closing);
     }
   }
 

@@ -12,6 +12,7 @@ import io.memberlist.spring.autoconfigure.InvalidMemberlistPropertyException;
 import io.memberlist.spring.autoconfigure.JoinBoard;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.SeedProvider;
+import io.memberlist.spring.autoconfigure.cluster.MemberlistCoordinatorAutoConfiguration;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistOwnershipAutoConfiguration;
 import io.memberlist.spring.cluster.OwnershipChangedEvent;
 import java.time.Duration;
@@ -24,7 +25,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.Mockito;
+import org.springframework.boot.ApplicationArguments;
+import org.springframework.boot.DefaultApplicationArguments;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.availability.ApplicationAvailabilityBean;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -35,6 +39,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.annotation.Order;
 
 class OwnershipBeanTest {
 
@@ -186,6 +191,50 @@ class OwnershipBeanTest {
                     .withPropertyValues(
                         "memberlist.name=b", "memberlist.join.seeds=" + seedOf(first))
                     .run(second -> awaitShared(first, second)));
+  }
+
+  /** An unset variable, as in {@code service-id: ${SERVICE_ID:}}, leaves the property blank. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void instancesWithABlankServiceIdShareKeys(boolean register) {
+    var instance =
+        runner
+            .withPropertyValues(
+                "spring.application.name=shop",
+                "memberlist.discovery.service-id=",
+                "memberlist.discovery.register=" + register)
+            .withConfiguration(AutoConfigurations.of(MemberlistCoordinatorAutoConfiguration.class));
+    instance
+        .withPropertyValues("memberlist.name=a")
+        .run(
+            first ->
+                instance
+                    .withPropertyValues(
+                        "memberlist.name=b", "memberlist.join.seeds=" + seedOf(first))
+                    .run(second -> awaitShared(first, second)));
+  }
+
+  /** With lazy initialization, a listener or a scheduled job can create it at just that moment. */
+  @Test
+  void itIsReadyIfItIsCreatedWhileReadinessIsBeingPublished() {
+    runner
+        .withBean(ApplicationArguments.class, DefaultApplicationArguments::new)
+        .withBean(ApplicationAvailabilityBean.class)
+        .withBean(EarlyListener.class)
+        .run(
+            context -> {
+              AvailabilityChangeEvent.publish(
+                  context.getSourceApplicationContext(), ReadinessState.ACCEPTING_TRAFFIC);
+              awaitOwning(context.getBean(Ownership.class));
+            });
+  }
+
+  record EarlyListener(ApplicationContext context) {
+    @Order(0)
+    @EventListener(AvailabilityChangeEvent.class)
+    void on() {
+      context.getBean(Ownership.class);
+    }
   }
 
   private static void awaitShared(ApplicationContext... contexts) {
