@@ -26,7 +26,7 @@ import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
 import org.springframework.core.Ordered;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.Async;
@@ -45,7 +45,7 @@ import org.springframework.util.ClassUtils;
  */
 @Internal
 public final class RunOnCoordinatorPostProcessor
-    implements BeanPostProcessor,
+    implements SmartInstantiationAwareBeanPostProcessor,
         BeanFactoryAware,
         Ordered,
         SmartInitializingSingleton,
@@ -77,16 +77,30 @@ public final class RunOnCoordinatorPostProcessor
     return LOWEST_PRECEDENCE;
   }
 
+  /** Has the proxy's class generated ahead of time, because a native image cannot do that. */
+  @Override
+  public Class<?> determineBeanType(Class<?> type, String beanName) {
+    if (!isGuarded(type)) {
+      return type;
+    }
+    var advisor = new DefaultPointcutAdvisor(Proxies.GUARDED, guard(beanName));
+    boolean ofClass = new JobShapes(type).needsClassProxy();
+    return new Proxies(advisor, beans, ofClass).determineBeanType(type, beanName);
+  }
+
+  private JobGuard guard(String beanName) {
+    return new JobGuard(beanName, () -> coordinator.get().election(), this::scheduler);
+  }
+
   @Override
   public Object postProcessAfterInitialization(Object bean, String beanName) {
-    if (!isGuarded(bean)) {
+    if (isOfSpring(bean.getClass()) || !isGuarded(AopProxyUtils.ultimateTargetClass(bean))) {
       return bean;
     }
     var shapes = new JobShapes(ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean)));
     shapes.checkClass(bean);
-    var guard = new JobGuard(beanName, () -> coordinator.get().election(), this::scheduler);
     boolean ofClass = !AopUtils.isJdkDynamicProxy(bean) && shapes.needsClassProxy();
-    var proxy = Proxies.guard(bean, beanName, guard, beans, ofClass);
+    var proxy = Proxies.guard(bean, beanName, guard(beanName), beans, ofClass);
     shapes.checkMethods(proxy);
     guardedNames.addAll(shapes.guardedNames());
     return proxy;
@@ -100,11 +114,14 @@ public final class RunOnCoordinatorPostProcessor
     }
   }
 
-  /** Lets guarded cron jobs know the instant that they were scheduled for. */
+  /**
+   * Lets guarded cron jobs know the instant that they were scheduled for. There may be none yet,
+   * because lazy beans and those in the refresh scope are created later.
+   */
   @Override
   public void configureTasks(ScheduledTaskRegistrar tasks) {
     var scheduler = tasks.getScheduler();
-    if (scheduler != null && !guardedNames.isEmpty()) {
+    if (scheduler != null) {
       tasks.setTaskScheduler(new CronScheduler(scheduler, guardedNames::contains));
     }
   }
@@ -114,11 +131,10 @@ public final class RunOnCoordinatorPostProcessor
     return scheduler instanceof Executor executor ? executor : null;
   }
 
-  private boolean isGuarded(Object bean) {
-    if (isOfSpring(bean.getClass())) {
+  private boolean isGuarded(Class<?> type) {
+    if (isOfSpring(type)) {
       return false;
     }
-    var type = AopProxyUtils.ultimateTargetClass(bean);
     boolean guarded = false;
     for (Class<?> each = type; each != null && !isOfSpring(each); each = each.getSuperclass()) {
       guarded |= hasGuard(each);

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.autoconfigure.MemberlistLifecycle;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistCoordinatorAutoConfiguration;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,9 +19,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.TypeReference;
+import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
@@ -143,6 +149,29 @@ class JobShapesTest {
             });
   }
 
+  /** A bean in Spring Cloud's refresh scope is created as late as a lazy one. */
+  @Tag("long")
+  @Test
+  void aJobWhoseBeanIsCreatedAfterTheStartIsKnownByItsDueTime() {
+    runner
+        .withBean("shapes", Shapes.class, Shapes::new, bean -> bean.setLazyInit(true))
+        .withBean(Unguarded.class)
+        .run(
+            context -> {
+              var election = context.getBean(MemberlistCoordinator.class).election().orElseThrow();
+              var later = Instant.now().plusSeconds(600);
+              election.runOnce("shapes.value", later, Runnable::run, () -> RAN.add("announced"));
+              await().atMost(LONG).until(() -> RAN.contains("announced"));
+
+              context.getBean("shapes");
+              await().atMost(LONG).until(() -> RAN.contains("reactive"));
+              long before = ticks();
+              await().atMost(LONG).until(() -> ticks() > before);
+
+              assertThat(RAN).doesNotContain("value");
+            });
+  }
+
   private static long ticks() {
     return RAN.stream().filter(name -> name.startsWith("at ")).count();
   }
@@ -160,6 +189,77 @@ class JobShapesTest {
               assertThat(shapes.reactive().blockOptional()).isEqualTo(Optional.empty());
               assertThat(RAN).isEmpty();
             });
+  }
+
+  static class BesideAStaticJob extends BesideAnInterface {
+    @Scheduled(fixedDelay = 10)
+    static void everywhere() {
+      RAN.add("everywhere");
+    }
+  }
+
+  @Test
+  void aStaticJobThatIsNotGuardedNeedsNoProxy() {
+    runner
+        .withBean(BesideAStaticJob.class)
+        .run(
+            context -> {
+              assertThat(context).hasNotFailed();
+              await().atMost(LONG).until(() -> RAN.contains("everywhere"));
+            });
+  }
+
+  static class Batch {
+    @RunOnCoordinator
+    public void send(List<String> items) {
+      RAN.add("batch");
+    }
+  }
+
+  @Test
+  void aDeferredCallIsMadeAlthoughItsArgumentHasChanged() {
+    runner
+        .withPropertyValues("memberlist.auto-startup=false")
+        .withBean(Batch.class)
+        .run(
+            context -> {
+              var items = new ArrayList<String>();
+              context.getBean(Batch.class).send(items);
+              items.add("one more");
+
+              context.getBean(MemberlistLifecycle.class).start();
+
+              await().atMost(LONG).until(() -> RAN.contains("batch"));
+            });
+  }
+
+  /** A native image cannot generate a class, so Spring must learn of the proxy ahead of time. */
+  @Test
+  void theProxyOfAJobIsKnownAheadOfTime() {
+    var hints = new RuntimeHints();
+    try (var context = new GenericApplicationContext()) {
+      context.registerBean(
+          RunOnCoordinatorPostProcessor.class, () -> new RunOnCoordinatorPostProcessor(() -> null));
+      context.registerBean(OfAnInterface.class);
+      context.refreshForAotProcessing(hints);
+      var processor = (Object) context.getBean(RunOnCoordinatorPostProcessor.class);
+
+      assertThat(hints.proxies().jdkProxyHints())
+          .anyMatch(hint -> hint.getProxiedInterfaces().contains(TypeReference.of(Reports.class)));
+      var ahead = (SmartInstantiationAwareBeanPostProcessor) processor;
+      for (var bean : List.of(new Batch(), new BesideAnInterface(), new Unguarded())) {
+        assertThat(ahead.determineBeanType(bean.getClass(), "bean"))
+            .isEqualTo(ahead.postProcessAfterInitialization(bean, "bean").getClass());
+      }
+    }
+  }
+
+  static class OfAnInterface implements Reports {
+    @Override
+    @RunOnCoordinator
+    public String last() {
+      return "";
+    }
   }
 
   static class Private {

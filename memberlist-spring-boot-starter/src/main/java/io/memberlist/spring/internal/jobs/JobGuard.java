@@ -7,6 +7,7 @@ import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -43,8 +44,28 @@ public final class JobGuard implements MethodInterceptor {
   /** The coordinator answers sooner, unless its node has stopped or runs in virtual time. */
   private static final long ANSWER_SECONDS = 2;
 
-  /** Identifies a deferred call. Its text is logged, and so leaves out the arguments. */
-  private record Call(JobGuard bean, Method method, List<Object> arguments) {
+  /**
+   * Identifies a deferred call. Its text is logged, and so leaves out the arguments. Its hash is
+   * fixed at the call, because an argument may change while the call waits.
+   */
+  private record Call(JobGuard bean, Method method, List<Object> arguments, int hash) {
+    Call(JobGuard bean, Method method, List<Object> arguments) {
+      this(bean, method, arguments, Objects.hash(bean, method, arguments));
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Call that
+          && bean == that.bean
+          && method.equals(that.method)
+          && arguments.equals(that.arguments);
+    }
+
+    @Override
+    public int hashCode() {
+      return hash;
+    }
+
     @Override
     public String toString() {
       return bean.name(method);

@@ -113,6 +113,9 @@ public final class JobShapes {
 
   private @Nullable String obstacle(Method method, Object proxy) {
     int modifiers = method.getModifiers();
+    if (Modifier.isStatic(modifiers) && !isGuarded(method)) {
+      return null; // Spring calls it without the proxy.
+    }
     if (Modifier.isPrivate(modifiers)) {
       return "it is private. Make it public";
     }
