@@ -4,6 +4,7 @@ import io.memberlist.EventDelegate;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.OperationTimeoutException;
+import io.memberlist.spring.autoconfigure.announce.ServiceAnnouncement;
 import io.memberlist.spring.event.MemberlistStartedEvent;
 import io.memberlist.spring.internal.config.Durations;
 import io.memberlist.spring.internal.lifecycle.JoinTask;
@@ -116,6 +117,9 @@ public class MemberlistLifecycle implements SmartLifecycle, BeanFactoryAware {
     start(properties.getJoin().isFailFast());
     var task = join;
     var factory = beans;
+    if (running && factory != null) {
+      factory.getBeanProvider(ServiceAnnouncement.class).ifUnique(a -> a.nodeStarted(memberlist));
+    }
     if (task != null && factory != null && factory.containsBean("memberlistInstances")) {
       task.awaitFirstAttempt(factory.getBean(MemberlistDiscoveryProperties.class).getJoinWait());
     }

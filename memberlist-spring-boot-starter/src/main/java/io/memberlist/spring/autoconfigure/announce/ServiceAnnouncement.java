@@ -13,6 +13,7 @@ import io.memberlist.spring.internal.health.HealthGroups;
 import io.memberlist.spring.internal.lifecycle.WorkerThreads;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,6 +47,7 @@ public final class ServiceAnnouncement
   private final Environment environment;
   private final ApplicationContext context;
   private final CallAddress address;
+  private final NeverReady neverReady = new NeverReady();
   private volatile MemberlistDiscoveryProperties properties;
   private volatile Supplier<@Nullable String> alias = () -> null;
   private volatile @Nullable ReadinessGroup group;
@@ -99,6 +101,7 @@ public final class ServiceAnnouncement
     if (event.getSource() instanceof ApplicationContext source && source != context) {
       return;
     }
+    neverReady.end();
     boolean ready = event.getState() == ReadinessState.ACCEPTING_TRAFFIC;
     if (ready && ReadinessGroup.hasChecks(environment)) {
       // The group reads the state from this bean, which may hear the event later than this one.
@@ -164,9 +167,19 @@ public final class ServiceAnnouncement
     alias = hostAndPort;
   }
 
+  /** Logs a warning if an application that offers a service does not become ready from now on. */
+  public void nodeStarted(Memberlist node) {
+    int port =
+        Objects.requireNonNullElse(properties.getPort(), listeningPort("server", reportedWebPort));
+    if (properties.isFollowReadiness() && port > 0) {
+      neverReady.watch(node);
+    }
+  }
+
   /** Stops checking the readiness group. */
   @Override
   public void close() {
+    neverReady.end();
     follow(false);
   }
 

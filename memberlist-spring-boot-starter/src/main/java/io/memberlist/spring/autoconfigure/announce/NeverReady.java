@@ -1,0 +1,52 @@
+package io.memberlist.spring.autoconfigure.announce;
+
+import io.memberlist.Memberlist;
+import io.memberlist.channel.Channel;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Warns an application whose start never ends, and which therefore gets neither calls nor keys. The
+ * timer is the node's, so that it costs no thread.
+ */
+final class NeverReady {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.discovery");
+
+  static final Duration PATIENCE = Duration.ofMinutes(1);
+
+  private @Nullable Channel timers;
+  private volatile boolean over;
+
+  /** Begins to wait, unless that has been done before. The node must be running. */
+  synchronized void watch(Memberlist node) {
+    if (!over && timers == null) {
+      try {
+        timers = node.channel("memberlist.announcement", (sender, message) -> {});
+        timers.schedule(PATIENCE, this::warn);
+      } catch (IllegalStateException | UnsupportedOperationException e) {
+        log.debug("The start is not watched, because this node offers no channel", e);
+      }
+    }
+  }
+
+  private void warn() {
+    if (!over) {
+      log.warn(
+          "This application has not become ready within a minute, so it gets no calls by name and"
+              + " owns no keys. Spring Boot reports readiness once every runner and every listener"
+              + " of ApplicationReadyEvent has returned: move endless work to a thread of its own."
+              + " To be called anyway, set 'memberlist.discovery.follow-readiness' to false.");
+    }
+  }
+
+  /** Stops waiting, because the application has reported its readiness or is closing. */
+  synchronized void end() {
+    if (!over && timers != null) {
+      timers.close();
+    }
+    over = true;
+  }
+}
