@@ -7,6 +7,7 @@ import static io.memberlist.simulator.campaign.Fault.POWER_OFF;
 import static io.memberlist.simulator.campaign.Fault.ROLLING_RESTART;
 import static io.memberlist.simulator.campaign.Fault.STOP;
 import static io.memberlist.simulator.campaign.Fault.WRONG_CLOCKS;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.memberlist.NodeState;
 import io.memberlist.simulator.SimCluster;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -51,8 +53,29 @@ class OwnershipCampaignTest {
     ApplicationCampaign.run(seed, MOST_NODES, faults, cluster -> new Promise(cluster, minMembers));
   }
 
+  @Test
+  void theCheckFindsInstancesThatActOnTheirOwnViewAtOnce() {
+    assertThatThrownBy(
+            () ->
+                LongStream.rangeClosed(1, 12)
+                    .forEach(s -> ApplicationCampaign.run(s, MOST_NODES, OF_PROCESSES, Hasty::new)))
+        .hasStackTraceContaining("a key or a shard has two owners");
+  }
+
+  /** The planted fault: an instance waits neither for a confirmation nor for the delay. */
+  private static final class Hasty extends Promise {
+    Hasty(SimCluster cluster) {
+      super(cluster, 1);
+    }
+
+    @Override
+    boolean owns(Instance instance, String key) {
+      return of(instance).ownerOf(key).filter(n -> n.name().equals(instance.name())).isPresent();
+    }
+  }
+
   /** Fails on two owners, unless a condition of the promise has been broken just before. */
-  private static final class Promise extends Tenants {
+  private static class Promise extends Tenants {
 
     private final int minMembers;
     private final Map<List<Instance>, Long> behindSince = new HashMap<>();

@@ -67,7 +67,7 @@ class Tenants implements Scenario {
     for (var instance : running()) {
       var ownership = of(instance);
       for (int key = 0; key < KEYS.size(); key++) {
-        if (ownership.isMine(KEYS.get(key))) {
+        if (owns(instance, KEYS.get(key))) {
           twice |= owned[key];
           owned[key] = true;
         }
@@ -81,6 +81,10 @@ class Tenants implements Scenario {
       overlap = overlap.plus(CHECK_INTERVAL);
       foundTwoOwners();
     }
+  }
+
+  boolean owns(Instance instance, String key) {
+    return of(instance).isMine(key);
   }
 
   void foundTwoOwners() {}
