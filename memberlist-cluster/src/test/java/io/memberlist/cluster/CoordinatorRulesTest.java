@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 /** Deferred calls, wrong clocks, and instances of older versions. */
@@ -54,6 +55,27 @@ class CoordinatorRulesTest {
     stage.untilActing(2);
 
     assertThat(made).containsExactly("in a hand-over");
+  }
+
+  /** The listener runs at once here, as one on another thread may. */
+  @Test
+  void aListenerThatIsToldOfTheRoleGetsATurnAtOnce() {
+    var cluster = VirtualCluster.of(1).nodes(2).joined();
+    Coordinator.builder(cluster.node(1).memberlist()).build();
+    var second = new AtomicReference<Coordinator>();
+    var granted = new ArrayList<Boolean>();
+    second.set(
+        Coordinator.builder(cluster.node(2).memberlist())
+            .listener(
+                Runnable::run, held -> granted.add(second.get().call("x", turn -> {}).isPresent()))
+            .build());
+    cluster.advance(ofSeconds(10));
+    assertThat(second.get().current()).contains("node-1");
+
+    cluster.node(1).kill();
+    cluster.advance(ofSeconds(30));
+
+    assertThat(granted).containsExactly(true);
   }
 
   @Test

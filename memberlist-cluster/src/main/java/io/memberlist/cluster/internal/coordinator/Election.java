@@ -199,7 +199,8 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
     succession = null;
     legacy = null;
     named = null;
-    turns.update(Phase.ELSEWHERE, 0, 0);
+    turns.enter(Phase.ELSEWHERE);
+    turns.update(0, 0);
     dueTimes.clear();
     vacancy.reset();
     hold(false);
@@ -294,11 +295,12 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
     var role = current.role();
     var phase = current.phase(now, legacy);
     named = current.named();
+    turns.enter(phase); // Whoever hears of the role may ask for a turn at once.
     hold(role == Role.HOLDING);
     if (role == Role.HOLDING) {
       conversation.declare(role, false);
     }
-    turns.update(phase, now, settings.latenessNanos());
+    turns.update(now, settings.latenessNanos());
     boolean mayStart = role.occupies() && standing.isGood();
     dueTimes.update(phase, mayStart, current.hasSettled(now));
     if (role == Role.DRAINING && isDrained(current, now)) {

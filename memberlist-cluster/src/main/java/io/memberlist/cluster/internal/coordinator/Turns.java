@@ -95,11 +95,15 @@ final class Turns {
     deferred.clear();
   }
 
+  /** Sets the phase that decides what becomes of calls from now on. */
+  synchronized void enter(Phase current) {
+    phase = current;
+  }
+
   /** Makes or drops the deferred calls, as the phase demands. */
-  void update(Phase current, long now, long latenessNanos) {
+  void update(long now, long latenessNanos) {
     var actions = new ArrayList<Runnable>();
     synchronized (this) {
-      phase = current;
       for (var call : List.copyOf(deferred.keySet())) {
         deferred.computeIfPresent(
             call, (key, each) -> keeps(key, each, now, latenessNanos, actions) ? each : null);
