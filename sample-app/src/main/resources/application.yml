@@ -16,8 +16,15 @@ memberlist:
     enabled: true
     path: /
 
-# the demo nodes run in the same process: each would tell of each, and ClusterLog prints it once
-logging.level.io.memberlist.state: warn
+logging.level:
+  # the demo nodes run in the same process: each would tell of each, and ClusterLog prints it once
+  io.memberlist.state: warn
+  io.memberlist.channel: warn
+  io.memberlist.cluster.ownership: warn
+  # Spring would print the state of the chat's broker, and its statistics every half hour
+  org.springframework.messaging.simp.broker: warn
+  org.springframework.web.SimpLogging: warn
+  org.springframework.web.socket.config: warn
 
 management:
   endpoints.web.exposure.include: health,info,memberlist,metrics

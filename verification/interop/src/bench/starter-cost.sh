@@ -23,6 +23,7 @@ mkdir -p "$work/with" "$work/without" "$work/classes"
 for jar in "$work"/BOOT-INF/lib/*.jar; do
   case $(basename "$jar") in
     spring-cloud-*) ;; # the sample's, for its load-balanced calls
+    spring-*websocket-* | spring-messaging-*) ;; # the sample's, for its chat
     memberlist-* | msgpack-*) mv "$jar" "$work/with" ;;
     *) mv "$jar" "$work/without" ;;
   esac

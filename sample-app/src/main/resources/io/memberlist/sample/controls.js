@@ -1,10 +1,11 @@
 /** The commands of the demo: loaded by the page if there are demo nodes. */
 import { html, nothing, render } from '../lib/lit-html/lit-html.js';
+import { fitted } from '../names.js';
 
 /** What to do, what it shows, why it is so, the command, and when it is done. */
 const TOUR = [
-  ['Kill a member', 'and see how the others find out.', 'Kill', 'kill',
-    'Nobody is notified. A ping goes unanswered, others try as well, and only then is the member suspected. If it does not speak up in time, it counts as missing.',
+  ['Kill a member', 'and see the others take its shards.', 'Kill', 'kill',
+    'Nobody is notified. A ping goes unanswered, others try as well, and only then is the member suspected. If it does not speak up in time, it counts as missing, and its shards go to the others.',
     (s) => s.stories.some((x) => did(x, 'killed') && has(x, 'everybody-knows'))],
   ['Pause one for 3 seconds', 'and see it stay in the cluster.', 'Pause', 'pause',
     'The suspicion reaches the suspect, too. It tells everybody that it is alive, so a short pause does not get it removed.',
@@ -20,6 +21,7 @@ const TOUR = [
     (s, seen) => seen.doubted],
 ];
 
+const EVENT_LENGTH = 14;
 const KEYS = { add: 'Add a key', use: 'Use the new key', remove: 'Remove the old key' };
 
 function has(story, kind) {
@@ -86,6 +88,7 @@ export function start({ state, ui, changed, base }) {
     heal: () => { demo.cut = null; call('DELETE', '/cut'); },
     key: () => call('POST', '/keys', { step: demo.keys }),
     event: () => call('POST', '/events', { node: state.hello.self, text }),
+    send: (name) => call('POST', '/events', { node: name, text }),
     kill: (name) => node(name, 'kill', undefined, 'killed'),
     leave: (name) => node(name, 'leave'),
     pause: (name) => node(name, 'pause', { for: '3s' }, 'paused'),
@@ -109,7 +112,7 @@ export function start({ state, ui, changed, base }) {
     const item = (id, label) => ({ id, label, why: lost(), run: () => commands[id](name) });
     const living = [
       item('kill', 'Kill'), item('pause', 'Pause 3 s'), status(name) === 'slow' ? item('resume', 'Back to full speed') : item('slow', 'Slow down'),
-      item('leave', 'Leave'),
+      item('leave', 'Leave'), item('send', 'Send an event'),
     ];
     return [...(runs(name) ? living : [item('start', 'Start again')]), ...look];
   }
@@ -121,12 +124,15 @@ export function start({ state, ui, changed, base }) {
 
   function toolbar() {
     const noKey = demo.keys ? lost() : 'not encrypted: start with memberlist.secret-key';
+    const send = button('event', 'Send an event');
     return html`<span role="status" class="soft">${message}</span><div class="toolbar" role="group" aria-label="Commands">
       ${button('add', 'Add a member')}${demo.cut ? button('heal', 'Heal the network') : button('cut', 'Cut the network')}
+      ${ui.narrow ? nothing : send}
       <details class="more-commands"><summary>More</summary><div>${button('key', KEYS[demo.keys] ?? 'Change the key', noKey)}
         ${button('tags', 'Change a tag')}
         <label for="event-text">Event text</label>
-        <input id="event-text" maxlength="200" .value=${text} @input=${(e) => { text = e.target.value; }}>${button('event', 'Send to all')}</div></details></div>`;
+        <input id="event-text" maxlength="200" .value=${text} @input=${(e) => { text = e.target.value; }}>${ui.narrow ? send : nothing}
+        <a href="chat.html">Chat across instances</a></div></details></div>`;
   }
 
   /** The member that the tour has in mind: one that runs, and is seen by the others. */
@@ -152,6 +158,10 @@ export function start({ state, ui, changed, base }) {
   }
 
   ui.truth = (name) => (status(name) === 'running' ? undefined : status(name));
+  ui.remark = (name) => {
+    const { from, text: said, known } = state.arrival ?? {};
+    return known?.includes(name) ? `${name === from ? 'sent' : 'got'} “${fitted(said, EVENT_LENGTH)}”` : undefined;
+  };
   ui.cut = () => demo.cut;
   ui.actors.push(actions);
   ui.extras.push(() => {

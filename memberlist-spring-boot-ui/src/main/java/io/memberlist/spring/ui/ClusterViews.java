@@ -40,6 +40,14 @@ public interface ClusterViews {
     return Map.of();
   }
 
+  /**
+   * Returns the shards that the node of a view has asked for. Called several times a second while a
+   * page is open, possibly concurrently.
+   */
+  default List<ShardTable> shards(View view) {
+    return List.of();
+  }
+
   /** Returns the path of the controls, relative to the context path, or null if there are none. */
   default @Nullable String controls() {
     return null;

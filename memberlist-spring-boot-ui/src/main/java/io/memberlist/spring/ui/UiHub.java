@@ -195,6 +195,10 @@ public final class UiHub {
     if (!flapping.isEmpty()) {
       pageState.fields().put("restless", new JsonWriter().any(flapping).toString());
     }
+    var shards = views.shards(view);
+    if (!shards.isEmpty()) {
+      pageState.fields().put("shards", ShardTable.json(shards));
+    }
     shared.forEach(
         (name, value) -> pageState.fields().put(name, new JsonWriter().any(value).toString()));
     return pageState;

@@ -4,6 +4,8 @@
  *
  * <p>A process with several nodes can define a {@link io.memberlist.spring.ui.ClusterViews} bean to
  * show all of them. {@code UiHub} sends the events that {@code docs/dev/live-page.md} describes.
+ *
+ * <p>A {@link io.memberlist.spring.ui.ShardTable} tells the page which member has which shard.
  */
 @NullMarked
 package io.memberlist.spring.ui;

@@ -29,7 +29,7 @@ class FirstScreenTest {
   /** Members, their names, and the first commands, as far as they are not wholly on the screen. */
   private static final String BEYOND =
       """
-      return [...document.querySelectorAll('#verdict, .stage, .node .disc, .node text, [data-command=cut], #tour-do')]
+      return [...document.querySelectorAll('#verdict, .stage, .node .disc, .node text, .shard, [data-command=cut], #tour-do')]
         .filter((e) => {
           const box = e.getBoundingClientRect();
           return box.width === 0 || box.top < 0 || box.left < 0 || box.bottom > innerHeight || box.right > innerWidth;
@@ -86,7 +86,14 @@ class FirstScreenTest {
     browser.clickMember("demo-3");
     browser.await(() -> browser.text("#menu").contains("Look from here"));
     assertThat(browser.text("#menu").lines())
-        .containsExactly("Kill", "Pause 3 s", "Slow down", "Leave", "Look from here", "Details");
+        .containsExactly(
+            "Kill",
+            "Pause 3 s",
+            "Slow down",
+            "Leave",
+            "Send an event",
+            "Look from here",
+            "Details");
     var member = browser.all(".node[data-name=demo-3] .disc").get(0).getRect();
     assertThat(browser.all("#menu").get(0).getRect().x - member.x).isBetween(0, 2 * member.width);
 
@@ -121,7 +128,7 @@ class FirstScreenTest {
 
     assertThat(browser.script(FILLED)).isEqualTo(List.of("Kill demo-1"));
     assertThat(browser.text("#controls").lines())
-        .containsExactly("Add a member", "Cut the network", "More");
+        .containsExactly("Add a member", "Cut the network", "Send an event", "More");
     assertThat(browser.all(".figure").stream().map(figure -> figure.getRect().y).distinct())
         .as("rows of figures")
         .hasSize(1);

@@ -6,6 +6,7 @@ import io.memberlist.sample.SampleApplication;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ class ScreenshotsTest {
         browser.screen(1440, 1000, Map.of("prefers-color-scheme", scheme));
         browser.go(url);
         browser.awaitVerdict("6 members, all healthy");
+        browser.await(() -> browser.row("sample-1").contains("orders"));
         browser.command("kill", "demo-2");
         browser.awaitVerdict("does not answer");
         save(browser, "suspect-" + scheme);
@@ -53,6 +55,7 @@ class ScreenshotsTest {
 
   private static void save(Browser browser, String name) throws IOException {
     Files.createDirectories(IMAGES);
+    browser.await(() -> browser.script("return document.getAnimations()").equals(List.of()));
     browser.await(browser::painted);
     var picture = browser.screenshot();
     assertThat(picture.length).isBetween(10_000, 400_000);

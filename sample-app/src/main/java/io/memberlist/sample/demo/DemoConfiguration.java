@@ -1,6 +1,7 @@
 package io.memberlist.sample.demo;
 
 import io.memberlist.Memberlist;
+import io.memberlist.cluster.Ownership;
 import io.memberlist.sample.SampleProperties;
 import io.memberlist.spring.cluster.ClusterEventCodec;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
@@ -40,8 +41,14 @@ class DemoConfiguration {
       Memberlist memberlist,
       Recorders recorders,
       DemoNetwork network,
-      DemoEvents events) {
-    return new DemoNodes(properties.demoNodes(), memberlist, recorders, network, events);
+      DemoEvents events,
+      Environment environment) {
+    var application =
+        environment.getProperty(
+            "memberlist.discovery.service-id",
+            environment.getRequiredProperty("spring.application.name"));
+    return new DemoNodes(
+        properties.demoNodes(), application, memberlist, recorders, network, events);
   }
 
   @Bean
@@ -63,8 +70,9 @@ class DemoConfiguration {
   }
 
   @Bean
-  DemoViews memberlistUiViews(DemoNodes nodes, Recorders recorders) {
-    return new DemoViews(nodes, recorders);
+  DemoViews memberlistUiViews(
+      DemoNodes nodes, Recorders recorders, DemoEvents events, Ownership ownership) {
+    return new DemoViews(nodes, recorders, events, ownership);
   }
 
   @Bean

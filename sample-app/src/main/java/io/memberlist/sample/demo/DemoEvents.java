@@ -13,12 +13,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.event.EventListener;
 
@@ -30,12 +32,14 @@ final class DemoEvents implements DisposableBean {
 
   private static final int KEPT = 64;
   private static final long PATIENCE_SECONDS = 5;
+  private static final long SHOWN_SECONDS = 10;
 
   /** Who has received one event. */
   private static final class Tally {
     private final String origin;
     private final String text;
     private final Set<String> known = new TreeSet<>();
+    private long lastArrival;
     private boolean done;
 
     Tally(String origin, String text) {
@@ -51,6 +55,7 @@ final class DemoEvents implements DisposableBean {
   private final Map<String, Tally> tallies = new LinkedHashMap<>();
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(DemoEvents::thread);
+  private @Nullable Tally latest;
 
   /**
    * Hears nothing yet.
@@ -108,6 +113,7 @@ final class DemoEvents implements DisposableBean {
     if (tally == null) {
       tally = new Tally(origin, text);
       tallies.put(id, tally);
+      latest = tally;
       if (tallies.size() > KEPT) {
         tallies.remove(tallies.keySet().iterator().next());
       }
@@ -115,10 +121,23 @@ final class DemoEvents implements DisposableBean {
       timer.schedule(() -> finish(open, observers.get()), PATIENCE_SECONDS, TimeUnit.SECONDS);
     }
     tally.known.add(view);
+    tally.lastArrival = System.nanoTime();
     var looking = observers.get();
     if (tally.known.containsAll(looking)) {
       finish(tally, looking);
     }
+  }
+
+  /** The latest event and the nodes whose listeners have got it, for a while after the last did. */
+  synchronized Optional<Map<String, Object>> arrival() {
+    return Optional.ofNullable(latest)
+        .filter(
+            tally ->
+                System.nanoTime() - tally.lastArrival < TimeUnit.SECONDS.toNanos(SHOWN_SECONDS))
+        .map(
+            tally ->
+                Map.of(
+                    "from", tally.origin, "text", tally.text, "known", List.copyOf(tally.known)));
   }
 
   private synchronized void finish(Tally tally, List<String> looking) {

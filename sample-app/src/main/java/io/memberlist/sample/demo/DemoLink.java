@@ -18,6 +18,7 @@ final class DemoLink {
   private final DemoNetwork network;
   private final Gate gate = new Gate();
   private volatile Slowness slowness = Slowness.NONE;
+  private volatile Runnable sever = () -> {};
 
   DemoLink(DemoNetwork network) {
     this.network = network;
@@ -37,5 +38,15 @@ final class DemoLink {
 
   void slow(Slowness how) {
     slowness = how;
+  }
+
+  /** Sets how the node's present transport is severed. */
+  void onSever(Runnable action) {
+    sever = action;
+  }
+
+  /** Closes the node's sockets behind its back. */
+  void sever() {
+    sever.run();
   }
 }

@@ -2,11 +2,13 @@ package io.memberlist.sample.demo;
 
 import io.memberlist.Memberlist;
 import io.memberlist.MemberlistException;
+import io.memberlist.cluster.ManagedOwnership;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +35,8 @@ final class DemoNode {
 
   private final IntFunction<Memberlist> maker;
   private volatile Memberlist memberlist;
+  private final Function<Memberlist, ManagedOwnership> sharer;
+  private volatile ManagedOwnership ownership;
   private final DemoLink link;
   private final DemoDelegate delegate;
   private volatile Status status = Status.RUNNING;
@@ -42,10 +46,17 @@ final class DemoNode {
    * A node that does not run yet.
    *
    * @param maker makes the node for a port, 0 for any free one
+   * @param sharer makes a node an instance of the application, which is not ready yet
    */
-  DemoNode(IntFunction<Memberlist> maker, DemoLink link, DemoDelegate delegate) {
+  DemoNode(
+      IntFunction<Memberlist> maker,
+      Function<Memberlist, ManagedOwnership> sharer,
+      DemoLink link,
+      DemoDelegate delegate) {
     this.maker = maker;
     memberlist = maker.apply(0);
+    this.sharer = sharer;
+    ownership = sharer.apply(memberlist);
     this.link = link;
     this.delegate = delegate;
   }
@@ -56,6 +67,10 @@ final class DemoNode {
 
   Memberlist memberlist() {
     return memberlist;
+  }
+
+  ManagedOwnership ownership() {
+    return ownership;
   }
 
   Status status() {
@@ -75,10 +90,11 @@ final class DemoNode {
     return observing() || status == Status.PAUSED;
   }
 
-  /** Starts, or starts again under the same name and port, and joins. */
+  /** Starts, or starts again under the same name and port, joins, and takes its shards. */
   void start(List<String> seeds) {
     if (port != 0) {
       memberlist = maker.apply(port);
+      ownership = sharer.apply(memberlist);
     }
     memberlist.start();
     port = memberlist.config().bindPort();
@@ -90,18 +106,22 @@ final class DemoNode {
         log.info("{} has not joined yet: {}", name(), e.getMessage());
       }
     }
+    ownership.setReady(true);
   }
 
   /** Closes its sockets at once, without a goodbye. */
   void kill() {
     status = Status.KILLED;
+    link.sever(); // A node that shuts down would still hand its shards over.
     memberlist.shutdown();
     resume();
+    ownership.close();
   }
 
   void leave() {
     status = Status.LEFT;
     resume();
+    ownership.close();
     try {
       memberlist.leave(LEAVE);
     } catch (MemberlistException e) {

@@ -4,6 +4,9 @@ import io.memberlist.Config;
 import io.memberlist.EventDelegate;
 import io.memberlist.Keyring;
 import io.memberlist.Memberlist;
+import io.memberlist.cluster.ManagedOwnership;
+import io.memberlist.cluster.Ownership;
+import io.memberlist.sample.ShardController;
 import io.memberlist.spring.ui.Recorders;
 import io.memberlist.transport.NetTransport;
 import java.util.ArrayList;
@@ -34,6 +37,7 @@ final class DemoNodes implements SmartLifecycle {
   static final int LIMIT = 24;
 
   private final int wanted;
+  private final String application;
   private final Memberlist own;
   private final Recorders recorders;
   private final DemoNetwork network;
@@ -46,8 +50,14 @@ final class DemoNodes implements SmartLifecycle {
   private volatile boolean running;
 
   DemoNodes(
-      int wanted, Memberlist own, Recorders recorders, DemoNetwork network, DemoEvents events) {
+      int wanted,
+      String application,
+      Memberlist own,
+      Recorders recorders,
+      DemoNetwork network,
+      DemoEvents events) {
     this.wanted = wanted;
+    this.application = application;
     this.own = own;
     this.recorders = recorders;
     this.network = network;
@@ -129,10 +139,18 @@ final class DemoNodes implements SmartLifecycle {
             events.of(name, () -> find(name).orElseThrow().memberlist()),
             Map.of("role", "demo", "zone", ZONES.get((lastNumber - 1) % ZONES.size())));
     var node =
-        new DemoNode(port -> Memberlist.of(config(name, port, link, delegate)), link, delegate);
+        new DemoNode(
+            port -> Memberlist.of(config(name, port, link, delegate)), this::share, link, delegate);
     nodes.put(name, node);
     node.start(seeds());
     return name;
+  }
+
+  /** A demo node has no Spring context, so it takes part in the application's shards this way. */
+  private ManagedOwnership share(Memberlist node) {
+    var ownership = Ownership.builder(node, application).build();
+    ShardController.orders(ownership);
+    return ownership;
   }
 
   /** Address of a member that runs, at random. */

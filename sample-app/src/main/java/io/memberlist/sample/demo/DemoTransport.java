@@ -28,6 +28,7 @@ final class DemoTransport implements Transport {
   private final Transport inner;
   private final DemoLink link;
   private final ScheduledExecutorService late;
+  private volatile boolean severed;
 
   DemoTransport(Transport inner, DemoLink link, String nodeName) {
     this.inner = inner;
@@ -53,6 +54,11 @@ final class DemoTransport implements Transport {
 
   @Override
   public void start(PacketListener packets, StreamListener streams) {
+    link.onSever(
+        () -> {
+          severed = true;
+          shutdown();
+        });
     inner.start(
         new PacketListener() {
           @Override
@@ -99,7 +105,7 @@ final class DemoTransport implements Transport {
   }
 
   private boolean separated(InetSocketAddress peer) {
-    return link.network().separates(inner.boundPort(), peer.getPort());
+    return severed || link.network().separates(inner.boundPort(), peer.getPort());
   }
 
   @Override

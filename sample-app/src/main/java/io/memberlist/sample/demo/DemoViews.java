@@ -1,8 +1,12 @@
 package io.memberlist.sample.demo;
 
+import io.memberlist.cluster.Ownership;
+import io.memberlist.sample.ShardController;
 import io.memberlist.spring.ui.ClusterViews;
 import io.memberlist.spring.ui.Recorders;
+import io.memberlist.spring.ui.ShardTable;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -11,8 +15,12 @@ final class DemoViews implements ClusterViews {
 
   private final DemoNodes nodes;
   private final Recorders recorders;
+  private final DemoEvents events;
+  private final Ownership ownership;
 
-  DemoViews(DemoNodes nodes, Recorders recorders) {
+  DemoViews(DemoNodes nodes, Recorders recorders, DemoEvents events, Ownership ownership) {
+    this.events = events;
+    this.ownership = ownership;
     this.nodes = nodes;
     this.recorders = recorders;
   }
@@ -35,7 +43,17 @@ final class DemoViews implements ClusterViews {
 
   @Override
   public Map<String, Object> shared() {
-    return nodes.spread().update(this, recorders);
+    var shared = new LinkedHashMap<>(nodes.spread().update(this, recorders));
+    events.arrival().ifPresent(arrival -> shared.put("arrival", arrival));
+    return shared;
+  }
+
+  @Override
+  public List<ShardTable> shards(View view) {
+    var shards =
+        ShardController.orders(
+            nodes.find(view.name()).<Ownership>map(DemoNode::ownership).orElse(ownership));
+    return List.of(new ShardTable(shards.name(), shards.count(), shards::ownerOf));
   }
 
   @Override

@@ -4,14 +4,18 @@ import io.memberlist.Memberlist;
 import io.memberlist.cluster.Ownership;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.internal.ownership.NodeOwnership;
+import io.memberlist.spring.ui.ShardTable;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 
 /**
@@ -42,5 +46,21 @@ public final class MemberlistOwnershipAutoConfiguration {
   @ConditionalOnMissingBean
   Ownership memberlistOwnership(NodeOwnership node) {
     return node.takePart();
+  }
+
+  @Lazy
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(ShardTable.class)
+  static class LivePage {
+
+    /** Opening the page must not make the instance take part, so the ownership is not injected. */
+    @Bean
+    ShardTable.Source memberlistUiShards(ConfigurableListableBeanFactory beans) {
+      return () ->
+          NodeOwnership.ifTakingPart(beans).stream()
+              .flatMap(node -> node.ownership().allShards().stream())
+              .map(shards -> new ShardTable(shards.name(), shards.count(), shards::ownerOf))
+              .toList();
+    }
   }
 }

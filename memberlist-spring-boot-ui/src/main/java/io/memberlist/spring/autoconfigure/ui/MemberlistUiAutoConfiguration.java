@@ -6,6 +6,7 @@ import io.memberlist.Memberlist;
 import io.memberlist.spring.ui.ClusterViews;
 import io.memberlist.spring.ui.PageHead;
 import io.memberlist.spring.ui.Recorders;
+import io.memberlist.spring.ui.ShardTable;
 import io.memberlist.spring.ui.UiHub;
 import io.memberlist.spring.ui.ViewRecorder;
 import java.time.Clock;
@@ -48,8 +49,19 @@ public final class MemberlistUiAutoConfiguration {
 
   @Bean
   @ConditionalOnMissingBean
-  ClusterViews memberlistUiViews(Memberlist memberlist) {
-    return () -> List.of(new ClusterViews.View(memberlist.config().name(), memberlist, true));
+  ClusterViews memberlistUiViews(Memberlist memberlist, ObjectProvider<ShardTable.Source> shards) {
+    var source = shards.getIfUnique(() -> List::of);
+    return new ClusterViews() {
+      @Override
+      public List<View> views() {
+        return List.of(new View(memberlist.config().name(), memberlist, true));
+      }
+
+      @Override
+      public List<ShardTable> shards(View view) {
+        return source.tables();
+      }
+    };
   }
 
   @Bean

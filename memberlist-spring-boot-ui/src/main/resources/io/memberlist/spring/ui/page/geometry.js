@@ -113,6 +113,24 @@ export function breaksAt(plan, from, to) {
   return a && b ? side(a) / (side(a) - side(b)) : null;
 }
 
+export const TILE = 17;
+const TILES_PER_ROW = 4;
+
+/** Places for a member's shards: in arcs on the side that faces the middle, since its name is on the other. */
+export function tilePlaces(plan, name, count, width) {
+  const at = plan.at.get(name);
+  const inward = plan.at.size === 1 ? -Math.PI / 2 : Math.atan2(plan.height / 2 - at.y, plan.width / 2 - at.x);
+  const step = width + 6;
+  return Array.from({ length: count }, (_, i) => {
+    const row = Math.floor(i / TILES_PER_ROW);
+    const inRow = Math.min(TILES_PER_ROW, count - row * TILES_PER_ROW);
+    const r = plan.radius + 14 + width / 2 + row * step;
+    // the numbers rise from left to right, whichever side the arc is on
+    const angle = inward + (Math.sin(inward) > 0 ? -1 : 1) * ((i % TILES_PER_ROW) - (inRow - 1) / 2) * (step / r);
+    return { x: at.x + r * Math.cos(angle), y: at.y + r * Math.sin(angle) };
+  });
+}
+
 const LINE = 14;
 const pen = document.createElement('canvas').getContext('2d');
 const widths = new Map();
@@ -142,13 +160,13 @@ function placed(at, side, away, width, lines) {
 }
 
 /**
- * Places for labels, so that none touches another one or a member. Who comes first has the choice; who finds
+ * Places for labels, so that none touches another one, a member or a tile. Who comes first has the choice; who finds
  * no place has no label. Each is `{ n, lines }`. Among hundreds of members a label may cover those without one.
  */
-export function labels(plan, wanted) {
+export function labels(plan, wanted, tiles = []) {
   const named = new Set(wanted.map(({ n }) => n));
   const discs = [...plan.at].filter(([n]) => !plan.dense || named.has(n)).map(([n, p]) => ({ n, left: p.x - plan.radius, right: p.x + plan.radius, top: p.y - plan.radius, bottom: p.y + plan.radius }));
-  const taken = [];
+  const taken = tiles.map(({ x, y, width }) => ({ left: x - width / 2, right: x + width / 2, top: y - TILE / 2, bottom: y + TILE / 2 }));
   const found = new Map();
   for (const { n, lines } of wanted) {
     const at = plan.at.get(n);

@@ -34,10 +34,12 @@ const ui = {
   singleKeys: localStorage.getItem('memberlist.keys') !== 'off', sampled: false, seen: true, said: { at: -SAID_MS, words: '' }, plan: null,
   selected: null, detailAt: 'table', filter: '', kind: '', rows: ROWS, sort: { column: null, down: false },
   narrow: matchMedia('(max-width: 640px)').matches, held: false, order: null, defect: null, focus: null, extras: [],
-  menu: null, hover: null, story: null, replay: null, actors: [],
+  menu: null, hover: null, story: null, replay: null, actors: [], shards: null,
 
   /** What was done to a member, where that is known: others may not know yet. */
   truth() { return undefined; },
+  /** A few words to show under a member's name. */
+  remark() { return undefined; },
   /** Groups between which nothing gets through, where that is known. */
   cut() { return null; },
 
@@ -147,6 +149,7 @@ const ui = {
   },
   detailKey(event) { if (event.key === 'Escape') ui.close(); },
   setFilter(text) { ui.filter = text; ui.order = null; ui.rows = ROWS; changed(); },
+  setShards(name) { ui.shards = name; changed(); },
   setKind(kind) { ui.kind = kind; changed(); },
   sortBy(column) {
     if (ui.sort.column === column && ui.sort.down) ui.sort = { column: null, down: false };

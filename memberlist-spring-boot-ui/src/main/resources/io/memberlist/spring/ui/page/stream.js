@@ -27,7 +27,7 @@ function setClock(state, t) {
 }
 
 function takeFields(state, data) {
-  const names = ['view', 'status', 'healthScore', 'broadcasts', 'rumour', 'expected', 'keys', 'join', 'groups', 'matrix', 'detection', 'missing', 'restless', 'spread', 'spreads'];
+  const names = ['view', 'status', 'healthScore', 'broadcasts', 'rumour', 'expected', 'keys', 'join', 'groups', 'matrix', 'detection', 'missing', 'restless', 'spread', 'spreads', 'shards', 'arrival'];
   if (data.status && data.status !== 'RUNNING' && state.status === 'RUNNING') state.stopped = data.t;
   for (const name of names) {
     if (name in data) state[name] = data[name];
@@ -92,7 +92,7 @@ const takers = {
   },
   state(state, data) {
     setClock(state, data.t);
-    takeFields(state, data);
+    takeFields(state, { shards: null, arrival: null, ...data });
     state.members = new Map(data.members.map((m) => [m.n, m]));
     state.log = data.log.slice().reverse().concat(state.log.filter((e) => e.k === 'restarted'));
     state.stories = data.stories;

@@ -315,6 +315,18 @@ export function memberLabel(m, now) {
   return text;
 }
 
+/** What the tiles in the picture mean; `tile` is any of them. */
+export function shardsShown(table, tile) {
+  const all = plural(table.count, 'shard');
+  if (!table.owners.length) return `${all}, without an owner`;
+  if (!tile) return `${all}; the table of members lists their owners`;
+  return tile.numbered ? `${all}, each beside its owner` : `${all}, counted beside their owners`;
+}
+
+export function shardsOwned(owner, most) {
+  return owner.numbers && owner.count <= most ? owner.numbers.join(', ') : plural(owner.count, 'shard');
+}
+
 /** Text of others: control and bidirectional characters become visible boxes. */
 const ODD = /[\u0000-\u001f\u007f-\u009f\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069\ufeff]/u;
 

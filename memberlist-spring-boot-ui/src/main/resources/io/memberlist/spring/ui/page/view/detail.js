@@ -2,6 +2,7 @@ import { html, nothing } from '../lib/lit-html/lit-html.js';
 import { safe, stateIcon } from '../icons.js';
 import { now } from '../stream.js';
 import { STATES, age, clock, entry, seconds } from '../words.js';
+import { shardLines } from './shards.js';
 
 const EVENTS = 10;
 
@@ -60,6 +61,6 @@ export function detail(state, ui) {
     ${pair('ping time', m.rtt === undefined ? nothing : `${m.rtt} ms`)}
     ${pair('last answer', m.lastHeard === undefined ? nothing : `${age(t - m.lastHeard)} ago`)}
     ${pair('suspected by', suspicion(m, t))}
-    ${pair('tags', tags(m))}${pair('metadata', meta(m))}
+    ${pair('shards', shardLines(state, m.n))}${pair('tags', tags(m))}${pair('metadata', meta(m))}
     ${pair('live page', page(m, state))}${pair('events', events(state, m.n))}</dl></div>`;
 }

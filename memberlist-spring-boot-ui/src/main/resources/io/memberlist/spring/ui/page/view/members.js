@@ -5,21 +5,28 @@ import { natural } from '../names.js';
 import { now } from '../stream.js';
 import { STATES, age, clock, healthy } from '../words.js';
 import { detail } from './detail.js';
+import { shardLines, shardsOf } from './shards.js';
 
 const COLUMNS = [
   ['n', 'Name'], ['s', 'State'], ['a', 'Address'], ['c', 'Since'], ['rtt', 'Ping ms', 'number'], ['h', 'Health', 'number'], ['i', 'Incarnation', 'number'],
-  ['tags', 'Tags'],
+  ['shards', 'Shards'], ['tags', 'Tags'],
 ];
+const SHARD_NUMBERS = 12;
+
+function columns(state) {
+  return COLUMNS.filter(([column]) => column !== 'shards' || state.shards);
+}
 
 function text(m) {
   const tags = Object.entries(m.tags ?? {}).map(([k, v]) => `${k}=${v}`);
   return [m.n, m.a, `state:${STATES[m.s]?.word ?? m.s}`, ...tags].join(' ').toLowerCase();
 }
 
-function value(m, column) {
+function value(m, column, state) {
   switch (column) {
     case 's': return STATES[m.s]?.order ?? 9;
     case 'tags': return text(m);
+    case 'shards': return shardsOf(state, m.n).reduce((sum, owned) => sum + owned.count, 0);
     case 'rtt': return m.rtt ?? Infinity;
     case 'h': return m.h ?? Infinity;
     default: return m[column];
@@ -37,7 +44,7 @@ export function ordered(state, ui) {
   const rows = [...state.everyone.values()];
   rows.sort((a, b) => (column === null
     ? value(a, 's') - value(b, 's') || compare(a.n, b.n)
-    : (down ? -1 : 1) * compare(value(a, column), value(b, column)) || compare(a.n, b.n)));
+    : (down ? -1 : 1) * compare(value(a, column, state), value(b, column, state)) || compare(a.n, b.n)));
   const filter = ui.filter.trim().toLowerCase();
   return filter ? rows.filter((m) => filter.split(/[\s,]+/).every((word) => text(m).includes(word))) : rows;
 }
@@ -49,7 +56,7 @@ function head(ui, [column, words, kind]) {
     <button type="button" @click=${() => ui.sortBy(column)}>${words}${sorted ? (ui.sort.down ? ' ▼' : ' ▲') : ''}</button></th>`;
 }
 
-function row(m, ui, t) {
+function row(m, state, ui, t) {
   const tone = STATES[m.s]?.tone ?? 'left';
   const tags = Object.entries(m.tags ?? {});
   return html`<tr role="row" class=${ui.selected === m.n ? 'selected' : ''}>
@@ -61,9 +68,10 @@ function row(m, ui, t) {
     <td role="cell" class="number" data-label="ping ms">${m.rtt === undefined ? '–' : m.rtt.toFixed(2)}</td>
     <td role="cell" class="number" data-label="health">${healthy(m.h)}</td>
     <td role="cell" class="number" data-label="incarnation">${m.i}</td>
+    ${state.shards ? html`<td role="cell" class="wide shards">${shardLines(state, m.n, SHARD_NUMBERS)}</td>` : nothing}
     <td role="cell" class="wide">${tags.map(([k, v]) => html`<span class="tag">${safe(k)} ${safe(v)}</span>`)}
       ${m.meta ? html`<span class="soft">${m.meta.bytes} bytes</span>` : nothing}</td></tr>
-    ${ui.selected === m.n && ui.detailAt === 'table' ? html`<tr role="row"><td role="cell" class="wide" colspan=${COLUMNS.length}>${ui.detail}</td></tr>` : nothing}`;
+    ${ui.selected === m.n && ui.detailAt === 'table' ? html`<tr role="row"><td role="cell" class="wide" colspan=${columns(state).length}>${ui.detail}</td></tr>` : nothing}`;
 }
 
 export function members(state, ui) {
@@ -80,7 +88,7 @@ export function members(state, ui) {
       <input id="filter" type="search" placeholder="filter: name, tag=value, state:…" .value=${ui.filter} @input=${(e) => ui.setFilter(e.target.value)}></div>
     <div class="scroll" tabindex="0" role="region" aria-label="Table of the members" @pointerenter=${ui.hold} @pointerleave=${ui.release}>
     <table role="table" class=${old ? 'old' : ''}><caption class="hidden">Members of the cluster as this node sees them</caption>
-      <thead role="rowgroup"><tr role="row">${COLUMNS.map((c) => head(ui, c))}</tr></thead>
-      <tbody role="rowgroup">${repeat(shown, (m) => m.n, (m) => row(m, ui, t))}</tbody></table></div>
+      <thead role="rowgroup"><tr role="row">${columns(state).map((c) => head(ui, c))}</tr></thead>
+      <tbody role="rowgroup">${repeat(shown, (m) => m.n, (m) => row(m, state, ui, t))}</tbody></table></div>
     ${rows.length > shown.length ? html`<button type="button" class="more" @click=${ui.more}>show ${(rows.length - shown.length).toLocaleString('en')} more</button>` : nothing}`;
 }

@@ -7,6 +7,7 @@ import { now } from '../stream.js';
 import { STATES, age, lastSecond, memberLabel, seconds } from '../words.js';
 import { menu } from './menu.js';
 import { replayBar } from './replay.js';
+import { shardLegend, tileLayer, tiles } from './shards.js';
 
 const KNOWS_MS = 5000;
 const SEEDS = 8;
@@ -57,18 +58,18 @@ function truth(m, ui, t) {
   if (m.s === 'LEFT') return 'left';
   const real = ui.replay ? undefined : ui.truth(m.n);
   if (real === 'killed') return m.s === 'ALIVE' ? 'stopped; nobody knows yet' : 'stopped; now suspected';
-  return { paused: 'paused', slow: 'slow' }[real];
+  return { paused: 'paused', slow: 'slow' }[real] ?? (ui.replay ? undefined : ui.remark(m.n));
 }
 
 /** Names by place: those with a problem and the one in focus first; who finds no room has none. */
-function names(plan, ui, t) {
+function names(plan, ui, t, shards) {
   const marked = (m) => m.n === ui.hover || m.n === ui.selected || m.n === ui.menu;
   const rank = (m) => (marked(m) ? 0 : m.s !== 'ALIVE' || ui.truth(m.n) ? 1 : m.self ? 2 : 3);
   const wanted = plan.drawn.filter((m) => !plan.dense || rank(m) < 3).sort((a, b) => rank(a) - rank(b) || natural(a.n, b.n));
   const texts = wanted.map((m) => ({
     n: m.n, lines: [marked(m) && plan.dense ? fitted(m.n, WHOLE_LABEL) : fitted(ui.short(m.n), LABEL), plan.dense ? null : truth(m, ui, t)].filter(Boolean),
   }));
-  const places = labels(plan, texts);
+  const places = labels(plan, texts, shards);
   return new Map(texts.filter((text) => places.has(text.n)).map((text) => [text.n, { ...places.get(text.n), lines: text.lines }]));
 }
 
@@ -152,11 +153,12 @@ export function picture(state, ui) {
   const plan = layout(all, ui.narrow, ui.cut() ?? state.groups);
   ui.plan = plan;
   const t = now(state);
-  const places = names(plan, ui, t);
+  const shards = tiles(state, ui, plan);
+  const places = names(plan, ui, t, shards);
   return html`<div class="head"><h2 id="picture-head" class=${ui.narrow ? 'hidden' : ''}>Cluster</h2><span class=${ui.narrow ? 'hidden' : 'soft'}>${caption(ui, plan, all)}</span><div id="controls"></div></div>
     <div class="stage"><svg viewBox="0 0 ${plan.width} ${plan.height}" role="group" aria-label="Members of the cluster">
-      ${mesh(plan)}${wall(plan)}${seeds(state, plan, t)}
+      ${mesh(plan)}${wall(plan)}${seeds(state, plan, t)}${tileLayer(shards)}
       ${repeat(inFront(plan, places), (m) => m.n, (m) => node(m, state, plan, ui, t, places.get(m.n)))}
     </svg><canvas id="traffic" aria-hidden="true"></canvas>${menu(ui)}</div>
-    ${ui.replay ? replayBar(ui) : legend(state, ui, plan)}`;
+    ${ui.replay ? replayBar(ui) : [legend(state, ui, plan), shardLegend(state, ui, shards)]}`;
 }

@@ -1,0 +1,27 @@
+package io.memberlist.sample;
+
+import org.springframework.context.annotation.Configuration;
+import org.springframework.messaging.simp.config.MessageBrokerRegistry;
+import org.springframework.web.socket.config.annotation.EnableWebSocketMessageBroker;
+import org.springframework.web.socket.config.annotation.StompEndpointRegistry;
+import org.springframework.web.socket.config.annotation.WebSocketMessageBrokerConfigurer;
+
+/**
+ * Spring's simple STOMP broker, set up as for a single instance. It reaches the browsers of the
+ * other instances through {@code memberlist.websocket.enabled}, which {@link ChatDefaults} sets.
+ */
+@Configuration(proxyBeanMethods = false)
+@EnableWebSocketMessageBroker
+class ChatConfiguration implements WebSocketMessageBrokerConfigurer {
+
+  @Override
+  public void registerStompEndpoints(StompEndpointRegistry registry) {
+    registry.setPreserveReceiveOrder(true).addEndpoint("/stomp");
+  }
+
+  @Override
+  public void configureMessageBroker(MessageBrokerRegistry registry) {
+    registry.setApplicationDestinationPrefixes("/app").setPreservePublishOrder(true);
+    registry.enableSimpleBroker("/topic");
+  }
+}

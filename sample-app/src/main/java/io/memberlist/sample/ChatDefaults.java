@@ -1,0 +1,46 @@
+package io.memberlist.sample;
+
+import java.util.List;
+import java.util.Map;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+
+/**
+ * Lets the chat span the instances wherever that is safe. Whoever can send to the gossip port could
+ * then write to the browsers, so the starter demands a key or {@code memberlist.trusted-network}.
+ *
+ * <p>The sample has no built-in key, because a published key protects nothing and would lock Go
+ * programs out. It trusts the network only if its node is bound to a loopback address. On an open
+ * port without a key, it still starts, and each instance has a chat of its own. An application of
+ * yours needs none of this: set {@code memberlist.websocket.enabled} and {@code
+ * memberlist.secret-key}.
+ */
+final class ChatDefaults {
+
+  static final String ENABLED = "memberlist.websocket.enabled";
+  private static final String TRUSTED = "memberlist.trusted-network";
+
+  private ChatDefaults() {}
+
+  static Map<String, Object> of(Binder binder) {
+    if (refusesOutsiders(binder) || binder.bind(TRUSTED, Boolean.class).orElseGet(() -> false)) {
+      return Map.of(ENABLED, true);
+    }
+    boolean loopback = text(binder, "memberlist.bind-addr").matches("127(\\.\\d+){3}");
+    return loopback && !binder.bind(TRUSTED, Boolean.class).isBound()
+        ? Map.of(ENABLED, true, TRUSTED, true)
+        : Map.of();
+  }
+
+  private static boolean refusesOutsiders(Binder binder) {
+    var keys = binder.bind("memberlist.encryption.keys", Bindable.listOf(String.class));
+    boolean hasKey =
+        !text(binder, "memberlist.secret-key").isBlank() || !keys.orElseGet(List::of).isEmpty();
+    return hasKey
+        && binder.bind("memberlist.gossip-verify-incoming", Boolean.class).orElseGet(() -> true);
+  }
+
+  private static String text(Binder binder, String property) {
+    return binder.bind(property, String.class).orElseGet(() -> "");
+  }
+}

@@ -1,0 +1,62 @@
+/** A STOMP client with just enough of the protocol for a chat. A real application would use a library such as stomp.js. */
+const RETRY_MS = 2000;
+const KEPT = 200;
+
+const status = document.getElementById('status');
+const text = document.getElementById('text');
+const lines = document.getElementById('lines');
+const button = document.querySelector('button');
+let socket;
+
+function send(command, headers, body = '') {
+  const head = Object.entries(headers).map(([name, value]) => `${name}:${value}\n`).join('');
+  socket.send(`${command}\n${head}\n${body}\0`);
+}
+
+function show(line) {
+  const from = document.createElement('b');
+  from.textContent = `${line.instance}: `;
+  const row = document.createElement('p');
+  row.append(from, line.text);
+  lines.prepend(row);
+  lines.children[KEPT]?.remove();
+}
+
+function ready({ name, relayed }) {
+  document.title = `Chat on ${name}`;
+  status.textContent = relayed
+    ? `Connected to ${name}. The browsers of all instances hear you.`
+    : `Connected to ${name}. Only its own browsers hear you: start all instances with the same memberlist.secret-key.`;
+  button.disabled = false;
+}
+
+function receive(frame) {
+  const gap = frame.indexOf('\n\n');
+  const [command, ...headers] = frame.slice(0, gap).split('\n');
+  if (command === 'CONNECTED') {
+    send('SUBSCRIBE', { id: 'chat', destination: '/topic/chat' });
+    send('SUBSCRIBE', { id: 'instance', destination: '/app/instance' });
+  } else if (command === 'MESSAGE') {
+    const body = JSON.parse(frame.slice(gap + 2, -1));
+    if (headers.includes('subscription:chat')) show(body);
+    else ready(body);
+  }
+}
+
+function connect() {
+  socket = new WebSocket(new URL('stomp', location.href).href.replace(/^http/, 'ws'));
+  socket.onopen = () => send('CONNECT', { 'accept-version': '1.2', host: location.hostname });
+  socket.onmessage = (event) => receive(event.data);
+  socket.onclose = () => {
+    status.textContent = 'Not connected. Trying again…';
+    button.disabled = true;
+    setTimeout(connect, RETRY_MS);
+  };
+}
+
+document.querySelector('form').addEventListener('submit', (event) => {
+  event.preventDefault();
+  send('SEND', { destination: '/app/chat', 'content-type': 'text/plain;charset=UTF-8' }, text.value);
+  text.value = '';
+});
+connect();
