@@ -8,8 +8,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.memberlist.NodeState;
 import io.memberlist.metrics.Metric;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -193,6 +196,90 @@ class GapTest {
     network.runSeconds(1);
 
     assertThat(b.heard).containsExactly("a!SENDER_FAILED", "a:again");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void newsOfARestingSenderIsAGapOnlyIfAnotherProcessAnswers(boolean replaced) {
+    exchangeFirstMessage();
+    if (replaced) {
+      network.start("a");
+    }
+
+    b.learn("a", NodeState.SUSPECT);
+    b.learn("a", ALIVE);
+    network.runSeconds(1);
+
+    assertThat(b.heard).isEqualTo(replaced ? List.of("a!SENDER_FAILED") : List.of());
+  }
+
+  @Test
+  void aPauseBeforeTheFirstAnswerReplaysNothingFromBeforeTheReceiversStart() {
+    a.send("before");
+    network.runSeconds(1);
+    var c = network.start("c");
+    a.learn("c", ALIVE);
+    a.send("after");
+    network.runSeconds(0);
+
+    a.withoutWorkers = true;
+    network.runSeconds(3);
+    a.withoutWorkers = false;
+    network.runSeconds(1);
+
+    assertThat(c.heard).containsExactly("a:after");
+  }
+
+  @Test
+  void aGapForANewcomerComesAfterNothingThatIsOlder() {
+    network.backlogBytes = 100_000;
+    var sender = network.join("s");
+    var c = network.start("c");
+    network.runSeconds(1);
+    sender.channel.send("c", "by name".getBytes(UTF_8));
+    sender.sendNumbers(0, 40, 1000);
+    network.runSeconds(1);
+
+    sender.learn("c", ALIVE);
+    network.runSeconds(1);
+
+    assertThat(c.heard.remove(0)).isEqualTo("s!DROPPED");
+    assertThat(c.heard).isNotEmpty().isEqualTo(numbers("s", 40 - c.heard.size(), 40));
+  }
+
+  @Test
+  void aNodeThatIsEndingItsLinksAcceptsNoMore() {
+    exchangeFirstMessage();
+    network.isolate("b");
+    var running = new ArrayList<Boolean>();
+    a.channel.schedule(
+        Duration.ofMillis(100),
+        () -> {
+          running.add(a.channel.isRunning());
+          a.send("too late");
+        });
+
+    a.stop();
+
+    assertThat(running).containsExactly(false);
+    assertThat(a.logged).singleElement().asString().contains("IllegalStateException");
+  }
+
+  @Test
+  void aChannelThatIsClosedInTheMiddleOfAMessageIsToldWhenItIsOpenedAgain() {
+    network.streamsBlocked = (from, to) -> true;
+    a.sendNumbers(0, 1, 500_000);
+    network.runUntil(() -> b.payloadReceived > 100_000, ofSeconds(5));
+    a.kill();
+    network.runSeconds(1);
+
+    b.channel.close();
+    b.learn("a", DEAD);
+    b.channels.open("other", b);
+    b.channels.open("c", b);
+    network.runSeconds(1);
+
+    assertThat(b.heard).containsExactly("a!NOT_OPEN");
   }
 
   @Test

@@ -221,7 +221,7 @@ class ReferencesTest {
     names.addAll(Set.of("memberlist.requests.answers", "memberlist.requests.refused"));
     names.add("memberlist.requests.handled");
     names.addAll(Set.of("memberlist.ownership.instances", "memberlist.ownership.owning"));
-    names.add("memberlist.join.jdbc.age");
+    names.addAll(Set.of("memberlist.join.jdbc.age", "memberlist.discovery.last.resort"));
     return names;
   }
 

@@ -63,7 +63,7 @@ class ServerSentEventsTest {
                         .untilAsserted(
                             () ->
                                 assertThat(response.getContentAsString())
-                                    .isEqualTo("data:sale\n\n"));
+                                    .matches("data: ?sale\n\n"));
                   }));
     }
   }

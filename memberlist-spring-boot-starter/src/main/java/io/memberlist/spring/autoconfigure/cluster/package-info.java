@@ -18,6 +18,11 @@
  *
  * <p>{@link io.memberlist.spring.autoconfigure.cluster.MemberlistKeyRotationAutoConfiguration} lets
  * the node take part in changing the key of the whole cluster.
+ *
+ * <p>{@link io.memberlist.spring.autoconfigure.cluster.MemberlistWebSocketAutoConfiguration}
+ * connects the STOMP brokers of the instances, and {@link
+ * io.memberlist.spring.autoconfigure.cluster.MemberlistBusAutoConfiguration} carries Spring Cloud
+ * Bus.
  */
 @NullMarked
 package io.memberlist.spring.autoconfigure.cluster;
