@@ -268,7 +268,10 @@ public final class UiHub {
   private void publishTraffic(List<PageClient> current, List<PageClient> idle, long now) {
     boolean wanted = current.stream().anyMatch(PageClient::traffic);
     traffic.watch(views, wanted);
-    traffic.failures().forEach(recorders::unanswered);
+    // A killed node goes on probing until it has shut down, which says nothing about its targets.
+    traffic.failures().stream()
+        .filter(failure -> scores().containsKey(failure.by()))
+        .forEach(recorders::unanswered);
     var data = wanted ? traffic.sample(views, now) : null;
     if (data != null) {
       var frame = new Frame(null, "traffic", data);
