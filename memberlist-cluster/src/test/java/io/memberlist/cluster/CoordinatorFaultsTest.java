@@ -155,6 +155,23 @@ class CoordinatorFaultsTest {
   }
 
   @Seeded
+  void oneThatReturnsAtAnotherAddressWaitsUntilTheOthersAnswer(long seed) {
+    var stage = Stage.of(seed, 3, builder -> builder);
+    var first = stage.line.get(0);
+
+    stage.deployment.kill(first);
+    stage.run(stage.random.nextInt(12_000));
+    first.machine().move(stage.cluster.newAddress());
+    stage.launch(first.machine().number());
+    stage.cluster.awaitConverged(ofSeconds(180));
+    stage.run(10_000);
+
+    assertThat(stage.jobs.longestOverlapNanos).isZero();
+    assertThat(stage.jobs.named()).containsExactly(Optional.of(stage.line.get(1).name()));
+    assertNothingRanTwiceOrWasLostInSilence(stage);
+  }
+
+  @Seeded
   void aPausedOneRunsNothingBeforeItKnowsThatItHasTheRole(long seed) {
     var stage = threeInstances(seed);
     var first = stage.line.get(0);

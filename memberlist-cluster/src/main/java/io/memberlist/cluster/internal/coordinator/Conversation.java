@@ -34,10 +34,14 @@ final class Conversation {
   /** Tells the others of a change of role. */
   void declare(Role newRole, boolean nowReleased) {
     boolean news = newRole != role;
+    // The first in line may have started too late to hear of the hand-over from the predecessor.
+    var first = nowReleased && !released ? peers.first(Peer::isInLine) : null;
     role = newRole;
     released = nowReleased;
     if (news) {
       peers.tell(status(0, 0));
+    } else if (first != null && first.takesPart() && peers.isAhead(first)) {
+      peers.tell(List.of(first.name()), status(0, 0));
     }
   }
 

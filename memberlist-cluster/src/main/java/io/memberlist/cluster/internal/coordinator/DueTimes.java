@@ -116,12 +116,14 @@ final class DueTimes {
           case STARTING -> settled;
           case ELSEWHERE, UNANNOUNCED, HAND_OVER -> false;
         };
+    boolean starting = phase == Phase.STARTING || current == Phase.STARTING;
+    boolean vacant = current != Phase.ELSEWHERE && (starting || phase == Phase.VACANT);
     phase = current;
 
     if (steppedUp) {
       giveUpDoubtful();
     }
-    if (peers.takeUnheardLoss() && current == Phase.STARTING) {
+    if (peers.takeUnheardLoss(starting) && vacant) {
       var why = "an instance that may have run it went away before it was heard";
       waiting.values().forEach(queue -> drop(queue, time -> !ranElsewhere(time), why));
     }

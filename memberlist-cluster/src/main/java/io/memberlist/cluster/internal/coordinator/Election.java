@@ -190,7 +190,8 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
   @Override
   public void stopping() {
     if (succession != null) {
-      conversation.declare(Role.RETIRED, succession.role().occupies() || succession.released());
+      boolean released = succession.role().occupies() || succession.released(channel.nanoTime());
+      conversation.declare(Role.RETIRED, released);
       end();
     }
   }
@@ -306,9 +307,11 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
     if (role == Role.DRAINING && isDrained(current, now)) {
       current.release(now, available);
     }
-    conversation.declare(current.role(), current.released());
+    conversation.declare(current.role(), current.released(now));
+    // An instance that is not listed yet would hear neither of the hand-over nor of the leave.
+    boolean done = current.role() == Role.RETIRED && !peers.expectsStranger();
     // Older versions take over only after the node has left, so waiting would prolong the gap.
-    if (retired && (current.role() == Role.RETIRED || legacy != null)) {
+    if (retired && (done || legacy != null)) {
       handedOver.complete(null);
     }
     boolean occupied = named != null || !available || role.occupies();

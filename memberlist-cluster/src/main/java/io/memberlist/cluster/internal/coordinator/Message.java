@@ -22,7 +22,7 @@ interface Message {
    *
    * @param life a random number for this start of the node
    * @param start its place in line, in milliseconds since 1970
-   * @param released whether it has given up the role, and seen no coordinator since
+   * @param released whether it knows of a hand-over, and has seen no coordinator since
    * @param question asks for the receiver's status, unless it is 0
    * @param answer the question that this status answers, or 0
    * @param runs the latest run of each job, as far as the instance knows

@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 /** What is known about one life of another instance. */
 final class Peer {
 
+  final long listedAt;
+
   Node node;
 
   /** The start in the member's metadata. */
@@ -34,10 +36,14 @@ final class Peer {
   /** Whether the member has been asked since it was first heard from. */
   boolean askedBack;
 
+  /** Whether the member was listed before this instance had heard from any other. */
+  boolean found;
+
   Peer(Node node, long announcedStart, long now) {
     this.node = node;
     this.announcedStart = announcedStart;
     this.aliveAt = now;
+    this.listedAt = now;
   }
 
   String name() {
@@ -61,6 +67,14 @@ final class Peer {
   /** Returns whether the member is an instance of a version without channels. */
   boolean isLegacy() {
     return refusal == Refusal.NO_CHANNELS && counts();
+  }
+
+  /**
+   * Returns whether the member may be the coordinator without being able to say so. It cannot
+   * answer a restarted instance while it still lists that name at a former address.
+   */
+  boolean mayHoldUnheard() {
+    return found && status == null && takesPart();
   }
 
   Role role() {

@@ -26,6 +26,15 @@ final class Peers {
 
   private static final int DRIFT_DIVISOR = 400;
   private static final long STRANGER_NANOS = Duration.ofSeconds(5).toNanos();
+
+  /**
+   * An instance that has just joined is listed within this time, unless its name is still taken.
+   */
+  private static final long LISTING_NANOS = Duration.ofSeconds(1).toNanos();
+
+  /** A status is taken to be no older than this when it arrives. */
+  private static final long TRANSIT_NANOS = Duration.ofMillis(500).toNanos();
+
   private static final int MOST_STRANGERS = 100;
 
   /** For this long after its start, an instance distrusts its own clock more than another's. */
@@ -51,6 +60,8 @@ final class Peers {
   private long startedAt;
   private boolean lastOneLeft;
   private boolean unheardLoss;
+  private boolean unheardHolderLoss;
+  private boolean heardAny;
 
   Peers(Memberlist node, Channel channel, Roster roster) {
     this.node = node;
@@ -62,6 +73,7 @@ final class Peers {
   void reset(Node local) {
     peers.clear();
     strangers.clear();
+    heardAny = false;
     counted = List.of();
     life = channel.random().nextLong();
     startedAt = channel.nanoTime() - age(local);
@@ -104,6 +116,8 @@ final class Peers {
         peer.left = node.node(peer.name()).filter(m -> m.state() == NodeState.LEFT).isPresent();
         lastOneLeft = peer.left;
         unheardLoss |= peer.takesPart() && peer.status == null;
+        unheardHolderLoss |= peer.found && peer.takesPart() && !peer.introduced && !peer.left;
+        unheardHolderLoss |= peer.mayHoldUnheard();
       }
     }
     for (var member : listed.values()) {
@@ -114,6 +128,7 @@ final class Peers {
           || peer.node.incarnation() != member.incarnation()
           || peer.announcedStart != announced) {
         peer = peer == null ? new Peer(member, announced, now) : peer;
+        peer.found = !heardAny || (peer.found && peer.announcedStart == announced);
         peers.put(member.name(), peer);
         changed.add(peer);
       }
@@ -130,6 +145,10 @@ final class Peers {
     if (peer.status != null && peer.status.life() != status.life()) {
       peer = replace(sender);
     }
+    // A process that is younger than its entry has replaced one that was never heard.
+    long listedFor = channel.nanoTime() - peer.listedAt;
+    unheardHolderLoss |= peer.mayHoldUnheard() && status.uptimeNanos() < listedFor - TRANSIT_NANOS;
+    heardAny = true;
     peer.status = status;
     peer.refusal = null;
     if (status.answer() != 0 && status.answer() == peer.question) {
@@ -225,10 +244,22 @@ final class Peers {
     }
   }
 
-  /** Returns whether an instance has gone away unheard since the last call. */
-  boolean takeUnheardLoss() {
-    boolean lost = unheardLoss;
+  /** Returns whether an instance has just asked, and is about to be listed. */
+  boolean expectsStranger() {
+    long now = channel.nanoTime();
+    return strangers.entrySet().stream()
+        .anyMatch(
+            each -> !peers.containsKey(each.getKey()) && now - each.getValue() < LISTING_NANOS);
+  }
+
+  /**
+   * Returns whether an instance that may have had the role has gone away unheard since the last
+   * call. While this instance is starting, any other may have had it.
+   */
+  boolean takeUnheardLoss(boolean starting) {
+    boolean lost = unheardHolderLoss || (starting && unheardLoss);
     unheardLoss = false;
+    unheardHolderLoss = false;
     return lost;
   }
 

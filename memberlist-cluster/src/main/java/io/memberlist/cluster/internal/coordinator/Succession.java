@@ -56,11 +56,10 @@ final class Succession {
     this.notBefore = now + settings.settleNanos() - quietNanos;
   }
 
-  /** Notes that an instance has given up the role, which need not be a member any more. */
+  /** Notes that an instance, which need not be a member any more, reports the role as free. */
   void releasedBy(String name, long now) {
-    var peer = peers.get(name);
     boolean awaited = (holder != null && holder.name().equals(name)) || name.equals(lost);
-    if (awaited || (starting && holder == null && peer != null && peer.role() == Role.RETIRED)) {
+    if (awaited || (starting && holder == null && !handedOver)) {
       holder = null;
       lost = null;
       notBefore = now;
@@ -192,7 +191,11 @@ final class Succession {
       askedAt = now;
       askAll.run();
     }
-    return wait <= 0 && (now - askedAt >= ANSWER_NANOS || !peers.any(peer -> peer.question != 0));
+    // A retired instance has said all that it knows, and may be gone before the question arrives.
+    boolean answered = !peers.any(peer -> peer.question != 0 && peer.role() != Role.RETIRED);
+    return wait <= 0
+        && !peers.any(Peer::mayHoldUnheard)
+        && (answered || now - askedAt >= ANSWER_NANOS);
   }
 
   Phase phase(long now, @Nullable LegacyRule legacy) {
@@ -209,11 +212,15 @@ final class Succession {
     if (holder != null) {
       return holder.role() == Role.DRAINING ? Phase.HAND_OVER : Phase.ELSEWHERE;
     }
-    long patience = settings.settleNanos() + settings.handOverNanos() + 2 * ANSWER_NANOS;
-    if (role == Role.DRAINING || (handedOver && now - handedOverAt < patience)) {
+    if (role == Role.DRAINING || isHandedOver(now)) {
       return Phase.HAND_OVER;
     }
     return starting ? Phase.STARTING : Phase.VACANT;
+  }
+
+  private boolean isHandedOver(long now) {
+    long patience = settings.settleNanos() + settings.handOverNanos() + 2 * ANSWER_NANOS;
+    return handedOver && holder == null && now - handedOverAt < patience;
   }
 
   /** Returns the name of the instance that has the role and is not giving it up. */
@@ -237,7 +244,13 @@ final class Succession {
     return role;
   }
 
-  boolean released() {
-    return released;
+  /**
+   * Returns whether this instance knows that the role is free without a failure. One that retires
+   * before there was any coordinator says so too, or a fast rollout would never outlast the settle
+   * time.
+   */
+  boolean released(long now) {
+    boolean unclaimed = starting && role == Role.RETIRED && !peers.any(Peer::mayHoldUnheard);
+    return released || unclaimed || (role != Role.DRAINING && isHandedOver(now));
   }
 }

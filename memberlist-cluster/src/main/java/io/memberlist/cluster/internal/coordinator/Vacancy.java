@@ -35,13 +35,24 @@ final class Vacancy {
       Election.LOG.warn(
           "There has been no coordinator for {} s, so its jobs do not run: {}",
           length().toSeconds(),
-          majority
-              ? "the first in line among the other instances " + peers.counted() + " is not ready"
-              : "fewer than min-members ("
-                  + settings.minMembers()
-                  + ") instances are in reach; the others listed are "
-                  + peers.counted());
+          why(majority));
     }
+  }
+
+  private String why(boolean majority) {
+    var unheard = peers.all().stream().filter(Peer::mayHoldUnheard).map(Peer::name).toList();
+    if (!unheard.isEmpty()) {
+      return unheard
+          + " may have the role but have not answered; they may still list "
+          + peers.localName()
+          + " at a former address";
+    }
+    return majority
+        ? "the first in line among the other instances " + peers.counted() + " is not ready"
+        : "fewer than min-members ("
+            + settings.minMembers()
+            + ") instances are in reach; the others listed are "
+            + peers.counted();
   }
 
   void reset() {
