@@ -1,25 +1,20 @@
 package io.memberlist.interop;
 
+import static io.memberlist.interop.TwoVersions.awaitLines;
+import static io.memberlist.interop.TwoVersions.lines;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.memberlist.Memberlist;
-import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.FileSystems;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -30,38 +25,24 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("extended")
 class EventUpgradeTest {
 
-  private static final String WITHOUT_CHANNELS = "52ba3408";
   private static final List<String> NAMES = List.of("old-1", "old-2", "new-1", "new-2");
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 
-  private final Memberlist seed = Applications.seed();
-  private final List<ExternalProcess> all = new ArrayList<>();
-
-  @TempDir private Path folder;
+  private TwoVersions versions;
 
   @BeforeEach
-  void compileTheApplication() throws IOException {
-    var libraries = Files.createDirectory(folder.resolve("lib"));
-    try (var sample = FileSystems.newFileSystem(SampleProcess.requireJar());
-        var jars = Files.list(sample.getPath("BOOT-INF/lib"))) {
-      for (var jar : jars.toList()) {
-        Files.copy(jar, libraries.resolve(jar.getFileName().toString()));
-      }
-    }
-    var source = Path.of("src", "test", "resources", "EventApplication.java").toString();
-    String[] arguments = {"-proc:none", "-cp", classPath(false), "-d", folder.toString(), source};
-    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
+  void compileTheApplication(@TempDir Path folder) throws IOException {
+    versions = new TwoVersions(folder, "EventApplication");
   }
 
   @AfterEach
   void end() {
-    all.forEach(ExternalProcess::close);
-    seed.shutdown();
+    versions.close();
   }
 
   @Test
   void oldAndNewHearEachOtherOnceUntilTheLastRequestOfAGracefulStop() {
-    NAMES.forEach(name -> all.add(start(name)));
+    var all = NAMES.stream().map(versions::start).toList();
     for (var each : all) {
       awaitLines(each, "ready ", 1);
       NAMES.stream()
@@ -100,53 +81,9 @@ class EventUpgradeTest {
     return IntStream.range(0, count).mapToObj(i -> "heard " + text + " " + i);
   }
 
-  private ExternalProcess start(String name) {
-    var command = new ArrayList<String>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(ExternalProcess.SHORT_LIVED_JVM);
-    command.addAll(
-        List.of(
-            "-Xmx128m",
-            "-cp",
-            classPath(name.startsWith("old")),
-            "example.EventApplication",
-            "--spring.application.name=orders",
-            "--server.address=127.0.0.1",
-            "--server.port=0",
-            "--memberlist.name=" + name,
-            "--memberlist.bind-addr=127.0.0.1",
-            "--memberlist.bind-port=0",
-            "--memberlist.join.seeds=" + seed.localNode().addressText()));
-    return new ExternalProcess(name, command);
-  }
-
-  /** The application and the sample's libraries, for an old one with the released jars. */
-  private String classPath(boolean old) {
-    var files = new ArrayList<>(List.of(folder.resolve("lib").toFile().listFiles()));
-    if (old) {
-      files.removeIf(jar -> jar.getName().startsWith("memberlist-"));
-      Stream.of(ReleasedVersion.jars(WITHOUT_CHANNELS).toFile().listFiles())
-          .filter(jar -> jar.getName().matches("memberlist-(core|spring-boot-(starter|ui))-\\d.*"))
-          .forEach(files::add);
-    }
-    files.add(folder.toFile());
-    return files.stream().map(File::getPath).collect(Collectors.joining(File.pathSeparator));
-  }
-
   private static CompletableFuture<HttpResponse<Void>> get(ExternalProcess process, String path) {
     var port = lines(process, "ready ").get(0).substring("ready ".length());
     var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/" + path));
     return HTTP.sendAsync(request.timeout(Applications.LIMIT).build(), BodyHandlers.discarding());
-  }
-
-  private static List<String> lines(ExternalProcess process, String start) {
-    return process.log().lines().filter(line -> line.startsWith(start)).toList();
-  }
-
-  private static void awaitLines(ExternalProcess process, String start, int count) {
-    Await.until(
-        () -> count + " lines '" + start + "' in " + process.logFile(),
-        Applications.LIMIT,
-        () -> lines(process, start).size() >= count);
   }
 }
