@@ -65,6 +65,9 @@ final class Conversation {
 
   void received(String sender, Status status) {
     status.runs().forEach(ledger::add);
+    if (status.role() == Role.RETIRED) {
+      peers.retired(sender);
+    }
     var known = peers.get(sender);
     if (known != null) {
       var peer = peers.heard(known, status);

@@ -117,7 +117,7 @@ final class DueTimes {
           case ELSEWHERE, UNANNOUNCED, HAND_OVER -> false;
         };
     boolean starting = phase == Phase.STARTING || current == Phase.STARTING;
-    boolean vacant = current != Phase.ELSEWHERE && (starting || phase == Phase.VACANT);
+    boolean vacant = current != Phase.ELSEWHERE && phase != Phase.ELSEWHERE && phase != Phase.HERE;
     phase = current;
 
     if (steppedUp) {

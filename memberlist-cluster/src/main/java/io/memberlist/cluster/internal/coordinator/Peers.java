@@ -54,13 +54,15 @@ final class Peers {
    */
   private final Map<String, Long> strangers = new TreeMap<>();
 
+  /** The instances that have gone away without a word. That of a leave may still be under way. */
+  private final List<Peer> goneUnheard = new ArrayList<>();
+
   private List<String> counted = List.of();
   private long life;
   private long start;
   private long startedAt;
   private boolean lastOneLeft;
-  private boolean unheardLoss;
-  private boolean unheardHolderLoss;
+  private boolean replacedUnheard;
   private boolean heardAny;
 
   Peers(Memberlist node, Channel channel, Roster roster) {
@@ -73,6 +75,7 @@ final class Peers {
   void reset(Node local) {
     peers.clear();
     strangers.clear();
+    goneUnheard.clear();
     heardAny = false;
     counted = List.of();
     life = channel.random().nextLong();
@@ -115,9 +118,9 @@ final class Peers {
         peers.remove(peer.name());
         peer.left = node.node(peer.name()).filter(m -> m.state() == NodeState.LEFT).isPresent();
         lastOneLeft = peer.left;
-        unheardLoss |= peer.takesPart() && peer.status == null;
-        unheardHolderLoss |= peer.found && peer.takesPart() && !peer.introduced && !peer.left;
-        unheardHolderLoss |= peer.mayHoldUnheard();
+        if (peer.takesPart() && peer.status == null) {
+          goneUnheard.add(peer);
+        }
       }
     }
     for (var member : listed.values()) {
@@ -147,7 +150,7 @@ final class Peers {
     }
     // A process that is younger than its entry has replaced one that was never heard.
     long listedFor = channel.nanoTime() - peer.listedAt;
-    unheardHolderLoss |= peer.mayHoldUnheard() && status.uptimeNanos() < listedFor - TRANSIT_NANOS;
+    replacedUnheard |= peer.mayHoldUnheard() && status.uptimeNanos() < listedFor - TRANSIT_NANOS;
     heardAny = true;
     peer.status = status;
     peer.refusal = null;
@@ -257,10 +260,25 @@ final class Peers {
    * call. While this instance is starting, any other may have had it.
    */
   boolean takeUnheardLoss(boolean starting) {
-    boolean lost = unheardHolderLoss || (starting && unheardLoss);
-    unheardLoss = false;
-    unheardHolderLoss = false;
+    long now = channel.nanoTime();
+    var silent =
+        goneUnheard.stream()
+            .filter(peer -> !peer.left || now - peer.aliveAt > TRANSIT_NANOS)
+            .toList();
+    goneUnheard.removeAll(silent);
+    boolean lost = replacedUnheard || silent.stream().anyMatch(peer -> starting || peer.found);
+    replacedUnheard = false;
     return lost;
+  }
+
+  /** Notes the last status of an instance, which the news of its leave may have overtaken. */
+  void retired(String name) {
+    goneUnheard.removeIf(peer -> peer.name().equals(name));
+  }
+
+  /** Returns whether an instance that may have, or have had, the role has yet to be heard. */
+  boolean awaitsFirstWord() {
+    return any(Peer::mayHoldUnheard) || goneUnheard.stream().anyMatch(peer -> peer.found);
   }
 
   void tell(List<String> names, Message message) {

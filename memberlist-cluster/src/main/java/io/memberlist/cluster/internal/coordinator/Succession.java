@@ -193,9 +193,7 @@ final class Succession {
     }
     // A retired instance has said all that it knows, and may be gone before the question arrives.
     boolean answered = !peers.any(peer -> peer.question != 0 && peer.role() != Role.RETIRED);
-    return wait <= 0
-        && !peers.any(Peer::mayHoldUnheard)
-        && (answered || now - askedAt >= ANSWER_NANOS);
+    return wait <= 0 && !peers.awaitsFirstWord() && (answered || now - askedAt >= ANSWER_NANOS);
   }
 
   Phase phase(long now, @Nullable LegacyRule legacy) {
@@ -250,7 +248,7 @@ final class Succession {
    * time.
    */
   boolean released(long now) {
-    boolean unclaimed = starting && role == Role.RETIRED && !peers.any(Peer::mayHoldUnheard);
+    boolean unclaimed = starting && role == Role.RETIRED && !peers.awaitsFirstWord();
     return released || unclaimed || (role != Role.DRAINING && isHandedOver(now));
   }
 }
