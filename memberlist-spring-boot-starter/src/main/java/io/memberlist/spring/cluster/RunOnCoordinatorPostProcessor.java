@@ -26,6 +26,7 @@ import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
 import org.springframework.core.Ordered;
 import org.springframework.scheduling.TaskScheduler;
@@ -45,7 +46,8 @@ import org.springframework.util.ClassUtils;
  */
 @Internal
 public final class RunOnCoordinatorPostProcessor
-    implements SmartInstantiationAwareBeanPostProcessor,
+    implements BeanPostProcessor,
+        SmartInstantiationAwareBeanPostProcessor,
         BeanFactoryAware,
         Ordered,
         SmartInitializingSingleton,
