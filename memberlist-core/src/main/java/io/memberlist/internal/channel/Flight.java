@@ -38,28 +38,38 @@ final class Flight {
   /** Until this time, packets leave the bytes to the stream that carries them. */
   long packetsHeldUntil;
 
-  /** The pause after the receiver last said that it is busy, or 0 if it is not. */
+  private boolean receiverBusy;
+
+  /** The pause after the receiver last said that it is busy. It grows until bytes get through. */
   private long busyPause;
 
   long busyUntil;
 
   boolean isReceiverBusy() {
-    return busyPause > 0;
+    return receiverBusy;
   }
 
-  /** Starts over after a pause, because a busy receiver keeps nothing that it has not confirmed. */
-  void receiverBusy(long now) {
-    if (now >= busyUntil) {
+  /**
+   * Takes what a receipt says about the receiver's room. A busy receiver keeps nothing that it has
+   * not confirmed, so the link starts over after a pause. Receipts for what was sent before that
+   * pause do not count: each of them would start over again, and the packets would multiply.
+   */
+  void answered(boolean busy, long sentAt, long now) {
+    answeredAt = now;
+    if (sentAt < busyUntil) {
+      return;
+    }
+    receiverBusy = busy;
+    if (busy) {
       busyPause = Math.min(Math.max(MIN_BUSY_PAUSE_NANOS, 2 * busyPause), MAX_BUSY_PAUSE_NANOS);
       busyUntil = now + busyPause;
+      segments.clear();
+      unsent = 0;
     }
-    segments.clear();
-    unsent = 0;
   }
 
-  void receiverReady() {
+  void bytesConfirmed() {
     busyPause = 0;
-    busyUntil = 0;
   }
 
   /** Forgets the packets whose bytes are no longer needed. */

@@ -57,6 +57,9 @@ final class Reassembly {
 
   /** Takes a part, or returns false if the budget has no room for it. */
   boolean accept(long offset, ByteBuffer part, Sink sink) {
+    if (!prefix.hasRemaining() && !beginMessage(part, sink)) {
+      return false; // also for an empty part, so that the sender waits instead of sending in vain
+    }
     if (offset > next) {
       return keep(offset, part);
     }

@@ -298,18 +298,17 @@ final class Transmitter {
     if (link.id == 0 || receipt.link() != link.id || receipt.session() != link.peerSession) {
       return;
     }
-    link.flight.answeredAt = now;
+    if (receipt.next() > link.confirmed) {
+      link.flight.bytesConfirmed();
+    }
     if (receipt.status() == Status.NOT_OPEN) {
       link.refused = Math.max(link.refused, Math.min(receipt.next(), link.end));
     } else if (link.refused <= link.confirmed) {
       link.confirm(receipt.next());
     }
-    if (receipt.status() == Status.BUSY) {
-      link.flight.receiverBusy(now);
-      return;
-    }
-    link.flight.receiverReady();
-    if (attempt.end == link.end && receipt.next() == link.end) {
+    boolean busy = receipt.status() == Status.BUSY;
+    link.flight.answered(busy, attempt.sentAt, now);
+    if (!busy && attempt.end == link.end && receipt.next() == link.end) {
       link.announced =
           attempt.activity.compareTo(link.announced) > 0 ? attempt.activity : link.announced;
     }

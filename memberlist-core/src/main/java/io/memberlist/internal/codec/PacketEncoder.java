@@ -37,9 +37,14 @@ public final class PacketEncoder {
    * @return the length of the packet, including the label
    */
   public int encode(List<byte[]> messages, boolean crc) {
+    return encode(messages, crc, true);
+  }
+
+  /** Encodes one packet, and compresses it only if that is both configured and wanted. */
+  public int encode(List<byte[]> messages, boolean crc, boolean compressible) {
     var current = settings.get();
     Buf message = combine(messages);
-    if (current.compress()) {
+    if (compressible && current.compress()) {
       compressed =
           ensureCapacity(
               CrcLayer.HEADER_LENGTH + CompressionLayer.HEADER_RESERVE + message.length(),

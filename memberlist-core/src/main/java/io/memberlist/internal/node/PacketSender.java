@@ -62,7 +62,10 @@ final class PacketSender {
   }
 
   private int encode(PacketEncoder encoder, List<byte[]> messages, boolean crc, Metric kind) {
-    int length = encoder.encode(messages, crc);
+    // A channel sizes its frames to fit as they are, so compression would only delay them.
+    boolean frame =
+        kind == Metric.MESSAGES_SENT_APPLICATION && messages.get(0)[0] != MessageType.USER;
+    int length = encoder.encode(messages, crc, !frame);
     measurements.count(Metric.UDP_SENT, length - encoder.labelLength());
     measurements.count(kind);
     return length;

@@ -231,6 +231,23 @@ class DeliveryTest {
   }
 
   @Test
+  void aReceiverThatIsShortOfMemoryCausesNoStormOfPackets() {
+    network.backlogBytes = 65_536;
+    var small = network.join("small");
+    network.streamsBlocked = (from, to) -> true;
+    network.loss = 0.1;
+    var message = new byte[45_000];
+
+    for (int i = 0; i < 20; i++) {
+      List.of(a, b, c).forEach(sender -> sender.channel.send("small", message));
+    }
+    network.runUntil(() -> small.heard.size() == 60 || a.packets > 20_000, ofSeconds(50));
+
+    assertThat(a.packets).as("for the 750 that the messages need").isLessThan(7_500);
+    assertThat(small.heard).hasSize(60).noneMatch(line -> line.contains("!"));
+  }
+
+  @Test
   void largeMessagesOfSeveralSendersTakeTurnsInTheReceiversMemory() {
     network.backlogBytes = 100_000;
     var small = network.join("small");
