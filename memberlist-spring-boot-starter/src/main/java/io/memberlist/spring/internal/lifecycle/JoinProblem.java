@@ -43,7 +43,11 @@ public record JoinProblem(JoinFailure failure, int minSeeds) {
 
   /** Returns the reasons for a log line. A name conflict is the same for all seeds. */
   String text() {
-    return failure.cause() instanceof NameTakenException ? commonReason() : reasons().toString();
+    if (failure.cause() instanceof NameTakenException) {
+      return commonReason();
+    }
+    var reasons = reasons();
+    return reasons.isEmpty() ? "no seed is known yet" : reasons.toString();
   }
 
   /** Returns the reason for the seeds that did not fail on their own. */
