@@ -100,7 +100,11 @@ class CoordinatorCampaignTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  @ValueSource(longs = 22) // Both of two instances are replaced within 30 ms.
+  @ValueSource(
+      longs = {
+        22, // Both of two instances are replaced within 30 ms.
+        159 // The only instance that saw a due time stops within its settle time.
+      })
   void inRollingRestartsEveryDueTimeRunsOnce(long seed) {
     var jobs = run(seed, EnumSet.of(Fault.ROLLING_RESTART), false);
 
@@ -114,6 +118,7 @@ class CoordinatorCampaignTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @ValueSource(longs = {34, 39, 87}) // The coordinator ends before it lists one that has moved.
   void inCrashesNothingRunsTwiceAndSurvivorsReportWhatIsSkipped(long seed) {
     var jobs = run(seed, EnumSet.of(Fault.KILL, Fault.POWER_OFF, Fault.STOP), false);
 
@@ -125,6 +130,7 @@ class CoordinatorCampaignTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @ValueSource(longs = 74) // All that know of a run end while one instance is paused.
   void withAMajorityNoFaultMakesADueTimeRunTwice(long seed) {
     var jobs = run(seed, EnumSet.allOf(Fault.class), true);
 

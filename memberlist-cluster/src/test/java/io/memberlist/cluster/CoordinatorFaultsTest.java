@@ -89,6 +89,23 @@ class CoordinatorFaultsTest {
   }
 
   @Seeded
+  void dueTimesThatOnlyStoppingInstancesSawAreReported(long seed) {
+    var stage = Stage.of(seed, 2, builder -> builder);
+    var job = stage.coordinator(0).call("long", turn -> {}).orElseThrow();
+    var unused = stage.coordinator(0).handOver();
+    stage.run(3000);
+    stage.launch(2);
+    stage.run(1000);
+
+    stage.deployment.stop(stage.line.get(1));
+    job.close();
+    stage.untilActing(2);
+    stage.run(3000);
+
+    assertNothingRanTwiceOrWasLostInSilence(stage);
+  }
+
+  @Seeded
   void aKilledOneIsReplacedInTimeDespiteACrashLoopAndNightlyJobsAreMadeUpFor(long seed) {
     var stage = Stage.of(seed, 3, builder -> builder);
     var first = stage.line.get(0);
@@ -185,6 +202,34 @@ class CoordinatorFaultsTest {
     stage.untilActing(0);
     stage.run(3000);
     assertThat(stage.jobs.longestOverlapNanos).isZero();
+    assertNothingRanTwiceOrWasLostInSilence(stage);
+  }
+
+  @Seeded
+  void aPausedOneMakesUpForWhatAnotherKnowsNotToHaveRun(long seed) {
+    var stage = Stage.of(seed, 3, builder -> builder);
+
+    stage.line.get(0).machine().pause(ofMillis(1500));
+    stage.deployment.kill(stage.line.get(2));
+    stage.run(15_000);
+
+    assertThat(stage.jobs.neverRan(stage.from)).allMatch(due -> due.job().equals(EVERY_SECOND));
+    assertNothingRanTwiceOrWasLostInSilence(stage);
+  }
+
+  @Seeded
+  void aPausedOneSkipsWhatNobodyIsLeftToKnowOf(long seed) {
+    var stage = Stage.of(seed, 2, builder -> builder);
+
+    stage.line.get(0).machine().pause(ofSeconds(40));
+    stage.untilActing(1);
+    stage.run(3000);
+    stage.deployment.kill(stage.line.get(1));
+    stage.until(() -> !stage.line.get(0).stalled());
+    stage.untilActing(0);
+    stage.run(3000);
+
+    assertThat(stage.jobs.warnings()).anyMatch(line -> line.contains("paused or not listed"));
     assertNothingRanTwiceOrWasLostInSilence(stage);
   }
 

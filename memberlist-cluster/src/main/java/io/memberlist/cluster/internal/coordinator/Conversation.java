@@ -15,15 +15,17 @@ final class Conversation {
   private final Channel channel;
   private final Peers peers;
   private final Ledger ledger;
+  private final Doubt doubt;
 
   private Role role = Role.WAITING;
   private boolean released;
 
-  Conversation(Memberlist node, Channel channel, Peers peers, Ledger ledger) {
+  Conversation(Memberlist node, Channel channel, Peers peers, Ledger ledger, Doubt doubt) {
     this.node = node;
     this.channel = channel;
     this.peers = peers;
     this.ledger = ledger;
+    this.doubt = doubt;
   }
 
   void reset() {
@@ -39,9 +41,9 @@ final class Conversation {
     role = newRole;
     released = nowReleased;
     if (news) {
-      peers.tell(status(0, 0));
+      peers.tell(status());
     } else if (first != null && first.takesPart() && peers.isAhead(first)) {
-      peers.tell(List.of(first.name()), status(0, 0));
+      peers.tell(List.of(first.name()), status());
     }
   }
 
@@ -59,8 +61,10 @@ final class Conversation {
       return;
     }
     long question = channel.random().nextLong() | 1;
-    asked.forEach(peer -> peer.question = question);
-    peers.tell(asked.stream().map(Peer::name).toList(), status(question, 0));
+    for (var peer : asked) {
+      peer.question = question;
+      peers.tell(List.of(peer.name()), status(question, 0, addressOf(peer.name())));
+    }
   }
 
   void received(String sender, Status status) {
@@ -69,8 +73,12 @@ final class Conversation {
       peers.retired(sender);
     }
     var known = peers.get(sender);
+    boolean fresh = known != null && status.answer() != 0 && status.answer() == known.question;
     if (known != null) {
       var peer = peers.heard(known, status);
+      if (status.question() != 0 || status.answer() != 0) {
+        peer.overlooksLocal = !status.listedAs().equals(addressOf(peers.localName()));
+      }
       correctStart(peer);
       // A question that was sent before the peer could take it will never be answered.
       if (!peer.introduced && !peer.askedBack) {
@@ -78,11 +86,13 @@ final class Conversation {
         ask(List.of(peer));
       }
     }
+    doubt.heard(status, fresh);
     if (status.question() != 0) {
       if (known == null) {
         peers.askedByStranger(sender);
       }
-      peers.tell(List.of(sender), status(0, status.question()));
+      peers.tell(
+          List.of(sender), status(0, status.question(), known == null ? "" : addressOf(sender)));
     }
   }
 
@@ -99,11 +109,19 @@ final class Conversation {
           "{} started after {}, although the clocks say otherwise, and gets in line behind it",
           peers.localName(),
           peer.name());
-      peers.tell(status(0, 0));
+      peers.tell(status());
     }
   }
 
-  private Status status(long question, long answer) {
+  private String addressOf(String name) {
+    return node.node(name).map(Node::addressText).orElse("");
+  }
+
+  private Status status() {
+    return status(0, 0, "");
+  }
+
+  private Status status(long question, long answer, String listedAs) {
     return new Status(
         peers.life(),
         peers.start(),
@@ -112,6 +130,8 @@ final class Conversation {
         released,
         question,
         answer,
+        doubt.informedNanos(),
+        listedAs,
         ledger.all());
   }
 }

@@ -32,6 +32,7 @@ final class DueTimes {
   private final Peers peers;
   private final Turns turns;
   private final Skips skips;
+  private final Doubt doubt;
   private final Ledger ledger;
   private final Map<String, Deque<DueTime>> waiting = new LinkedHashMap<>();
 
@@ -40,18 +41,28 @@ final class DueTimes {
 
   private Phase phase = Phase.STARTING;
 
+  /** Whether the role has been handed over since the last update. */
+  private boolean handedOver;
+
   /** The number of runs on this instance whose end the others have not been told of. */
   private int unreported;
 
   /** Creates an instance whose {@code lane} runs a task in turn, and then an {@link #update}. */
   DueTimes(
-      Settings settings, Channel channel, Executor lane, Peers peers, Turns turns, Skips skips) {
+      Settings settings,
+      Channel channel,
+      Executor lane,
+      Peers peers,
+      Turns turns,
+      Skips skips,
+      Doubt doubt) {
     this.lane = lane;
     this.settings = settings;
     this.channel = channel;
     this.peers = peers;
     this.turns = turns;
     this.skips = skips;
+    this.doubt = doubt;
     this.ledger = new Ledger(channel);
   }
 
@@ -111,7 +122,7 @@ final class DueTimes {
     boolean steppedUp = current == Phase.HERE && phase != Phase.HERE;
     boolean latestOnly =
         switch (current) {
-          case HERE -> steppedUp && phase != Phase.HAND_OVER;
+          case HERE -> steppedUp && phase != Phase.HAND_OVER && !handedOver;
           case VACANT, CUT_OFF -> true;
           case STARTING -> settled;
           case ELSEWHERE, UNANNOUNCED, HAND_OVER -> false;
@@ -119,6 +130,7 @@ final class DueTimes {
     boolean starting = phase == Phase.STARTING || current == Phase.STARTING;
     boolean vacant = current != Phase.ELSEWHERE && phase != Phase.ELSEWHERE && phase != Phase.HERE;
     phase = current;
+    handedOver = false;
 
     if (steppedUp) {
       giveUpDoubtful();
@@ -139,6 +151,11 @@ final class DueTimes {
       }
     }
     waiting.values().removeIf(Deque::isEmpty);
+  }
+
+  /** Notes a hand-over, which can be complete before an update sees its phase. */
+  void handedOver() {
+    handedOver = phase != Phase.VACANT && phase != Phase.CUT_OFF;
   }
 
   private void giveUpDoubtful() {
@@ -170,6 +187,10 @@ final class DueTimes {
         "no coordinator announced it within the maximum lateness of " + settings.maxLateness());
     queue.forEach(time -> time.cutOff |= phase == Phase.CUT_OFF);
     drop(queue, time -> time.cutOff && phase == Phase.HERE, "too few instances were in reach");
+    drop(
+        queue,
+        time -> phase == Phase.HERE && doubt.covers(time),
+        "it may have run while this instance was paused or not listed, and no instance that would know has answered");
   }
 
   private boolean ranElsewhere(DueTime time) {
@@ -269,12 +290,20 @@ final class DueTimes {
         || (mayStart && waiting.values().stream().anyMatch(q -> q.getFirst().announced != null));
   }
 
+  /** Returns whether a due time would be lost if this instance stopped now. */
+  boolean hasUnshared() {
+    return waiting.values().stream().flatMap(Deque::stream).anyMatch(this::isUnshared);
+  }
+
+  private boolean isUnshared(DueTime time) {
+    return !ranElsewhere(time) && !peers.any(peer -> peer.canMakeUpFor(time));
+  }
+
   /** Forgets what is waiting, at the end of a life of the node. */
   void clear() {
-    boolean last = !peers.any(Peer::isInLine);
     for (var queue : waiting.values()) {
       queue.forEach(DueTime::releaseCaller);
-      drop(queue, time -> last && !ranElsewhere(time), "the last instance stopped");
+      drop(queue, this::isUnshared, "the last instance that saw it stopped");
     }
     waiting.clear();
     makingUp.clear();

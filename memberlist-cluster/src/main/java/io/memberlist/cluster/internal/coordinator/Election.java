@@ -33,6 +33,9 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
   static final Logger LOG = LoggerFactory.getLogger("io.memberlist.cluster.coordinator");
   static final String CHANNEL = "memberlist.coordinator";
 
+  /** How long an instance puts off its retirement for due times that no successor has seen. */
+  private static final long LAST_RUNS_NANOS = Duration.ofSeconds(1).toNanos();
+
   private final Memberlist node;
   private final Channel channel;
   private final Settings settings;
@@ -42,6 +45,7 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
   private final Peers peers;
   private final Skips skips = new Skips();
   private final Turns turns;
+  private final Doubt doubt;
   private final DueTimes dueTimes;
   private final Conversation conversation;
   private final Vacancy vacancy;
@@ -51,6 +55,7 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
 
   private @Nullable LegacyRule legacy;
   private boolean retired;
+  private long staysUntil;
   private volatile CompletableFuture<Void> handedOver = new CompletableFuture<>();
   private volatile boolean holding;
   private volatile @Nullable String named;
@@ -69,8 +74,9 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
     standing = new Standing(node, channel, settings.minMembers(), this);
     peers = new Peers(node, channel, roster);
     turns = new Turns(skips, () -> channel.execute(this::decide));
-    dueTimes = new DueTimes(settings, channel, this::inTurn, peers, turns, skips);
-    conversation = new Conversation(node, channel, peers, dueTimes.ledger());
+    doubt = new Doubt(channel, peers, standing);
+    dueTimes = new DueTimes(settings, channel, this::inTurn, peers, turns, skips, doubt);
+    conversation = new Conversation(node, channel, peers, dueTimes.ledger(), doubt);
     vacancy = new Vacancy(settings, peers);
   }
 
@@ -123,6 +129,15 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
     var result = new CompletableFuture<Void>();
     inTurn(
         () -> {
+          if (!retired) {
+            long now = channel.nanoTime();
+            boolean stays =
+                succession != null
+                    && legacy == null
+                    && dueTimes.hasUnshared()
+                    && succession.claimBeforeStop(now);
+            staysUntil = stays ? now + LAST_RUNS_NANOS : now;
+          }
           retired = true;
           var unused = handedOver.thenRun(() -> result.complete(null));
         });
@@ -181,6 +196,7 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
     peers.reset(local);
     conversation.reset();
     standing.started();
+    doubt.reset();
     long quiet = peers.sinceLastLoss(local);
     succession =
         new Succession(settings, peers, standing, conversation::askAll, channel.nanoTime(), quiet);
@@ -226,8 +242,10 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
     var message = Message.decode(bytes).orElse(null);
     if (message instanceof Status status) {
       conversation.received(sender, status);
-      if (status.released() && !status.role().occupies()) {
-        current.releasedBy(sender, channel.nanoTime());
+      if (status.released()
+          && !status.role().occupies()
+          && current.releasedBy(sender, channel.nanoTime())) {
+        dueTimes.handedOver();
       }
     } else if (message instanceof Run run) {
       dueTimes.received(sender, run);
@@ -286,7 +304,14 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
       return;
     }
     long now = channel.nanoTime();
-    boolean available = !retired && node.status() == Memberlist.Status.RUNNING;
+    if (retired && !dueTimes.hasUnshared()) {
+      staysUntil = now;
+    }
+    boolean stays = !retired || now - staysUntil < 0;
+    boolean available = stays && node.status() == Memberlist.Status.RUNNING;
+    if (doubt.update(now)) {
+      conversation.askAll();
+    }
     followLegacy(now);
     var before = current.holder();
     current.update(now, available, legacy);

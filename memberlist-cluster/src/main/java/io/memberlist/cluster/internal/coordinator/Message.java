@@ -25,6 +25,8 @@ interface Message {
    * @param released whether it knows of a hand-over, and has seen no coordinator since
    * @param question asks for the receiver's status, unless it is 0
    * @param answer the question that this status answers, or 0
+   * @param informedNanos for how long it has been in a position to hear every announcement
+   * @param listedAs in a question or an answer, the address at which it lists the receiver, if any
    * @param runs the latest run of each job, as far as the instance knows
    */
   record Status(
@@ -35,6 +37,8 @@ interface Message {
       boolean released,
       long question,
       long answer,
+      long informedNanos,
+      String listedAs,
       List<Run> runs)
       implements Message {
     @Override
@@ -47,6 +51,8 @@ interface Message {
       out.writeBoolean(released);
       out.writeLong(question);
       out.writeLong(answer);
+      out.writeLong(informedNanos);
+      out.writeUTF(listedAs);
       out.writeShort(runs.size());
       for (var run : runs) {
         run.writeFields(out);
@@ -61,6 +67,8 @@ interface Message {
       boolean released = in.readBoolean();
       long question = in.readLong();
       long answer = in.readLong();
+      long informed = in.readLong();
+      var listedAs = in.readUTF();
       var runs = new ArrayList<Run>();
       for (int left = in.readUnsignedShort(); left > 0; left--) {
         runs.add(Run.read(in));
@@ -68,7 +76,17 @@ interface Message {
       if (role >= Role.values().length) {
         throw new IOException("unknown role " + role);
       }
-      return new Status(life, start, uptime, Role.values()[role], released, question, answer, runs);
+      return new Status(
+          life,
+          start,
+          uptime,
+          Role.values()[role],
+          released,
+          question,
+          answer,
+          informed,
+          listedAs,
+          runs);
     }
   }
 

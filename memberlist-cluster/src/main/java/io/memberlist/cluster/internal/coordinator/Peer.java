@@ -39,11 +39,18 @@ final class Peer {
   /** Whether the member was listed before this instance had heard from any other. */
   boolean found;
 
+  /** Whether the member, by its last word, does not list this instance at its present address. */
+  boolean overlooksLocal;
+
+  /** Since when the member is known to have been running. */
+  long upSince;
+
   Peer(Node node, long announcedStart, long now) {
     this.node = node;
     this.announcedStart = announcedStart;
     this.aliveAt = now;
     this.listedAt = now;
+    this.upSince = now;
   }
 
   String name() {
@@ -83,6 +90,11 @@ final class Peer {
 
   long start() {
     return status == null ? announcedStart : status.start();
+  }
+
+  /** Returns whether the member was running when the due time came, and is not on its way out. */
+  boolean canMakeUpFor(DueTime time) {
+    return isInLine() && role() != Role.DRAINING && upSince - time.since < 0;
   }
 
   boolean isInLine() {

@@ -129,6 +129,7 @@ final class Peers {
       // A process that was replaced under the same name shows only in its incarnation and start.
       if (peer == null
           || peer.node.incarnation() != member.incarnation()
+          || !peer.node.address().equals(member.address())
           || peer.announcedStart != announced) {
         peer = peer == null ? new Peer(member, announced, now) : peer;
         peer.found = !heardAny || (peer.found && peer.announcedStart == announced);
@@ -153,6 +154,7 @@ final class Peers {
     replacedUnheard |= peer.mayHoldUnheard() && status.uptimeNanos() < listedFor - TRANSIT_NANOS;
     heardAny = true;
     peer.status = status;
+    peer.upSince = channel.nanoTime() - status.uptimeNanos();
     peer.refusal = null;
     if (status.answer() != 0 && status.answer() == peer.question) {
       peer.question = 0;

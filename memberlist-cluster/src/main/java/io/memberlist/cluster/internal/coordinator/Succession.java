@@ -56,15 +56,38 @@ final class Succession {
     this.notBefore = now + settings.settleNanos() - quietNanos;
   }
 
-  /** Notes that an instance, which need not be a member any more, reports the role as free. */
-  void releasedBy(String name, long now) {
+  /**
+   * Notes that an instance, which need not be a member any more, reports the role as free. Returns
+   * whether that is a hand-over.
+   */
+  boolean releasedBy(String name, long now) {
     boolean awaited = (holder != null && holder.name().equals(name)) || name.equals(lost);
     if (awaited || (starting && holder == null && !handedOver)) {
       holder = null;
       lost = null;
       notBefore = now;
       handedOver(now);
+      return true;
     }
+    return false;
+  }
+
+  /**
+   * Lets an instance that is about to stop have the role first, if it would otherwise report it as
+   * free to a successor. Returns whether it may.
+   */
+  boolean claimBeforeStop(long now) {
+    boolean free = holder == null && (starting || isHandedOver(now)) && !peers.awaitsFirstWord();
+    if (!free
+        || role != Role.WAITING
+        || !isFirst()
+        || !standing.isGood()
+        || !peers.any(peer -> peer.isInLine() && peer.status != null)) {
+      return false;
+    }
+    notBefore = starting ? now : notBefore;
+    handedOver(now);
+    return true;
   }
 
   private void handedOver(long now) {
