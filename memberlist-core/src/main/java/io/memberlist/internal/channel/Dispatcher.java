@@ -10,6 +10,8 @@ import io.memberlist.internal.log.LogEvent.Level;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +40,7 @@ final class Dispatcher implements Transmitter.Context {
   private final Peers peers;
   private final Transmitter transmitter;
   private final Consumer<Runnable> afterUnlock;
-  private final Consumer<Runnable> submit;
+  private final BiConsumer<Runnable, BooleanSupplier> submit;
   private final Set<Link> changed = new LinkedHashSet<>();
   private final Set<Link> waiting = new LinkedHashSet<>();
   private long nextDue = NOT_DUE;
@@ -50,7 +52,7 @@ final class Dispatcher implements Transmitter.Context {
       ChannelSession session,
       Peers peers,
       Consumer<Runnable> afterUnlock,
-      Consumer<Runnable> submit) {
+      BiConsumer<Runnable, BooleanSupplier> submit) {
     this.session = session;
     host = session.host;
     lanes = session.lanes;
@@ -277,7 +279,7 @@ final class Dispatcher implements Transmitter.Context {
   }
 
   @Override
-  public void submit(Runnable action) {
-    submit.accept(action);
+  public void submit(Runnable action, BooleanSupplier urgent) {
+    submit.accept(action, urgent);
   }
 }

@@ -31,6 +31,9 @@ final class Flight {
   /** When the latest receipt came. */
   long answeredAt;
 
+  /** Whether bytes wait for a receipt to make way. The threads that take receipts read this. */
+  volatile boolean holdsBack;
+
   boolean streaming;
   long nextStreamAt;
   boolean lastStreamFailed;

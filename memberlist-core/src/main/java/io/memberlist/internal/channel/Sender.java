@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +49,7 @@ final class Sender {
   private final Map<String, Node> changedMembers = new LinkedHashMap<>();
   private final AtomicBoolean running = new AtomicBoolean();
   private volatile boolean roundWanted;
+  private volatile boolean hasWaiters;
   private volatile long timerAt = Long.MAX_VALUE;
   private @Nullable Future<?> timer;
 
@@ -186,9 +188,15 @@ final class Sender {
     host.log().log(Level.WARN, text);
   }
 
-  synchronized long backlog(String channel) {
-    var outbox = outboxes.get(channel);
-    return outbox == null ? 0 : outbox.slowestBacklog();
+  /** Has waiting receipts taken, so that a caller who polls does not wait for the next timer. */
+  long backlog(String channel) {
+    if (!inputs.isEmpty()) {
+      wake();
+    }
+    synchronized (this) {
+      var outbox = outboxes.get(channel);
+      return outbox == null ? 0 : outbox.slowestBacklog();
+    }
   }
 
   /** Returns a future for the confirmation of what was sent so far, on one channel or on all. */
@@ -274,6 +282,14 @@ final class Sender {
     wake();
   }
 
+  /** A running round may be about to change what is urgent, so it is asked for another. */
+  private void submit(Runnable input, BooleanSupplier urgent) {
+    inputs.add(input);
+    if (running.get() || hasWaiters || urgent.getAsBoolean()) {
+      wake();
+    }
+  }
+
   private void wake() {
     if (!roundWanted) {
       roundWanted = true;
@@ -344,6 +360,7 @@ final class Sender {
     drops.forEach((link, reason) -> afterUnlock.add(() -> logDrop(link, reason)));
     drops.clear();
     waiters.removeIf(this::isDone);
+    hasWaiters = !waiters.isEmpty();
     host.gauge(Metric.CHANNEL_BACKLOG, backlog.unconfirmedBytes());
     return Math.min(Math.min(linksDue, peersDue), backlog.nextExpiry());
   }

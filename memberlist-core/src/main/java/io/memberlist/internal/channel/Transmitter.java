@@ -9,6 +9,8 @@ import io.memberlist.internal.channel.Frame.Data;
 import io.memberlist.internal.channel.Frame.Forward;
 import io.memberlist.internal.channel.Frame.Receipt;
 import io.memberlist.internal.channel.Frame.Status;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +50,12 @@ final class Transmitter {
     void afterUnlock(Runnable action);
 
     /** Runs an action under the lock, soon. Any thread may call this. */
-    void submit(Runnable action);
+    default void submit(Runnable action) {
+      submit(action, () -> true);
+    }
+
+    /** Runs an action in the next round, and starts one if the action is urgent. */
+    void submit(Runnable action, BooleanSupplier urgent);
 
     /** Has a link looked at again. */
     void changed(Link link);
@@ -89,6 +96,7 @@ final class Transmitter {
   /** Sends what is due on a link that has something to say, and returns when to call again. */
   long transmit(Link link, long now) {
     var flight = link.flight;
+    flight.holdsBack = true;
     if (now < flight.busyUntil) {
       return flight.busyUntil;
     }
@@ -206,6 +214,7 @@ final class Transmitter {
     if (segments.isEmpty()) {
       startSegment(link, 0, now);
     }
+    flight.holdsBack = flight.unsent < link.end;
     return due;
   }
 
@@ -247,12 +256,29 @@ final class Transmitter {
     var attempt = new Attempt(link, link.flight, relay, data.activity(), data.end(), now);
     var to = (relay == null ? link.peer : relay).knownNode();
     var frame = relay == null ? data : new Forward(link.peer.name, data);
-    context.afterUnlock(
-        () ->
-            pings.sendPacket(
-                to,
-                frame,
-                receipt -> context.submit(() -> packetAnswered(attempt, segment, receipt))));
+    boolean plain = relay == null && link.id != 0 && data.activity() == Activity.ACTIVE;
+    long id = link.id;
+    long peerSession = link.peerSession;
+    Consumer<Receipt> onReceipt =
+        receipt -> {
+          long at = host.uptime();
+          boolean routine = plain && confirms(receipt, peerSession, id, segment);
+          context.submit(
+              () -> packetAnswered(attempt, segment, receipt, at),
+              () -> !routine || attempt.flight.holdsBack);
+        };
+    context.afterUnlock(() -> pings.sendPacket(to, frame, onReceipt));
+  }
+
+  /**
+   * Returns whether a receipt says no more than that a packet has arrived. It need not wake a
+   * worker then: the round that would repeat the packet takes the receipt first.
+   */
+  private static boolean confirms(Receipt receipt, long session, long link, Segment segment) {
+    return receipt.status() == Status.ACCEPTED
+        && receipt.session() == session
+        && receipt.link() == link
+        && receipt.next() == segment.offset + segment.length;
   }
 
   private Data data(Link link, long offset, int length, long now) {
@@ -270,8 +296,7 @@ final class Transmitter {
         link.slice(offset, length));
   }
 
-  private void packetAnswered(Attempt attempt, Segment segment, Receipt receipt) {
-    long now = host.uptime();
+  private void packetAnswered(Attempt attempt, Segment segment, Receipt receipt, long now) {
     if (!isPlainAckOfRelay(attempt, receipt, now)) {
       attempt.link.peer.route.packetAnswered(attempt.relay, attempt.sentAt, now);
       attempt.flight.segments.remove(segment);

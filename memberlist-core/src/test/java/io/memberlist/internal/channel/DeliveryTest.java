@@ -58,6 +58,51 @@ class DeliveryTest {
   }
 
   @Test
+  void theReceiptsOfALoneMessageWakeNoWorkerAndCauseNoRepetition() {
+    a.send("first");
+    network.runSeconds(1);
+    long tasks = a.tasks;
+    long packets = a.packets;
+
+    a.send("second");
+    network.runSeconds(0.01);
+    assertThat(a.tasks - tasks).as("the round that sends").isEqualTo(1);
+
+    network.runSeconds(1);
+    assertThat(a.packets - packets).isEqualTo(2);
+    assertThat(a.channel.backlog()).isZero();
+  }
+
+  @Test
+  void aMessageThatWaitsForAReceiptLeavesWhenThatComes() {
+    a.send("first");
+    network.runSeconds(1);
+    long start = network.now;
+
+    for (var text : List.of("1", "2", "3")) {
+      a.send(text);
+      network.runSeconds(0.0001);
+    }
+    network.runUntil(() -> b.heard.size() == 4, ofSeconds(1));
+
+    assertThat(network.now - start).isEqualTo(3 * Network.LATENCY);
+  }
+
+  @Test
+  void aFlushOrAPollLearnsOfAReceiptWhenItComes() {
+    a.send("first");
+    network.runSeconds(1);
+    long start = network.now;
+
+    a.send("second");
+    assertThat(a.channel.flush(ofSeconds(1))).isTrue();
+    a.send("third");
+    network.runUntil(() -> a.channel.backlog() == 0, ofSeconds(1));
+
+    assertThat(network.now - start).isEqualTo(4 * Network.LATENCY);
+  }
+
+  @Test
   void aBurstGoesInBatchesWithoutRepetition() {
     a.sendNumbers(0, 50_000, 100);
 

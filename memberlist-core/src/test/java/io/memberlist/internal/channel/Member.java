@@ -52,6 +52,7 @@ final class Member implements ChannelHost, ChannelHandler, RateLimitedLog.Sink {
   boolean withoutWorkers;
   long packets;
   long streams;
+  long tasks;
   long payloadReceived;
 
   Member(Network network, String name) {
@@ -189,6 +190,7 @@ final class Member implements ChannelHost, ChannelHandler, RateLimitedLog.Sink {
 
   @Override
   public boolean execute(Runnable task) {
+    tasks++;
     if (!withoutWorkers) {
       later(0, task);
     }
