@@ -18,6 +18,9 @@ final class TopicTrial {
   private static final int ROUNDS = 5;
   private static final int SINGLE_MESSAGES_A_SECOND = 50;
 
+  /** The JVM compiles a method fully after 15,000 calls. */
+  private static final int SINGLE_WARM_UPS_A_ROUND = 20_000;
+
   private final Subscribers subscribers = new Subscribers();
   private final Topic topic;
   private final long roundNanos;
@@ -87,10 +90,10 @@ final class TopicTrial {
         name + "Heap", ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
   }
 
-  /** A flood does not compile the code for single messages, so two rounds of them come first. */
+  /** A flood does not compile the code for single messages, so those get a warm-up of their own. */
   private double medianLatency() throws Exception {
     subscribers.timeArrivals(true);
-    for (long start = System.nanoTime(); System.nanoTime() - start < 2 * roundNanos; ) {
+    for (int i = 0; i < SINGLE_WARM_UPS_A_ROUND * roundNanos / 1e9; i++) {
       publishOne();
     }
     var millis = new double[(int) Math.ceil(2 * SINGLE_MESSAGES_A_SECOND * roundNanos / 1e9)];
