@@ -95,7 +95,8 @@ class StartClassesTest {
   @EnableAutoConfiguration
   static class Application {
     public static void main(String[] arguments) {
-      SpringApplication.run(Application.class, arguments).close();
+      SpringApplication.run(Application.class, arguments);
+      Runtime.getRuntime().halt(0); // what only a shutdown needs must not delay the start
     }
   }
 
