@@ -10,6 +10,7 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -25,9 +26,9 @@ import org.springframework.util.ClassUtils;
 final class FlatRecord {
 
   private static final Set<Class<?>> QUOTED =
-      Set.of(String.class, UUID.class, Instant.class, LocalDate.class);
+      Set.of(String.class, byte[].class, UUID.class, Instant.class, LocalDate.class);
   private static final Set<Class<?>> BARE =
-      Set.of(Boolean.class, Integer.class, Long.class, BigDecimal.class);
+      Set.of(Boolean.class, Integer.class, Long.class, Double.class, BigDecimal.class);
 
   /** What decoding puts in the place of bytes that are no UTF-8. */
   private static final char REPLACEMENT = 0xfffd;
@@ -103,8 +104,7 @@ final class FlatRecord {
     var json = new StringBuilder(128);
     try {
       for (var field : fields) {
-        var value = field.accessor.invoke(event);
-        var text = value == null ? null : value instanceof String s ? s : TextValues.write(value);
+        var text = text(field.accessor.invoke(event));
         if (text == null || needsEscapes(text)) {
           return null;
         }
@@ -114,6 +114,16 @@ final class FlatRecord {
       return null;
     }
     return json.append(end).toString().getBytes(UTF_8);
+  }
+
+  private static @Nullable String text(@Nullable Object value) {
+    if (value == null || value instanceof String) {
+      return (String) value;
+    }
+    if (value instanceof byte[] bytes) {
+      return Base64.getEncoder().encodeToString(bytes);
+    }
+    return value instanceof Double d && !Double.isFinite(d) ? null : TextValues.write(value);
   }
 
   private static boolean needsEscapes(String text) {
@@ -160,7 +170,15 @@ final class FlatRecord {
     if (field.type == String.class) {
       return text;
     }
-    var value = text.equals("null") ? null : TextValues.read(text, field.type);
-    return value != null && TextValues.write(value).equals(text) ? value : null;
+    if (text.equals("null")) {
+      return null;
+    }
+    Object value;
+    if (field.type == byte[].class) {
+      value = Base64.getDecoder().decode(text);
+    } else {
+      value = field.type == Double.class ? Double.valueOf(text) : TextValues.read(text, field.type);
+    }
+    return text.equals(text(value)) ? value : null;
   }
 }

@@ -62,8 +62,8 @@ final class FlatRecordMapping implements JsonMapping {
       return type.cast(quick);
     }
     T value = jackson.read(json, type, allFields);
-    if (quick != null) {
-      shortcut.reads = shortcut.keepIf(quick.equals(value));
+    if (template != null && quick != null && value != null) {
+      shortcut.reads = shortcut.keepIf(Arrays.equals(template.write(value), json));
     }
     return value;
   }

@@ -33,6 +33,7 @@ class FlatRecordTest {
       long number,
       Integer count,
       boolean paid,
+      double weight,
       BigDecimal price,
       UUID id,
       Instant at,
@@ -47,6 +48,9 @@ class FlatRecordTest {
       }
     }
   }
+
+  @SuppressWarnings("ArrayRecordComponent")
+  record Blob(byte[] bytes) {}
 
   record Sparse(@JsonInclude(JsonInclude.Include.NON_EMPTY) String text) {}
 
@@ -85,6 +89,9 @@ class FlatRecordTest {
         random.nextLong() >> random.nextInt(64),
         pieces.contains("null") && random.nextInt(8) == 0 ? null : random.nextInt(),
         random.nextBoolean(),
+        pieces.contains("null") && random.nextInt(8) == 0
+            ? Double.NaN
+            : random.nextGaussian() * Math.pow(10, random.nextInt(30) - 15),
         BigDecimal.valueOf(random.nextInt(2000) - 1000, random.nextInt(30) - 15),
         new UUID(random.nextLong(), random.nextLong()),
         Instant.ofEpochSecond(random.nextInt(), random.nextInt(3) * 1000L),
@@ -103,6 +110,21 @@ class FlatRecordTest {
 
       assertThat(json).isEqualTo(jackson.mapper.writeValueAsBytes(sale));
       assertThat(mapping.read(json, Sale.class, false)).isEqualTo(sale);
+    }
+    assertThat(jackson.calls).isEqualTo(2);
+  }
+
+  @Test
+  void bytesAreBase64() {
+    var random = new Random(3);
+    for (int length = 0; length < 100; length++) {
+      var blob = new Blob(new byte[length]);
+      random.nextBytes(blob.bytes);
+
+      var json = mapping.write(blob);
+
+      assertThat(json).isEqualTo(jackson.mapper.writeValueAsBytes(blob));
+      assertThat(mapping.read(json, Blob.class, false).bytes).isEqualTo(blob.bytes);
     }
     assertThat(jackson.calls).isEqualTo(2);
   }
