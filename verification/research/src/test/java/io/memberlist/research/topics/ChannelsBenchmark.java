@@ -85,6 +85,10 @@ class ChannelsBenchmark {
     }
     var ours = trial(Contender.EVENTS, members, measures);
     ratio("Spring events a second, beside Hazelcast's topic", members, "rate", ours, theirs);
+    if (measures.contains("rate")) {
+      var nested = trial(Contender.NESTED_EVENTS, members, List.of("rate"));
+      ratio("the same with a list in each event", members, "rate", nested, theirs);
+    }
     ratio("one event alone, ms, beside Hazelcast's topic", members, "latency", ours, theirs);
     if (measures.contains("tenfold")) {
       row(

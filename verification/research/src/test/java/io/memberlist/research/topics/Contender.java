@@ -22,7 +22,15 @@ enum Contender {
   EVENTS {
     @Override
     Topic start(int members, Subscribers subscribers) {
-      return SpringCluster.events(members, subscribers);
+      return SpringCluster.events(members, subscribers, false);
+    }
+  },
+
+  /** The same with a list in each event. */
+  NESTED_EVENTS {
+    @Override
+    Topic start(int members, Subscribers subscribers) {
+      return SpringCluster.events(members, subscribers, true);
     }
   },
 

@@ -20,6 +20,10 @@ final class SpringCluster {
   @ClusterEvent("price-changed")
   public record PriceChanged(long number, String text) {}
 
+  /** The list makes this one take the long way, through Jackson. */
+  @ClusterEvent("prices-changed")
+  public record PricesChanged(long number, List<String> texts) {}
+
   @EnableAutoConfiguration
   static class Listening {
     private volatile LongConsumer subscriber;
@@ -28,15 +32,22 @@ final class SpringCluster {
     void changed(PriceChanged event) {
       subscriber.accept(event.number());
     }
+
+    @EventListener
+    void changed(PricesChanged event) {
+      subscriber.accept(event.number());
+    }
   }
 
   private SpringCluster() {}
 
-  static Topic events(int members, Subscribers subscribers) {
+  static Topic events(int members, Subscribers subscribers, boolean nested) {
     var instances = start(Listening.class, members);
     instances.forEach(each -> each.getBean(Listening.class).subscriber = subscribers.add());
     var publisher = instances.get(0).getBean(ClusterEventPublisher.class);
-    return number -> publisher.publish(new PriceChanged(number, TEXT));
+    return number ->
+        publisher.publish(
+            nested ? new PricesChanged(number, List.of(TEXT)) : new PriceChanged(number, TEXT));
   }
 
   static List<ApplicationContext> start(Class<?> application, int members, String... properties) {
