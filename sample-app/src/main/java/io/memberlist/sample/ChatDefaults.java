@@ -29,7 +29,7 @@ final class ChatDefaults {
     boolean loopback = text(binder, "memberlist.bind-addr").matches("127(\\.\\d+){3}");
     return loopback && !binder.bind(TRUSTED, Boolean.class).isBound()
         ? Map.of(ENABLED, true, TRUSTED, true)
-        : Map.of();
+        : Map.of(ENABLED, false); // A build ahead of time has the relay switched on.
   }
 
   private static boolean refusesOutsiders(Binder binder) {

@@ -66,14 +66,14 @@ class DemoDefaultsTest {
   @CsvSource({
     "sample.demo-nodes=4, true, true",
     "memberlist.join.seeds=127.0.0.1:7946, true, true",
-    "memberlist.bind-addr=0.0.0.0, ,",
-    "memberlist.join.seeds=10.0.0.7, ,",
-    "sample.demo-nodes=0, ,",
+    "memberlist.bind-addr=0.0.0.0, false,",
+    "memberlist.join.seeds=10.0.0.7, false,",
+    "sample.demo-nodes=0, false,",
     "sample.demo-nodes=0 memberlist.secret-key=abc, true,",
     "sample.demo-nodes=0 memberlist.encryption.keys[0]=abc, true,",
-    "sample.demo-nodes=0 memberlist.secret-key=abc memberlist.gossip-verify-incoming=false, ,",
+    "sample.demo-nodes=0 memberlist.secret-key=abc memberlist.gossip-verify-incoming=false, false,",
     "sample.demo-nodes=0 memberlist.trusted-network=true, true, true",
-    "memberlist.trusted-network=false, , false"
+    "memberlist.trusted-network=false, false, false"
   })
   void theChatSpansInstancesOnlyWhereOutsidersCannotWriteToIt(
       String settings, String enabled, String trusted) {

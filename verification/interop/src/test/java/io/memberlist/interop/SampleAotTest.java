@@ -14,6 +14,7 @@ class SampleAotTest {
 
   private static final Path JAR = Path.of("..", "..", "sample-app", "target", "sample-app.jar");
 
+  /** The chat's relay was on in the build, and would refuse a network that is not trusted. */
   @Test
   void theSampleStartsFromWhatWasProcessedAheadOfTime() {
     if (!"required".equals(System.getProperty("externals"))) {
@@ -22,14 +23,19 @@ class SampleAotTest {
     try (var seed = Applications.seed();
         var application =
             Applications.start(
-                JAR, seed, List.of("-Dspring.aot.enabled=true"), List.of("--server.port=0"))) {
+                JAR,
+                seed,
+                List.of("-Dspring.aot.enabled=true"),
+                List.of("--server.port=0", "--memberlist.trusted-network=false"))) {
       Applications.awaitMember(seed, application);
       Await.until(
           () -> "the sample to tell, which says:\n" + application.log(),
           LIMIT,
           () -> application.log().contains("joined seed"));
 
-      assertThat(application.log()).contains("Starting AOT-processed SampleApplication");
+      assertThat(application.log())
+          .contains("Starting AOT-processed SampleApplication")
+          .doesNotContain("was built ahead of time with");
     }
   }
 }

@@ -5,9 +5,12 @@ import io.memberlist.spring.autoconfigure.ConditionalOnSwitch;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.MemberlistDiscoveryProperties;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
+import io.memberlist.spring.internal.aot.FrozenSettings;
 import io.memberlist.spring.internal.relay.LossMeters;
 import io.memberlist.spring.internal.websocket.WebSocketRelay;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -28,10 +31,17 @@ public final class MemberlistWebSocketAutoConfiguration {
 
   MemberlistWebSocketAutoConfiguration() {}
 
+  /**
+   * An application that was built ahead of time with the relay can still switch it off, because it
+   * could not otherwise start without a key.
+   */
   @Bean
   @Lazy(false)
-  WebSocketRelay memberlistWebSocketRelay(
+  @Nullable WebSocketRelay memberlistWebSocketRelay(
       ApplicationContext context, MemberlistDiscoveryProperties discovery) {
+    if (!context.getEnvironment().getProperty(FrozenSettings.WEBSOCKET, Boolean.class, true)) {
+      return null;
+    }
     var application =
         Stream.of(
                 discovery.getServiceId(),
@@ -47,8 +57,10 @@ public final class MemberlistWebSocketAutoConfiguration {
   static class Meters {
 
     @Bean
-    LossMeters memberlistWebSocketMeters(WebSocketRelay relay, MemberlistProperties properties) {
-      return new LossMeters(relay.losses(), properties.getMetricLabels());
+    @Nullable LossMeters memberlistWebSocketMeters(
+        ObjectProvider<WebSocketRelay> relays, MemberlistProperties properties) {
+      var relay = relays.getIfAvailable();
+      return relay == null ? null : new LossMeters(relay.losses(), properties.getMetricLabels());
     }
   }
 }

@@ -20,6 +20,9 @@ public final class FrozenSettings {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.lifecycle");
 
+  /** The one switch whose beans heed it if it is turned off at run time. */
+  public static final String WEBSOCKET = "memberlist.websocket.enabled";
+
   static final String BEAN = FrozenSettings.class.getName();
 
   /** The value that each setting has while it is not set, by its name. */
@@ -30,7 +33,12 @@ public final class FrozenSettings {
               "memberlist.ui.enabled", "false",
               "memberlist.cluster-events.base-packages", "",
               "management.health.memberlist.enabled", "true",
-              "management.info.memberlist.enabled", "false"));
+              "management.info.memberlist.enabled", "false",
+              "spring.cloud.bus.enabled", "true",
+              "spring.cloud.discovery.enabled", "true",
+              "spring.cloud.discovery.blocking.enabled", "true",
+              "spring.cloud.discovery.reactive.enabled", "true",
+              "spring.cloud.loadbalancer.configurations", "default"));
 
   private FrozenSettings() {}
 
@@ -57,7 +65,8 @@ public final class FrozenSettings {
   /** Warns if the setting is given now, with another value than the application was built with. */
   public static void check(Environment environment, String name, String built) {
     var given = value(environment, name, built);
-    if (!given.equals(built)) {
+    boolean heeded = name.equals(WEBSOCKET) && given.equals("false");
+    if (!given.equals(built) && !heeded) {
       log.warn(
           "{} is '{}', but the application was built ahead of time with '{}', which decided what"
               + " beans it has. Set the property in the build, or start without AOT",

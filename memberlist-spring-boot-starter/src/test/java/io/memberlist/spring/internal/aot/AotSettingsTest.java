@@ -7,6 +7,9 @@ import io.memberlist.spring.autoconfigure.KeyringFile;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.PeersFile;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration;
+import io.memberlist.spring.autoconfigure.cluster.MemberlistKeyRotationAutoConfiguration;
+import io.memberlist.spring.autoconfigure.cluster.MemberlistWebSocketAutoConfiguration;
+import io.memberlist.spring.autoconfigure.jdbc.MemberlistJdbcAutoConfiguration;
 import io.memberlist.spring.test.AotBuild;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +34,10 @@ class AotSettingsTest {
   @Configuration(proxyBeanMethods = false)
   @ImportAutoConfiguration({
     MemberlistAutoConfiguration.class,
-    MemberlistClusterEventsAutoConfiguration.class
+    MemberlistClusterEventsAutoConfiguration.class,
+    MemberlistJdbcAutoConfiguration.class,
+    MemberlistKeyRotationAutoConfiguration.class,
+    MemberlistWebSocketAutoConfiguration.class
   })
   static class Application {}
 
@@ -87,6 +93,11 @@ class AotSettingsTest {
                       "memberlist.discovery.register=true",
                       "memberlist.cache-eviction.enabled=on",
                       "memberlist.ui.enabled=true",
+                      "memberlist.join.jdbc.enabled=true",
+                      "memberlist.encryption.rotation.enabled=true",
+                      "memberlist.websocket.enabled=true",
+                      "spring.cloud.discovery.enabled=false",
+                      "spring.cloud.loadbalancer.configurations=weighted",
                       "memberlist.cluster-events.base-packages[0]=org.example"));
         });
 
@@ -96,6 +107,11 @@ class AotSettingsTest {
             "memberlist.discovery.register is 'true', but",
             "memberlist.cache-eviction.enabled is 'true', but",
             "memberlist.ui.enabled is 'true', but",
+            "memberlist.join.jdbc.enabled is 'true', but",
+            "memberlist.encryption.rotation.enabled is 'true', but",
+            "memberlist.websocket.enabled is 'true', but",
+            "spring.cloud.discovery.enabled is 'false', but",
+            "spring.cloud.loadbalancer.configurations is 'weighted', but",
             "memberlist.cluster-events.base-packages is 'org.example', but");
   }
 }
