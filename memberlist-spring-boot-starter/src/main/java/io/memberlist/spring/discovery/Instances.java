@@ -4,6 +4,7 @@ import io.memberlist.Internal;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -45,6 +46,7 @@ public final class Instances {
   private final Departures departures;
   private final @Nullable Watched watched;
   private final LongAdder lastResortCalls = new LongAdder();
+  private final WeakReference<Thread> creator = new WeakReference<>(Thread.currentThread());
   private volatile boolean startedOrWarned;
   private volatile @Nullable Standings standings;
   private final Suspects suspects;
@@ -107,9 +109,15 @@ public final class Instances {
     return found;
   }
 
+  /**
+   * Only the thread that creates the beans is warned. The gateway and Eureka's health check list
+   * the services in the background from early on, and ask again by themselves.
+   */
   List<String> listedServices() {
     var found = names(listed());
-    warnIfTooEarly("all services", found);
+    if (Thread.currentThread().equals(creator.get())) {
+      warnIfTooEarly("all services", found);
+    }
     return found;
   }
 

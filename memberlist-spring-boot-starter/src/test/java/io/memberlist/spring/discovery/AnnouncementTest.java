@@ -3,6 +3,7 @@ package io.memberlist.spring.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.memberlist.Config;
 import io.memberlist.Memberlist;
 import io.memberlist.Tags;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
@@ -19,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -296,5 +298,19 @@ class AnnouncementTest {
     assertThat(log.getAll())
         .containsOnlyOnce("came before the memberlist node has started")
         .containsOnlyOnce("spring-cloud-starter-loadbalancer");
+  }
+
+  @Test
+  void aPollOfAllServicesInTheBackgroundIsNotTooEarly(CapturedOutput log) {
+    try (var node = Memberlist.of(Config.local().build())) {
+      var client =
+          new MemberlistDiscoveryClient(new Instances(node, Instances.Suspects.FALLBACK), 0);
+
+      CompletableFuture.runAsync(client::getServices, task -> new Thread(task).start()).join();
+      assertThat(log.getAll()).doesNotContain("A lookup");
+
+      client.getServices();
+      assertThat(log.getAll()).contains("A lookup of all services came before");
+    }
   }
 }

@@ -9,10 +9,13 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
@@ -77,12 +80,14 @@ class OtherRegistriesTest {
   }
 
   @Test
-  void theLoadBalancersConfigurationsWorkAsWithoutTheStarter() {
+  @ExtendWith(OutputCaptureExtension.class)
+  void theLoadBalancersConfigurationsWorkAsWithoutTheStarter(CapturedOutput log) {
     runner
         .withUserConfiguration(OtherDiscovery.class)
         .withPropertyValues(
             "spring.cloud.loadbalancer.configurations=same-instance-preference",
             "spring.cloud.loadbalancer.zone=b",
+            "spring.cloud.loadbalancer.cache.enabled=false",
             "spring.cloud.loadbalancer.clients.plain.configurations=Default",
             "spring.cloud.loadbalancer.clients.near.configurations=Zone-Preference")
         .run(
@@ -91,6 +96,7 @@ class OtherRegistriesTest {
               assertThat(called(context, "plain")).containsExactly(1, 2, 3);
               assertThat(called(context, "near")).containsExactly(2, 3);
             });
+    assertThat(log.getAll()).doesNotContain("LoadBalancerCacheManager not available");
   }
 
   /** Its beans come after the starter's, as those of Eureka and Consul do. */

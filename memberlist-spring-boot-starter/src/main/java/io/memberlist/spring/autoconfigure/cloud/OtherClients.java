@@ -10,6 +10,7 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
+import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
 import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.DiscoveryClientServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
@@ -52,6 +53,10 @@ final class OtherClients {
   }
 
   private void add(int order, ServiceInstanceListSupplier supplier) {
+    if (context.getBeanProvider(LoadBalancerCacheManager.class).getIfAvailable() == null) {
+      registries.add(new Registry(order, supplier)); // Spring Cloud would warn for each registry.
+      return;
+    }
     var base = registries.isEmpty() ? supplier : new OwnCacheKey(supplier, registries.size());
     var cached = ServiceInstanceListSupplier.builder().withBase(base).withCaching().build(context);
     registries.add(new Registry(order, cached));
