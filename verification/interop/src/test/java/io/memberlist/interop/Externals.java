@@ -21,6 +21,7 @@ enum Externals {
   GRADLE("gradle", "install Gradle 8 or newer, for example from conda-forge"),
   SERF("serf", "on Debian: apt-get install serf"),
   ALERTMANAGER("prometheus-alertmanager", "on Debian: apt-get install prometheus-alertmanager"),
+  PROMETHEUS("prometheus", "on Debian: apt-get install prometheus"),
   PROMTOOL("promtool", "on Debian: apt-get install prometheus"),
   TSHARK("tshark", "on Debian: apt-get install tshark"),
   TCPDUMP("tcpdump", "on Debian: apt-get install tcpdump"),
