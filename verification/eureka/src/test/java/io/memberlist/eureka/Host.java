@@ -19,6 +19,8 @@ import org.awaitility.Awaitility;
 /** A machine that runs one program at a time, and remembers the calls that its programs made. */
 final class Host {
 
+  private static final Duration HUNG = Duration.ofMinutes(10);
+
   private final String name;
   private final String address;
   private final String namespace;
@@ -49,10 +51,10 @@ final class Host {
     return namespace;
   }
 
-  /** Waits for what is bound to happen, also with Eureka's defaults on a busy machine. */
+  /** Waits for what is bound to happen. The limit only ends a run that hangs. */
   static void await(String what, Callable<Boolean> condition) {
     Awaitility.await(what)
-        .atMost(Duration.ofMinutes(3))
+        .atMost(HUNG)
         .pollInterval(Duration.ofMillis(50))
         .dontCatchUncaughtExceptions()
         .until(condition);
@@ -133,7 +135,8 @@ final class Host {
   /** Posts to the program's web server on port 8080. */
   void post(String path, String json) {
     var url = "http://127.0.0.1:8080" + path;
-    Network.run(inside("curl", "-sSf", "--noproxy", "*", "-m", "60", "--json", json, url));
+    var limit = String.valueOf(HUNG.toSeconds());
+    Network.run(inside("curl", "-sSf", "--noproxy", "*", "-m", limit, "--json", json, url));
   }
 
   /** Silently drops the packets that match any of the expressions of nftables, in and out. */

@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Test;
 @Tag("extended")
 class MigrationTest {
 
-  /** Short intervals save minutes, and still leave Eureka well behind the members. */
+  /**
+   * Short intervals save minutes, and still leave Eureka well behind the members. The lease is
+   * long, so that Eureka evicts no instance that a busy machine has held up.
+   */
   private static final String APPLICATION =
       """
       load.rate=20
@@ -30,6 +33,7 @@ class MigrationTest {
       management.endpoints.web.exposure.include=refresh,serviceregistry
       eureka.client.registry-fetch-interval-seconds=1
       eureka.client.healthcheck.enabled=false
+      eureka.instance.lease-expiration-duration-in-seconds=600
       """;
 
   private static final Set<Library> BOTH = Set.of(EUREKA_CLIENT, STARTER);

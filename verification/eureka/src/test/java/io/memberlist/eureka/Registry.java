@@ -14,6 +14,7 @@ enum Registry {
    */
   EUREKA(Duration.ofSeconds(95), "", ""),
 
+  /** Eureka adds a renewed lease's duration twice, so the setting of 5 s gives a lease of 10 s. */
   TUNED(
       Duration.ofSeconds(6),
       """
@@ -23,7 +24,7 @@ enum Registry {
       """,
       """
       eureka.instance.lease-renewal-interval-in-seconds=5
-      eureka.instance.lease-expiration-duration-in-seconds=10
+      eureka.instance.lease-expiration-duration-in-seconds=5
       eureka.client.registry-fetch-interval-seconds=5
       eureka.client.initial-instance-info-replication-interval-seconds=5
       eureka.client.instance-info-replication-interval-seconds=5
