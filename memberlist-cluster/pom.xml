@@ -23,11 +23,6 @@
       <artifactId>memberlist-core</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.memberlist</groupId>
-      <artifactId>memberlist-test</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
@@ -61,4 +56,23 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- the demo builds neither tests nor their module, and Maven would warn of the missing POM -->
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!building-memberlist-demo</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.memberlist</groupId>
+          <artifactId>memberlist-test</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

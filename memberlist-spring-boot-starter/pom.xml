@@ -156,11 +156,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>io.memberlist</groupId>
-      <artifactId>memberlist-test</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>javax.cache</groupId>
       <artifactId>cache-api</artifactId>
       <scope>test</scope>
@@ -213,6 +208,22 @@
   </build>
 
   <profiles>
+    <!-- the demo builds neither tests nor their module, and Maven would warn of the missing POM -->
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!building-memberlist-demo</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.memberlist</groupId>
+          <artifactId>memberlist-test</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
     <!-- the modules that Spring Boot 3.5 does not have -->
     <profile>
       <id>boot4</id>
