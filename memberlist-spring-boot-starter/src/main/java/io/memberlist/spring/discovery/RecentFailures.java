@@ -19,6 +19,9 @@ import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.cloud.client.loadbalancer.ResponseData;
+import org.springframework.http.HttpStatusCode;
+import org.springframework.util.ClassUtils;
+import org.springframework.web.servlet.function.ServerResponse;
 
 /**
  * Keeps calls away from the instances of one service whose calls have just failed. After the pause
@@ -39,6 +42,11 @@ public final class RecentFailures
   private static final int KEEP_ONE_IN = 4;
 
   private static final int FORGET_AFTER_PAUSES = 12;
+
+  private static final boolean HAS_MVC =
+      ClassUtils.isPresent(
+          "org.springframework.web.servlet.function.ServerResponse",
+          RecentFailures.class.getClassLoader());
 
   private record Pause(long sinceNanos, boolean trial) {}
 
@@ -92,10 +100,17 @@ public final class RecentFailures
   }
 
   private static boolean failed(CompletionContext<Object, ServiceInstance, Object> call) {
-    var status =
-        call.getClientResponse() instanceof ResponseData data ? data.getHttpStatus() : null;
+    var status = status(call.getClientResponse());
     return call.status() == CompletionContext.Status.FAILED
         || (status != null && UNAVAILABLE.contains(status.value()));
+  }
+
+  /** The gateway for Spring MVC reports its own kind of response, unlike all other clients. */
+  private static @Nullable HttpStatusCode status(@Nullable Object response) {
+    if (response instanceof ResponseData data) {
+      return data.getHttpStatus();
+    }
+    return HAS_MVC && response instanceof ServerResponse proxied ? proxied.statusCode() : null;
   }
 
   /** Returns the instances to choose from: the same list if none or all of them have failed. */

@@ -17,6 +17,7 @@ import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.cloud.client.loadbalancer.ResponseData;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.http.HttpStatusCode;
+import org.springframework.web.servlet.function.ServerResponse;
 
 /** An instance whose calls have just failed is tried last. */
 class RecentFailuresTest {
@@ -72,6 +73,15 @@ class RecentFailuresTest {
     answer("a", 404);
     answer("b", 500);
     answer("c", 503);
+
+    assertThat(ids(balancer)).containsExactly("a", "b");
+  }
+
+  @Test
+  void theResponsesOfTheGatewayForSpringMvcCountToo() {
+    Object response = ServerResponse.status(503).build();
+    table.failures.onComplete(
+        new CompletionContext<>(Status.SUCCESS, new DefaultRequest<>(), chosen("c"), response));
 
     assertThat(ids(balancer)).containsExactly("a", "b");
   }

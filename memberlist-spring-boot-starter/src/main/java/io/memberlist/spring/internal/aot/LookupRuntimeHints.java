@@ -25,6 +25,7 @@ final class LookupRuntimeHints implements RuntimeHintsRegistrar {
           "org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier",
           "org.springframework.cloud.task.listener.TaskLifecycleListener",
           "org.springframework.transaction.TransactionManager",
+          "org.springframework.web.servlet.function.ServerResponse",
           "reactor.core.publisher.Flux",
           "reactor.core.publisher.Mono");
 
