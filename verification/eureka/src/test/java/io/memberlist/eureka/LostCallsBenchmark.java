@@ -75,11 +75,9 @@ class LostCallsBenchmark {
       fleet.start();
       var trial = new Trial(fleet, window);
       var firstCall = trial.measure(Row.NEW); // Every other row needs the third instance.
-      Row before = null;
+      var before = Row.NEW;
       for (var row : rows) {
-        if (before != null) {
-          trial.recover(before);
-        }
+        trial.recover(before);
         var cells = row == Row.NEW ? firstCall : trial.measure(row);
         System.out.printf("%tT %s, %s: %s%n", System.currentTimeMillis(), registry, row, cells);
         table.put(row, registry, cells);

@@ -54,7 +54,8 @@ final class Trial {
               });
     }
     if (row == Row.SIGTERM || fleet.registry == Registry.TUNED) {
-      Thread.sleep(fleet.registry.delay.toMillis()); // Older news may still be on its way.
+      // Older news may still be on its way, and a lease is shorter until its first renewal.
+      Thread.sleep(fleet.registry.delay.toMillis());
     }
     fleet.awaitCallsTo(fleet.instances);
   }
