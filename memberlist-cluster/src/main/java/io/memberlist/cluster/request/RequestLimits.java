@@ -9,7 +9,8 @@ import java.time.Duration;
  * @param maxOpen how many requests of this node may wait for answers, and how many of others for
  *     their handlers here
  * @param maxBytes the size of the largest request and of the largest answer
- * @param handlers how many handlers may run at a time, up to 256
+ * @param handlers how many handlers may run at a time, up to 256; one that waits for a request of
+ *     its own does not count
  */
 public record RequestLimits(Duration timeout, int maxOpen, int maxBytes, int handlers) {
 

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -146,10 +147,64 @@ class RequestsTest {
   }
 
   @Test
+  void handlersThatWaitForTheirOwnRequestsLeaveRoomForThose() {
+    start(1, 2, new RequestLimits(ofSeconds(5), 100, 100, 2));
+    var second = requests.get("node-2");
+    second.handle(
+        OTHER, (asker, text) -> within(ofSeconds(9), second.ask("node-2", ECHO, text)).toString());
+
+    var answers = IntStream.range(0, 6).mapToObj(i -> first.ask("node-2", OTHER, "x")).toList();
+
+    for (var answer : answers) {
+      assertThat(within(ofSeconds(9), answer).toString()).contains("x node-2 node-2");
+    }
+  }
+
+  @Test
+  void noMoreHandlersRunThanTheLimitOnceTheirOwnRequestsHaveEnded() {
+    start(1, 2, new RequestLimits(ofSeconds(5), 100, 100, 1));
+    var second = requests.get("node-2");
+    var later = new ArrayList<CompletableFuture<Answer<String>>>();
+    second.handle(
+        OTHER,
+        (asker, text) -> {
+          within(ofSeconds(1), second.ask("node-1", ECHO, ""));
+          later.add(first.ask("node-2", ECHO, ""));
+          cluster.advance(ofSeconds(1));
+          return handled.toString();
+        });
+
+    var answer = within(ofSeconds(3), first.ask("node-2", OTHER, ""));
+
+    assertThat(answer).isEqualTo(new Value<>("node-2", "[node-1]"));
+    assertThat(within(ofSeconds(1), later.get(0))).isInstanceOf(Value.class);
+  }
+
+  @Test
+  void anAddresseeThatRestartsDoesNotGetTheRequestAgain() {
+    start(2);
+    var node = cluster.node("node-2").memberlist();
+    within(ofSeconds(1), first.ask("node-2", ECHO, ""));
+    handled.clear();
+    cluster.latency(ofMillis(50), ofMillis(50));
+    var answer = first.ask(List.of("node-2"), ECHO, "", ofSeconds(10));
+    cluster.advance(ofMillis(10));
+    cluster.partition("node-2"); // The request is on its way, but its receipt will be lost.
+    cluster.advance(ofMillis(500));
+
+    node.shutdown();
+    cluster.heal();
+    node.start();
+
+    assertThat(within(ofSeconds(11), answer).missing()).containsExactly("node-2");
+    assertThat(handled).containsExactly("node-2");
+  }
+
+  @Test
   void dependentStagesMayWaitForOtherRequestsEvenOnAllWorkers() {
     start(2);
 
-    assertThat(within(ofSeconds(60), nested(20))).isEqualTo(20);
+    assertThat(within(ofSeconds(1), nested(20))).isEqualTo(20);
   }
 
   private CompletableFuture<Integer> nested(int depth) {

@@ -63,6 +63,7 @@ final class Asker {
       throw e;
     }
     startTimer(request);
+    completions.makeRoomUntil(request.result);
     return request.result;
   }
 
@@ -88,6 +89,7 @@ final class Asker {
             }
           }
         });
+    completions.makeRoomUntil(request.result);
     return request.result;
   }
 

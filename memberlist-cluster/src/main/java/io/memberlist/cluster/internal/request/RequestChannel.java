@@ -94,12 +94,12 @@ public final class RequestChannel implements NodeWatcher {
 
   public <Q, A> CompletableFuture<Answers<A>> askOwner(
       Owners owners, String key, RequestType<Q, A> type, Q request, Duration timeout) {
-    return asker.askOwner(owners, key, type, request, timeout);
+    return responder.makeRoomUntil(asker.askOwner(owners, key, type, request, timeout));
   }
 
   public <Q, A> CompletableFuture<Answers<A>> ask(
       Collection<String> members, RequestType<Q, A> type, Q request, Duration timeout) {
-    return asker.ask(members, type, request, timeout);
+    return responder.makeRoomUntil(asker.ask(members, type, request, timeout));
   }
 
   /** Returns the channel, for its clock and timers. */

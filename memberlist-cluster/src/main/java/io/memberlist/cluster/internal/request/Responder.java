@@ -12,6 +12,7 @@ import io.memberlist.cluster.request.Requests.Counter;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -176,6 +177,12 @@ final class Responder {
     } catch (IllegalStateException e) {
       // The node has stopped meanwhile, so the asker ends this member as missing.
     }
+  }
+
+  /** Frees the place of the handler that has made this request, if one has. */
+  <T> CompletableFuture<T> makeRoomUntil(CompletableFuture<T> request) {
+    workers.makeRoomUntil(request);
+    return request;
   }
 
   /** Forgets the calls whose workers a stop of the node has ended. */

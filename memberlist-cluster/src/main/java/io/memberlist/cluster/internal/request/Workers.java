@@ -5,6 +5,7 @@ import io.memberlist.channel.Channel;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,13 +14,29 @@ import org.jspecify.annotations.Nullable;
  */
 final class Workers {
 
+  /** A running task. It counts against the limit unless it waits for requests of its own. */
+  private static final class Turn {
+    final int generation;
+    int waits;
+    boolean ended;
+
+    Turn(int generation) {
+      this.generation = generation;
+    }
+  }
+
   private final Memberlist node;
   private final String name;
   private final int limit;
   private final List<Channel> all = new ArrayList<>();
   private final ArrayDeque<Channel> idle = new ArrayDeque<>();
   private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
+
+  @SuppressWarnings("ThreadLocalUsage") // a thread may work for several of these at once
+  private final ThreadLocal<@Nullable Turn> current = new ThreadLocal<>();
+
   private int opened;
+  private int counted;
   private int generation;
 
   Workers(Memberlist node, String name, int limit) {
@@ -30,31 +47,95 @@ final class Workers {
 
   /** Runs a task, or queues it. The caller bounds the queue. */
   void execute(Runnable task) {
-    execute(task, limit);
+    synchronized (this) {
+      waiting.add(task);
+    }
+    startNext();
   }
 
   /** Runs a task even if all workers are busy, which they may be because they wait for it. */
   void executeAtOnce(Runnable task) {
-    execute(task, Integer.MAX_VALUE);
+    Turn turn;
+    synchronized (this) {
+      turn = newTurn();
+    }
+    start(task, turn);
   }
 
-  private void execute(Runnable task, int maxWorkers) {
-    Channel worker;
-    int number;
-    int current;
+  /**
+   * Lets another task run in place of the calling one, if it is one, until a request has ended.
+   * Otherwise tasks that wait for their requests could take all the workers that these need.
+   */
+  void makeRoomUntil(CompletableFuture<?> request) {
+    var turn = current.get();
+    if (turn != null && !request.isDone()) {
+      change(turn, () -> turn.waits++);
+      request.whenComplete((answers, e) -> change(turn, () -> turn.waits--));
+    }
+  }
+
+  private void change(Turn turn, Runnable change) {
     synchronized (this) {
-      worker = idle.pollLast();
-      if (worker == null && opened >= maxWorkers) {
-        waiting.add(task);
+      counted -= weight(turn);
+      change.run();
+      counted += weight(turn);
+    }
+    startNext();
+  }
+
+  private int weight(Turn turn) {
+    return turn.generation == generation && turn.waits == 0 && !turn.ended ? 1 : 0;
+  }
+
+  private Turn newTurn() {
+    counted++;
+    return new Turn(generation);
+  }
+
+  private void startNext() {
+    Runnable task;
+    Turn turn;
+    synchronized (this) {
+      task = counted < limit ? waiting.poll() : null;
+      if (task == null) {
         return;
       }
-      number = worker == null ? ++opened : 0;
-      current = generation;
+      turn = newTurn();
     }
-    run(worker == null ? open(number) : worker, task, current);
+    start(task, turn);
   }
 
-  private Channel open(int number) {
+  private void start(Runnable task, Turn turn) {
+    var worker = takeWorker();
+    worker.execute(
+        () -> {
+          var outer = current.get(); // In virtual time, a task that waits runs the others.
+          current.set(turn);
+          try {
+            task.run();
+          } finally {
+            current.set(outer);
+            change(turn, () -> end(turn, worker));
+          }
+        });
+  }
+
+  private void end(Turn turn, Channel worker) {
+    turn.ended = true;
+    if (turn.generation == generation) {
+      idle.add(worker);
+    }
+  }
+
+  private Channel takeWorker() {
+    int number;
+    synchronized (this) {
+      var worker = idle.pollLast();
+      if (worker != null) {
+        return worker;
+      }
+      number = ++opened;
+    }
     var worker = node.channel(name + "." + number, (sender, message) -> {});
     synchronized (this) {
       all.add(worker);
@@ -62,34 +143,10 @@ final class Workers {
     return worker;
   }
 
-  private void run(Channel worker, Runnable task, int startedIn) {
-    worker.execute(
-        () -> {
-          try {
-            task.run();
-          } finally {
-            var next = nextFor(worker, startedIn);
-            if (next != null) {
-              run(worker, next, startedIn);
-            }
-          }
-        });
-  }
-
-  private synchronized @Nullable Runnable nextFor(Channel worker, int startedIn) {
-    if (startedIn != generation) {
-      return null;
-    }
-    var next = waiting.poll();
-    if (next == null) {
-      idle.add(worker);
-    }
-    return next;
-  }
-
   /** Starts afresh after a restart of the node, which has dropped the workers' tasks. */
   synchronized void reset() {
     generation++;
+    counted = 0;
     waiting.clear();
     idle.clear();
     idle.addAll(all);
