@@ -84,6 +84,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} may have missed messages: {{ $labels.cause }}"
 
+      - alert: MemberlistRelayedMessagesLost
+        # Gaps have the alert MemberlistMessagesMissed.
+        expr: increase(memberlist_relay_lost_total{reason!="gap"}[10m]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} lost {{ $labels.relay }} messages: {{ $labels.reason }}"
+
       - alert: MemberlistClusterEventsLost
         expr: increase(memberlist_cluster_events_total{outcome=~"unsent|invalid|dropped"}[10m]) > 0
         labels:

@@ -107,6 +107,10 @@ tests:
         values: 0 1 1
       - series: memberlist_channel_gaps_total{instance="b", cause="sender_failed"}
         values: 0 1 1
+      - series: memberlist_relay_lost_total{instance="a", relay="websocket", reason="unsent"}
+        values: 0 1 1
+      - series: memberlist_relay_lost_total{instance="b", relay="bus", reason="gap"}
+        values: 0 1 1
       - series: memberlist_cluster_events_total{instance="a", outcome="unsent"}
         values: 0 1 1
       - series: memberlist_cluster_events_total{instance="b", outcome="received"}
@@ -126,6 +130,11 @@ tests:
             exp_annotations: {summary: a has missed messages; its log names the sender}
           - exp_labels: {instance: b, cause: sender_failed, severity: info}
             exp_annotations: {summary: "b may have missed messages: sender_failed"}
+      - eval_time: 2m
+        alertname: MemberlistRelayedMessagesLost
+        exp_alerts:
+          - exp_labels: {instance: a, relay: websocket, reason: unsent, severity: warning}
+            exp_annotations: {summary: "a lost websocket messages: unsent"}
       - eval_time: 2m
         alertname: MemberlistClusterEventsLost
         exp_alerts:

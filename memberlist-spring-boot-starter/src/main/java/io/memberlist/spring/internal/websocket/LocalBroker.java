@@ -2,12 +2,18 @@ package io.memberlist.spring.internal.websocket;
 
 import static org.springframework.messaging.core.AbstractMessageSendingTemplate.CONVERSION_HINT_HEADER;
 
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.core.MethodParameter;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.messaging.Message;
 import org.springframework.messaging.MessageHandler;
 import org.springframework.messaging.simp.SimpMessageHeaderAccessor;
 import org.springframework.messaging.simp.SimpMessageType;
 import org.springframework.messaging.simp.SimpMessagingTemplate;
+import org.springframework.messaging.simp.annotation.SendToUser;
 import org.springframework.messaging.simp.broker.SimpleBrokerMessageHandler;
 import org.springframework.messaging.simp.user.SimpUserRegistry;
 import org.springframework.messaging.simp.user.UserDestinationMessageHandler;
@@ -67,9 +73,21 @@ final class LocalBroker {
     }
     var name = destination.substring(userPrefix.length()).split("/", 2)[0].replace("%2F", "/");
     var user = registry.getUser(name);
-    // The hint shows a reply of @SendToUser(broadcast = false), even if its session has ended.
     return name.equals(session)
-        || headers.containsKey(CONVERSION_HINT_HEADER)
+        || isReplyToOneSession(headers.get(CONVERSION_HINT_HEADER))
         || (user != null && user.getSession(session) != null);
+  }
+
+  /** A controller's reply names its method, which tells this even after the session has ended. */
+  private static boolean isReplyToOneSession(@Nullable Object hint) {
+    if (!(hint instanceof MethodParameter reply)) {
+      return false;
+    }
+    return Stream.of(reply.getExecutable(), reply.getDeclaringClass())
+        .map(place -> AnnotatedElementUtils.findMergedAnnotation(place, SendToUser.class))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .filter(annotation -> !annotation.broadcast())
+        .isPresent();
   }
 }

@@ -1,5 +1,7 @@
 package io.memberlist.spring.internal.websocket;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.spring.discovery.ServiceTags;
@@ -104,9 +106,12 @@ public final class WebSocketRelay implements SmartInitializingSingleton, AutoClo
     @Override
     public Message<?> preSend(Message<?> message, MessageChannel source) {
       if (local.accepts(message) && !local.isForOneSession(message)) {
-        var subject =
-            "a message to " + SimpMessageHeaderAccessor.getDestination(message.getHeaders());
-        if (message.getPayload() instanceof byte[] payload) {
+        var destination = SimpMessageHeaderAccessor.getDestination(message.getHeaders());
+        var subject = "a message to " + destination;
+        if (!UTF_8.newEncoder().canEncode(subject)) {
+          // It would arrive with a question mark, which may be the name of another user.
+          losses.add(Losses.Reason.UNSENT, subject + " has half a character in its destination");
+        } else if (message.getPayload() instanceof byte[] payload) {
           others.send(BrokerMessage.encode(application, message, payload), subject);
         } else {
           losses.add(

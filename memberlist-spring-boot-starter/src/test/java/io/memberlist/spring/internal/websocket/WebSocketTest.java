@@ -18,11 +18,14 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.HttpHeaders;
 import org.springframework.messaging.Message;
@@ -62,6 +65,7 @@ class WebSocketTest {
 
   private static final List<TestApplication> instances = new ArrayList<>();
   private static final List<Client> clients = new ArrayList<>();
+  private static final AtomicInteger sessions = new AtomicInteger();
   private static Client alice0;
   private static Client alice1;
   private static Client bob2;
@@ -160,6 +164,53 @@ class WebSocketTest {
   }
 
   @Test
+  void aControllerMayAddressItsReplyToAnotherUser() throws Exception {
+    bob2.send("/app/tell/alice", "by @SendTo");
+    assertOnly(2, "by @SendTo", alice0, alice1);
+  }
+
+  /** Each name looks like a session's id, a resolved queue, a pattern or another user's name. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "a",
+        "c",
+        "alice/queue",
+        "alice-usera",
+        "*",
+        "**",
+        "{name}",
+        "Alice",
+        "ali ce:é\\"
+      })
+  void anAwkwardNameReachesItsUserAndNobodyElse(String name) throws Exception {
+    try (var odd = new Client(1, name, "odd-" + sessions.incrementAndGet())) {
+      template(0).convertAndSendToUser(name, "/queue/mail", "for " + name);
+      assertOnly(0, "for " + name, odd);
+      template(0).convertAndSendToUser("alice", "/queue/mail", "for alice");
+      assertOnly(0, "for alice", alice0, alice1);
+    }
+  }
+
+  @Test
+  void aNameThatUtf8CannotHoldIsNotTakenForAnother() throws Exception {
+    try (var odd = new Client(1, "who?", "odd-" + sessions.incrementAndGet())) {
+      template(0).convertAndSendToUser("who\uD800", "/queue/mail", "secret");
+      assertNothingElseFrom(0);
+    }
+  }
+
+  @Test
+  void aClientThatChoosesAUsersNameAsItsSessionIdGetsNothingOfTheirs() throws Exception {
+    try (var odd = new Client(2, null, "alice")) {
+      template(0).convertAndSendToUser("alice", "/queue/mail", "secret");
+      assertOnly(0, "secret", alice0, alice1);
+      alice0.send("/app/mine", "reply");
+      assertOnly(0, "reply", alice0, alice1);
+    }
+  }
+
+  @Test
   void messageToOneSessionStaysThere() throws Exception {
     alice0.send("/app/here", "one");
     assertOnly(0, "one", alice0);
@@ -228,7 +279,7 @@ class WebSocketTest {
 
   private record Frame(StompHeaders headers, String text) {}
 
-  private static final class Client extends StompSessionHandlerAdapter {
+  private static final class Client extends StompSessionHandlerAdapter implements AutoCloseable {
     final BlockingQueue<Frame> frames = new LinkedBlockingQueue<>();
     final TestApplication instance;
     final String id;
@@ -277,6 +328,12 @@ class WebSocketTest {
         assertThat(frame).as(text).isNotNull().extracting(Frame::text).isEqualTo(text);
       }
       return frame.headers;
+    }
+
+    @Override
+    public void close() {
+      clients.remove(this);
+      session.disconnect();
     }
 
     @Override
@@ -331,6 +388,12 @@ class WebSocketTest {
     @MessageMapping("/say")
     @SendTo("/topic/all")
     String say(String text) {
+      return text;
+    }
+
+    @MessageMapping("/tell/{user}")
+    @SendTo("/user/{user}/queue/mail")
+    String tell(String text) {
       return text;
     }
 
