@@ -11,6 +11,7 @@ import io.memberlist.spring.internal.lifecycle.Phases;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -18,6 +19,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -51,7 +53,7 @@ final class JdbcSeeds implements SeedProvider, SmartLifecycle {
   private @Nullable Row awaited;
 
   private volatile @Nullable Row written;
-  private volatile List<Row> others = List.of();
+  private final AtomicReference<List<Row>> others = new AtomicReference<>(List.of());
   private volatile long renewedNanos = System.nanoTime();
   private volatile @Nullable Class<?> lastFailure;
 
@@ -85,7 +87,11 @@ final class JdbcSeeds implements SeedProvider, SmartLifecycle {
           "The database has not returned the seeds within {}; this node joins when it does",
           Durations.format(patience));
     }
-    var rows = own.equals(written) && others.isEmpty() ? List.of(own) : others;
+    var read = Objects.requireNonNull(others.get());
+    if (read.contains(own)) { // The other rows have expired, and are worth only one attempt.
+      others.compareAndSet(read, List.of());
+    }
+    var rows = own.equals(written) && read.isEmpty() ? List.of(own) : read;
     return rows.stream().map(row -> FormerMember.mark(row.name() + "/" + row.address())).toList();
   }
 
@@ -114,7 +120,7 @@ final class JdbcSeeds implements SeedProvider, SmartLifecycle {
         deleteRow();
       }
       if (own != null) {
-        others = table.renew(own);
+        others.set(table.renew(own));
         written = own;
       }
       renewedNanos = System.nanoTime();

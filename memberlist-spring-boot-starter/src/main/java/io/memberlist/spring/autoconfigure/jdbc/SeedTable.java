@@ -58,6 +58,9 @@ final class SeedTable {
   /**
    * Writes an instance's row, and returns the other valid rows of its label. The write is committed
    * before the read, so of two instances that start together at least one sees the other.
+   *
+   * <p>An outage of the database lets the rows of living instances expire. So if no other row is
+   * valid, this returns the expired ones a last time, and the instance's own.
    */
   List<Row> renew(Row own) throws SQLException {
     return connected(
@@ -87,24 +90,26 @@ final class SeedTable {
 
   private List<Row> others(Connection connection, Row own, long now) throws SQLException {
     var others = new ArrayList<Row>();
-    boolean anyExpired = false;
+    var expired = new ArrayList<Row>();
     var sql =
         "SELECT cluster_label, address, node_name, expires_at FROM %s WHERE cluster_label = ?";
     try (var query = prepare(connection, sql, own.label);
         var rows = query.executeQuery()) {
       while (rows.next()) {
         var row = new Row(rows.getString(1), rows.getString(2), rows.getString(3));
-        boolean expired = rows.getLong(4) <= now;
-        anyExpired |= expired;
         // The label is compared again, because some databases ignore case.
-        if (!expired && row.label.equals(own.label) && !row.address.equals(own.address)) {
-          others.add(row);
+        if (row.label.equals(own.label) && !row.address.equals(own.address)) {
+          (rows.getLong(4) <= now ? expired : others).add(row);
         }
       }
     }
-    if (anyExpired) {
+    if (!expired.isEmpty()) {
       var delete = "DELETE FROM %s WHERE cluster_label = ? AND expires_at <= ?";
       update(connection, delete, own.label, now);
+      if (others.isEmpty()) {
+        expired.add(own);
+        return expired;
+      }
     }
     return others;
   }

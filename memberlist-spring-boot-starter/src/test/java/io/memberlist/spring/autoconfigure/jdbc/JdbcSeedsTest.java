@@ -72,6 +72,32 @@ class JdbcSeedsTest {
     }
   }
 
+  /** An outage lets all rows expire, and a new instance may be the first to reach the database. */
+  @Test
+  void theFirstInstanceAfterAnOutageDoesNotStartAClusterOfItsOwn() throws SQLException {
+    try (var old = plain("old")) {
+      new SeedTable(database, properties).renew(new Row("", old.localNode().addressText(), "old"));
+      Sql.run(database, "UPDATE memberlist_seeds SET expires_at = 0");
+
+      Instances.named("a", database)
+          .withPropertyValues("memberlist.join.fail-fast=true")
+          .run(a -> assertThat(members(a)).isEqualTo(2));
+    }
+  }
+
+  @Test
+  void theExpiredRowOfACrashedInstanceDoesNotHoldUpTheFirstMember() throws SQLException {
+    try (var stranger = plain("stranger")) {
+      new SeedTable(database, properties)
+          .renew(new Row("", stranger.localNode().addressText(), "gone"));
+      Sql.run(database, "UPDATE memberlist_seeds SET expires_at = 0");
+
+      Instances.named("a", database)
+          .withPropertyValues("memberlist.join.fail-fast=true", "memberlist.join.jdbc.expiry=1h")
+          .run(a -> assertThat(members(a)).isOne());
+    }
+  }
+
   @Test
   void aNodeHasARowOnlyWhileItRuns() {
     Instances.named("a", database)

@@ -59,14 +59,24 @@ abstract class SeedTableContract {
   }
 
   @Test
-  void anExpiredRowIsIgnoredAndDeletedUntilItsInstanceRenewsIt() throws SQLException {
+  void anExpiredRowIsALastResortOnceAndThenGoneUntilItsInstanceRenewsIt() throws SQLException {
     table().renew(A);
     Sql.run(dataSource(), "UPDATE memberlist_seeds SET expires_at = expires_at - 20000");
 
+    assertThat(table().renew(B)).containsExactly(A, B);
     assertThat(table().renew(B)).isEmpty();
     assertThat(names()).containsExactly("b");
     table().renew(A);
     assertThat(table().renew(B)).containsExactly(A);
+  }
+
+  @Test
+  void anExpiredRowIsIgnoredBesideAValidOne() throws SQLException {
+    table().renew(A);
+    table().renew(B);
+    Sql.run(dataSource(), "UPDATE memberlist_seeds SET expires_at = 0 WHERE node_name = 'a'");
+
+    assertThat(table().renew(new Row("prod", "10.0.0.3:7946", "c"))).containsExactly(B);
   }
 
   @Test
