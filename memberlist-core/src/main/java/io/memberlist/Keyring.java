@@ -3,6 +3,8 @@ package io.memberlist;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The encryption keys of a cluster. The first (primary) key encrypts; any key can decrypt. A
@@ -14,6 +16,7 @@ import java.util.List;
 public final class Keyring {
 
   private volatile Snapshot snapshot;
+  private volatile @Nullable KeyHandover handover;
 
   private Keyring(List<byte[]> keys) {
     snapshot = new Snapshot(keys);
@@ -124,6 +127,18 @@ public final class Keyring {
     var keys = new ArrayList<>(snapshot.keys);
     keys.remove(index);
     snapshot = new Snapshot(keys);
+  }
+
+  /**
+   * Sets what decides about passing a key to other nodes and taking one, or with null ends both.
+   */
+  public void handOver(@Nullable KeyHandover handover) {
+    this.handover = handover;
+  }
+
+  /** Returns what {@link #handOver} has set. */
+  public Optional<KeyHandover> handover() {
+    return Optional.ofNullable(handover);
   }
 
   boolean isPrimary(byte[] key) {

@@ -8,8 +8,8 @@ import java.util.List;
  * @param members the members, all of which have confirmed the change
  * @param keys the fingerprints of the keys that any member holds
  * @param changed whether the call has changed the keys of any member
- * @param outdated the members that have no {@link KeyringStore}, and could not rejoin with the keys
- *     that they were started with
+ * @param outdated the members that have no {@link KeyringStore}, and were started with keys that
+ *     the cluster no longer uses
  */
 public record ClusterKeys(
     List<String> members, List<String> keys, boolean changed, List<String> outdated) {

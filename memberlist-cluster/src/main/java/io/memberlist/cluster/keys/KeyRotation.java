@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  * KeyRotationException} while a member is missing, does not take part, does not insist on
  * encryption or cannot save its keys.
  *
- * <p>A node that was no member during the call gets no key, so whatever starts later must be
- * configured with the new one. The new key travels under the old one, so this does not cure a leak.
- * All methods may be called from any thread, and none blocks.
+ * <p>Until the old key is removed, a node that starts with it and takes part gets the new one from
+ * its seed. The new key travels under the old one, so this does not cure a leak. All methods may be
+ * called from any thread, and none blocks.
  */
 public final class KeyRotation implements AutoCloseable {
 
@@ -33,12 +33,13 @@ public final class KeyRotation implements AutoCloseable {
 
   private final Memberlist node;
   private final RequestChannel requests;
+  private final KeyHolder holder;
   private final Set<String> dismissed = ConcurrentHashMap.newKeySet();
 
   private KeyRotation(Memberlist node, @Nullable KeyringStore store) {
     this.node = node;
     requests = RequestChannel.open(node, "memberlist.keys", LIMITS);
-    var holder = new KeyHolder(node, requests.channel(), store);
+    holder = new KeyHolder(node, requests.channel(), store);
     requests.handle(Step.TYPE, holder::take);
   }
 
@@ -87,6 +88,7 @@ public final class KeyRotation implements AutoCloseable {
   /** Stops taking part, and fails the calls that this node is making. */
   @Override
   public void close() {
+    holder.close();
     requests.close();
   }
 }

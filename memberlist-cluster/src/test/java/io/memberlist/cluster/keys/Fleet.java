@@ -2,6 +2,7 @@ package io.memberlist.cluster.keys;
 
 import io.memberlist.Config;
 import io.memberlist.Keyring;
+import io.memberlist.Node;
 import io.memberlist.simulator.SimCluster;
 import io.memberlist.simulator.campaign.Instance;
 import io.memberlist.simulator.campaign.Scenario;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Members that take part in rotations, and whose keyring files outlive their processes. */
 class Fleet implements Scenario {
@@ -69,6 +71,13 @@ class Fleet implements Scenario {
 
   List<Instance> running() {
     return processes.keySet().stream().filter(Instance::running).toList();
+  }
+
+  /** A node that has left, or has not joined yet, is no member, and the promise leaves it out. */
+  boolean canBeCalled(Instance instance) {
+    var node = instance.memberlist();
+    var known = Stream.concat(node.members().stream(), node.missing().stream());
+    return !instance.stalled() && known.map(Node::name).distinct().count() == cluster.size();
   }
 
   /** Fails unless all can read each other: the processes, and whatever would start from a file. */

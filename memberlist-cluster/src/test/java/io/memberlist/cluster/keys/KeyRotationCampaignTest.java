@@ -2,18 +2,15 @@ package io.memberlist.cluster.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.memberlist.Node;
 import io.memberlist.simulator.SimCluster;
 import io.memberlist.simulator.campaign.ApplicationCampaign;
 import io.memberlist.simulator.campaign.Fault;
-import io.memberlist.simulator.campaign.Instance;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -38,6 +35,49 @@ class KeyRotationCampaignTest {
       faults = EnumSet.of(Fault.BAD_NETWORK, Fault.BAD_LINKS, Fault.ONE_WAY, Fault.PAUSE);
     }
     ApplicationCampaign.run(seed, 6, faults, Operators::new);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void membersThatAlwaysRestartWithTheOldKeyStayInTheCluster(long seed) {
+    ApplicationCampaign.run(seed, 6, EnumSet.allOf(Fault.class), WithoutFiles::new);
+  }
+
+  /** Nobody changes the configuration, and so nobody removes the old key. */
+  private static final class WithoutFiles extends Fleet {
+
+    private final Random random;
+    private boolean ended;
+
+    WithoutFiles(SimCluster cluster) {
+      super(cluster, false);
+      random = new Random(cluster.seed());
+      cluster.clock().after(Duration.ofSeconds(5), this::rotate);
+    }
+
+    private void rotate() {
+      var callers = running().stream().filter(this::canBeCalled).toList();
+      if (!ended && !callers.isEmpty()) {
+        var rotation = processes.get(callers.get(random.nextInt(callers.size())));
+        var unused = rotation.rotate(random.nextBoolean() ? NEW : THIRD);
+      }
+      cluster.clock().after(Duration.ofMillis(random.nextInt(20_000)), this::rotate);
+    }
+
+    /** A process cannot read the others between its start and its first answer. */
+    @Override
+    public void check() {}
+
+    @Override
+    public void faultsEnded() {
+      ended = true;
+    }
+
+    @Override
+    public void checkAtEnd() {
+      cluster.awaitConverged(Duration.ofSeconds(60));
+      super.check();
+    }
   }
 
   private static final class Operators extends Fleet {
@@ -72,13 +112,6 @@ class KeyRotationCampaignTest {
                 ? rotation.rotate(key)
                 : rotation.remove(KeyRotation.fingerprint(key));
       }
-    }
-
-    /** A node that has left, or has not joined yet, is no member, and the promise leaves it out. */
-    private boolean canBeCalled(Instance instance) {
-      var node = instance.memberlist();
-      var known = Stream.concat(node.members().stream(), node.missing().stream());
-      return !instance.stalled() && known.map(Node::name).distinct().count() == cluster.size();
     }
 
     @Override

@@ -250,21 +250,6 @@ class KeyRotationTest {
     assertThat(finish(on(a).rotate(NEW)).members()).hasSize(3);
   }
 
-  @Test
-  void aLaterStartWithOnlyTheOldKeyStaysOutsideUntilItGetsTheNewOne() {
-    start(false);
-    finish(on(a).rotate(NEW));
-    c = restart(c);
-    cluster.run(ofSeconds(60));
-    assertThat(c.memberlist().numMembers()).isEqualTo(1);
-
-    ring(c).add(NEW);
-
-    cluster.awaitConverged(ofSeconds(60));
-    assertThat(finish(on(a).rotate(NEW)).members()).hasSize(3);
-    assertAllHold(NEW, OLD);
-  }
-
   @Tag("long")
   @Test
   void aNodeThatJoinsDuringTheCallIsNotCutOff() {

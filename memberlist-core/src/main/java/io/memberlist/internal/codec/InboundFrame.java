@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A stream message whose type is known and whose body is still unread. The caller invokes the read
@@ -32,6 +33,7 @@ public final class InboundFrame {
   private final int type;
   private final MsgpackReader in;
   private final long plainLength;
+  private byte @Nullable [] key;
 
   private InboundFrame(int type, MsgpackReader in, long plainLength) {
     this.type = type;
@@ -59,6 +61,16 @@ public final class InboundFrame {
   /** Returns the plaintext length if the message was encrypted or compressed, and otherwise -1. */
   public long plainLength() {
     return plainLength;
+  }
+
+  InboundFrame decryptedWith(byte[] key) {
+    this.key = key;
+    return this;
+  }
+
+  /** Returns the key that has decrypted the message, or null if it came as plaintext. */
+  public byte @Nullable [] key() {
+    return key;
   }
 
   /** Reads a push/pull, skipping any record whose name is not UTF-8. */

@@ -1,5 +1,6 @@
 package io.memberlist.internal.codec;
 
+import io.memberlist.Keyring;
 import io.memberlist.internal.wire.Ack;
 import io.memberlist.internal.wire.CompressBody;
 import io.memberlist.internal.wire.MalformedMessageException;
@@ -101,6 +102,12 @@ public final class StreamCodec {
     return encode(new MessageWriter().encode(ack));
   }
 
+  /** Encodes an ack for a peer that lacks the primary key, with a key that the peer has. */
+  public byte[] encodeAck(Ack ack, byte[] key) {
+    return seal(
+        Buf.of(new MessageWriter().encode(ack)), Keyring.of(key).snapshot(), settings.get());
+  }
+
   /** Encodes an error message, truncating the text to 200 bytes. */
   public byte[] encodeError(String text) {
     return encode(new MessageWriter().encodeError(truncate(text)));
@@ -159,6 +166,10 @@ public final class StreamCodec {
     if (keys == null) {
       return content.length() == content.array().length ? content.array() : content.toArray();
     }
+    return seal(content, keys, current);
+  }
+
+  private byte[] seal(Buf content, Keyring.Snapshot keys, CodecSettings current) {
     int version = current.encryptionVersion();
     checkLimit(
         "bytes of an encrypted stream message",
@@ -181,9 +192,11 @@ public final class StreamCodec {
         throw Refusal.ENCRYPTED_BUT_NO_KEY.with(
             "the message is encrypted but no key is configured");
       }
-      Buf plain = StreamFrame.open(keys, in, LabelLayer.bytes(current.label()), frameSizeListener);
+      var opened = StreamFrame.open(keys, in, LabelLayer.bytes(current.label()), frameSizeListener);
+      Buf plain = opened.plain();
       boolean compressed = plain.u8(0) == MessageType.COMPRESS;
-      return InboundFrame.of(compressed ? decompress(plain.skip(1).reader()) : plain);
+      return InboundFrame.of(compressed ? decompress(plain.skip(1).reader()) : plain)
+          .decryptedWith(keys.key(opened.keyIndex()));
     }
     if (keys != null && current.verifyIncoming()) {
       throw Refusal.PLAINTEXT_BUT_KEY.with(

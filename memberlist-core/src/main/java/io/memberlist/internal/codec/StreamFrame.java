@@ -41,7 +41,8 @@ public final class StreamFrame {
    * @throws MalformedMessageException if the stream ends early, no key fits, the plaintext is
    *     empty, or the announced length is too large, in which case nothing more is read
    */
-  static Buf open(Keyring.Snapshot keys, InputStream in, byte[] label, LongConsumer sizeListener)
+  static CryptoLayer.Decrypted open(
+      Keyring.Snapshot keys, InputStream in, byte[] label, LongConsumer sizeListener)
       throws IOException {
     long length = Integer.toUnsignedLong(Buf.of(readFully(in, HEADER_LENGTH - 1)).u32(0));
     sizeListener.accept(length);
@@ -53,12 +54,11 @@ public final class StreamFrame {
               + MAX_CIPHERTEXT_LENGTH);
     }
     Buf sealed = Buf.of(readFully(in, (int) length));
-    Buf plain =
-        new CryptoLayer().open(keys, sealed, associatedData(sealed.length(), label)).plain();
-    if (plain.isEmpty()) {
+    var opened = new CryptoLayer().open(keys, sealed, associatedData(sealed.length(), label));
+    if (opened.plain().isEmpty()) {
       throw Refusal.PLAINTEXT_EMPTY.with("the decrypted message is empty");
     }
-    return plain;
+    return opened;
   }
 
   /** Reads into a buffer that grows as data arrives, so a false length allocates nothing. */

@@ -30,6 +30,7 @@ final class StreamClient {
   private final StreamCodec codec;
   private final PushPull pushPull;
   private final Measurements measurements;
+  private final KeyRequests keyRequests;
 
   StreamClient(LocalNode localNode) {
     runtime = localNode.runtime;
@@ -37,6 +38,7 @@ final class StreamClient {
     codec = localNode.codec;
     pushPull = localNode.pushPull;
     measurements = localNode.measurements;
+    keyRequests = new KeyRequests(localNode);
   }
 
   /** Performs a push/pull with a member. */
@@ -70,7 +72,7 @@ final class StreamClient {
         Async.call(
                 () -> {
                   runtime.prepareToAdvertise(to, false);
-                  return request.send(start + timeout.toNanos()).thenCompose(merge);
+                  return request.sendWithCurrentKey(start + timeout.toNanos()).thenCompose(merge);
                 })
             .whenComplete(
                 (result, failure) ->
@@ -115,7 +117,18 @@ final class StreamClient {
         readAck(in, ping);
         return null;
       }
-    }.send(deadline);
+    }.sendWithCurrentKey(deadline);
+  }
+
+  /** Asks a peer for the current key, and returns whether this node has it now. */
+  private CompletableFuture<Boolean> requestKey(Address to, long deadline) {
+    return new PingRequest<Boolean>(to, KeyRequests.REQUEST, deadline) {
+      @Override
+      public Boolean readResponse(InputStream in) throws IOException {
+        var response = read(in, MessageType.ACK);
+        return keyRequests.accept(response.readAck(), response);
+      }
+    }.send(deadline).exceptionally(refused -> false);
   }
 
   /**
@@ -262,6 +275,20 @@ final class StreamClient {
     /** Returns the time that a request had before it timed out, for the failure's text. */
     Duration appliedTimeout(long dialDeadline, boolean connected) {
       return timeout;
+    }
+
+    /** Repeats the request once if the peer has answered in a newer key, and gives that away. */
+    final CompletableFuture<T> sendWithCurrentKey(long dialDeadline) {
+      var first = send(dialDeadline);
+      if (!keyRequests.isEnabled()) {
+        return first;
+      }
+      return first.exceptionallyCompose(
+          e ->
+              StreamFailedException.isForUnknownKey(Async.unwrap(e))
+                  ? requestKey(to, dialDeadline)
+                      .thenCompose(got -> got ? send(dialDeadline) : first)
+                  : first);
     }
 
     final CompletableFuture<T> send(long dialDeadline) {

@@ -102,6 +102,13 @@ public final class StreamFailedException extends RuntimeException {
         : e;
   }
 
+  /** Returns whether the peer has answered in a key that this node lacks. */
+  static boolean isForUnknownKey(Throwable e) {
+    return e instanceof StreamFailedException failure
+        && failure.apiException.getCause() instanceof MalformedMessageException malformed
+        && malformed.refusal() == Refusal.NO_KEY_FITS;
+  }
+
   private static StreamFailedException unreadable(Address to, MalformedMessageException e) {
     if (e.refusal() == Refusal.END_OF_STREAM) {
       return closedWithoutResponse(to, e);

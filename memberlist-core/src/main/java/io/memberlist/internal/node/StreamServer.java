@@ -40,6 +40,7 @@ final class StreamServer {
   private final StreamCodec codec;
   private final Measurements measurements;
   private final Logs logs;
+  private final KeyRequests keyRequests;
   private final AtomicInteger activePushPulls = new AtomicInteger();
 
   StreamServer(LocalNode localNode) {
@@ -49,6 +50,7 @@ final class StreamServer {
     codec = localNode.codec;
     measurements = localNode.measurements;
     logs = runtime.logs();
+    keyRequests = new KeyRequests(localNode);
   }
 
   /**
@@ -244,7 +246,8 @@ final class StreamServer {
       boolean standing =
           ping.seqNo() == Ping.KEEP_OPEN_SEQ_NO && localNode.config().detection().crashEvidence();
       var ack = standing ? KeepOpenReply.ack(stream.keepOpen()) : new Ack(ping.seqNo(), null);
-      send(stream, codec.encodeAck(ack));
+      var withKey = keyRequests.answer(ping, frame);
+      send(stream, withKey == null ? codec.encodeAck(ack) : withKey);
     } else {
       var suffix = " is for another node: " + ping.node();
       log(logs.transport(), Level.WARN, "Stream ping from ", stream, suffix);

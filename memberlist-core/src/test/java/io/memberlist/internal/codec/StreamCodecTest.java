@@ -80,7 +80,8 @@ class StreamCodecTest {
         StreamFrame.seal(Keyring.of(KEY).snapshot(), 1, NONCE, Buf.of(state), new byte[0]);
     InputStream behindType = stream(Arrays.copyOfRange(frame, 1, frame.length));
     Buf opened =
-        StreamFrame.open(Keyring.of(KEY).snapshot(), behindType, new byte[0], frameSizes::add);
+        StreamFrame.open(Keyring.of(KEY).snapshot(), behindType, new byte[0], frameSizes::add)
+            .plain();
 
     assertThat(opened.toArray()).isEqualTo(state);
     assertThat(frameSizes).containsExactly((long) frame.length - 5);

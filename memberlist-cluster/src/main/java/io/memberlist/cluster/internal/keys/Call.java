@@ -187,8 +187,8 @@ public final class Call {
             log.info("The {} key {} has finished on all members", what, fingerprint);
           } else {
             log.warn(
-                "The {} key {} has finished. Change the configured keys of {} now, or they cannot"
-                    + " rejoin after a restart",
+                "The {} key {} has finished. Change the configured keys of {}: they cannot rejoin"
+                    + " after a restart once their key is removed",
                 what,
                 fingerprint,
                 keys.outdated());

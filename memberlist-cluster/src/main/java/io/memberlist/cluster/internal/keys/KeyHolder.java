@@ -36,6 +36,7 @@ public final class KeyHolder {
   private final @Nullable KeyringStore store;
   private final Keyring ring;
   private final List<String> configured;
+  private final Newcomers newcomers;
 
   private long ticket;
   private List<byte[]> keysAtClaim = List.of();
@@ -53,6 +54,12 @@ public final class KeyHolder {
     ring = node.keyring().orElseGet(Keyring::empty);
     configured = fingerprints(ring);
     primary = configured.isEmpty() ? "" : configured.get(0);
+    newcomers = new Newcomers(ring, store);
+    ring.handOver(newcomers);
+  }
+
+  public void close() {
+    ring.handOver(null);
   }
 
   /** Only then does a request prove that its sender holds a key, and is a key safe to send. */
@@ -93,6 +100,7 @@ public final class KeyHolder {
         log.warn("Refused a change of keys by {}, because they cannot be saved", caller, e);
         return Report.refusal("cannot save its keyring: " + e.getMessage());
       }
+      newcomers.took(step);
       expected = ring.snapshot();
       var keys = fingerprints(ring);
       if (!primary.equals(keys.get(0))) {

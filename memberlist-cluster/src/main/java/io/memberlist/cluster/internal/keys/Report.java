@@ -12,7 +12,7 @@ import java.util.List;
  * @param keys the fingerprints of its keys, the primary one first
  * @param strangers the living members that it knows and the call does not cover
  * @param missing the failed members that it waits for and the call does not cover
- * @param outdated whether it could not rejoin after a restart
+ * @param outdated whether it would restart with an old key
  */
 public record Report(
     String obstacle,

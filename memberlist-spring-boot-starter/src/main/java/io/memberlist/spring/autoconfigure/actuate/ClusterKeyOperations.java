@@ -20,8 +20,8 @@ final class ClusterKeyOperations {
   private static final int WAIT_SECONDS = 60;
 
   private static final String OUTDATED =
-      "The outdated members have no keyring file, and cannot rejoin with the keys that they were"
-          + " started with. Change their configuration before they restart.";
+      "The outdated members have no keyring file, and were started with an old key. Once that is"
+          + " removed, they can restart only with the new key in their configuration.";
 
   private final Memberlist memberlist;
   private final JoinBoard board;

@@ -34,7 +34,7 @@ public final class OperationDescriptors {
    * @param members the members, all of which have confirmed it
    * @param keys the fingerprints of the keys that any member holds
    * @param changed whether the keys of any member have changed
-   * @param outdated the members that could not rejoin after a restart
+   * @param outdated the members that would restart with an old key
    * @param warning what to do about them; null if there are none
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)

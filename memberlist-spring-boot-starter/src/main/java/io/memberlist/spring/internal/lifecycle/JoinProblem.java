@@ -47,6 +47,9 @@ public record JoinProblem(JoinFailure failure, int minSeeds) {
       return commonReason();
     }
     var reasons = reasons();
+    if (reasons.values().stream().anyMatch(reason -> reason.contains("could not decrypt"))) {
+      return reasons + ". Set 'memberlist.secret-key' to the key that the members use now";
+    }
     return reasons.isEmpty() ? "no seed is known yet" : reasons.toString();
   }
 
