@@ -1,6 +1,8 @@
 package io.memberlist.internal.channel;
 
 import io.memberlist.Node;
+import io.memberlist.NodeState;
+import io.memberlist.channel.ChannelHandler;
 import io.memberlist.internal.channel.Frame.Data;
 import io.memberlist.internal.channel.Frame.Forward;
 import io.memberlist.internal.channel.Frame.Receipt;
@@ -35,6 +37,7 @@ public final class ChannelSession {
   private volatile @Nullable Pings pings;
   private volatile @Nullable Sender sender;
   private volatile @Nullable Receiver receiver;
+  private volatile @Nullable Witness witness;
   private @Nullable Forwarder forwarder;
   private volatile boolean started;
   private volatile boolean closed;
@@ -78,9 +81,26 @@ public final class ChannelSession {
 
   private synchronized Receiver receiver() {
     if (receiver == null) {
-      receiver = new Receiver(host, id(), lanes);
+      var created = new Receiver(host, id(), lanes, witness()::linkEnded);
+      ChannelHandler reports = (from, report) -> witness().reported(from, report, created::knows);
+      var lane = new Lane(Witness.CHANNEL, reports, host);
+      lane.start();
+      lanes.put(lane.name, lane);
+      receiver = created;
     }
     return receiver;
+  }
+
+  private Witness witness() {
+    var current = witness;
+    return current != null ? current : createWitness();
+  }
+
+  private synchronized Witness createWitness() {
+    if (witness == null) {
+      witness = new Witness(this);
+    }
+    return witness;
   }
 
   private synchronized Forwarder forwarder() {
@@ -131,6 +151,9 @@ public final class ChannelSession {
     var currentReceiver = receiver;
     if (currentReceiver != null && currentReceiver.memberChanged(node)) {
       sender().askForSession(node.name());
+    }
+    if (witness != null || node.state() != NodeState.ALIVE) {
+      witness().memberChanged(node);
     }
     channels.values().forEach(OpenChannel::membersChanged);
   }

@@ -25,6 +25,10 @@ public final class Channels {
       throw new IllegalArgumentException(
           "the name of a channel must be 1 to 128 bytes of UTF-8, which \"" + name + "\" is not");
     }
+    if (name.equals(Witness.CHANNEL)) {
+      throw new IllegalArgumentException(
+          "the node itself uses the channel \"" + name + "\"; choose another name");
+    }
     var channel = new OpenChannel(name, handler, this);
     ChannelSession current;
     synchronized (this) {

@@ -1,5 +1,8 @@
 package io.memberlist.internal.channel;
 
+import static io.memberlist.internal.channel.Fields.readConstant;
+import static io.memberlist.internal.channel.Fields.readName;
+import static io.memberlist.internal.channel.Fields.readOffset;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.BufferUnderflowException;
@@ -189,32 +192,5 @@ public sealed interface Frame {
     } catch (CharacterCodingException e) {
       throw new IllegalArgumentException("a name is not UTF-8", e);
     }
-  }
-
-  private static <E extends Enum<E>> E readConstant(ByteBuffer in, E[] constants) {
-    int code = in.get() & 0xff;
-    if (code >= constants.length) {
-      throw new IllegalArgumentException("unknown code " + code);
-    }
-    return constants[code];
-  }
-
-  private static long readOffset(ByteBuffer in) {
-    long offset = in.getLong();
-    if (offset < 0 || offset > MAX_OFFSET) {
-      throw new IllegalArgumentException("a number is out of range");
-    }
-    return offset;
-  }
-
-  /** Names of nodes and channels have at most 255 bytes, which bounds what a receiver keeps. */
-  private static String readName(ByteBuffer in) throws CharacterCodingException {
-    int length = in.getShort() & 0xffff;
-    if (length > 255) {
-      throw new IllegalArgumentException("a name has " + length + " bytes");
-    }
-    var bytes = new byte[length];
-    in.get(bytes);
-    return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
   }
 }

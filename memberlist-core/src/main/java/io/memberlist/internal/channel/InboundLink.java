@@ -18,6 +18,7 @@ final class InboundLink {
   private Activity activity = Activity.ACTIVE;
   private boolean skippedWhileNotOpen;
   private boolean failureReported;
+  private long lastMessageAt;
   long heardAt;
 
   /** Counts the receiver's ticks without a frame, which stand still while the receiver pauses. */
@@ -70,6 +71,7 @@ final class InboundLink {
     failureReported = false;
     if (data.end() > end) {
       end = data.end();
+      lastMessageAt = now;
       activity = Activity.ACTIVE;
     }
   }
@@ -104,6 +106,10 @@ final class InboundLink {
   /** Returns whether the sender could still lose messages that this node would not know of. */
   boolean isOpenEnded() {
     return activity != Activity.CLOSED && !failureReported;
+  }
+
+  EndedLink asEnded() {
+    return new EndedLink(senderSession, sender, channel, lastMessageAt);
   }
 
   /** Returns whether the sender has to be heard again soon, if only to say that it rests. */

@@ -82,10 +82,14 @@ final class Pings {
     try {
       return Frame.decode(frame);
     } catch (IllegalArgumentException e) {
-      host.count(Metric.PACKETS_DROPPED_DECODE, 1);
-      var text = "Dropped a malformed channel frame";
-      host.log().logWithKey(text, Level.ERROR, text + ": " + e.getMessage());
+      malformed("frame", e, host);
       return null;
     }
+  }
+
+  static void malformed(String what, IllegalArgumentException reason, ChannelHost host) {
+    host.count(Metric.PACKETS_DROPPED_DECODE, 1);
+    var text = "Dropped a malformed channel " + what;
+    host.log().logWithKey(text, Level.ERROR, text + ": " + reason.getMessage());
   }
 }

@@ -7,12 +7,15 @@ import io.memberlist.internal.channel.Frame.Receipt;
 import io.memberlist.internal.channel.Frame.Status;
 import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.metrics.Metric;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -48,13 +51,16 @@ final class Receiver {
   private final Map<InboundLink, Boolean> awaited = new LinkedHashMap<>();
 
   private final Set<Lane> lanesToWake = new LinkedHashSet<>();
+  private final List<EndedLink> justEnded = new ArrayList<>();
+  private final Consumer<EndedLink> onEnded;
   private boolean ticking;
   private long forgotAt;
 
-  Receiver(ChannelHost host, long session, Map<String, Lane> lanes) {
+  Receiver(ChannelHost host, long session, Map<String, Lane> lanes, Consumer<EndedLink> onEnded) {
     this.host = host;
     this.session = session;
     this.lanes = lanes;
+    this.onEnded = onEnded;
     budget = new Reassembly.Budget(host.backlogBytes());
   }
 
@@ -92,6 +98,9 @@ final class Receiver {
     lanesToWake.add(lane);
     boolean wasOpenEnded = link.isOpenEnded();
     var status = link.receive(data, lane, now);
+    if (wasOpenEnded && !link.isOpenEnded() && !link.channel.equals(Witness.CHANNEL)) {
+      justEnded.add(link.asEnded());
+    }
     if (!wasOpenEnded || !awaited.containsKey(link)) {
       awaited.put(link, hasLeft(link.sender));
     }
@@ -164,6 +173,13 @@ final class Receiver {
     return inDoubt;
   }
 
+  /** Returns whether this node has a link of its own from that sender on that channel. */
+  synchronized boolean knows(EndedLink ended) {
+    return bySender.getOrDefault(ended.sender(), Set.of()).stream()
+        .anyMatch(
+            link -> link.senderSession == ended.session() && link.channel.equals(ended.channel()));
+  }
+
   /** Notes which session answered for a name, to a ping that was sent at the given time. */
   void sessionAnswered(String name, long current, long askedAt) {
     synchronized (this) {
@@ -178,10 +194,11 @@ final class Receiver {
 
   private void fail(InboundLink link, String reason) {
     var lane = lanes.get(link.channel);
-    if (lane == null) {
+    if (lane == null || link.channel.equals(Witness.CHANNEL)) {
       link.abandon();
     } else if (link.isOpenEnded()) {
       link.reportFailure(lane, reason);
+      justEnded.add(link.asEnded());
       lanesToWake.add(lane);
     }
   }
@@ -208,16 +225,20 @@ final class Receiver {
   /** Starts the lanes and the timer, which must not happen under the lock. */
   private void afterChange() {
     Lane[] toWake;
+    List<EndedLink> ended;
     boolean startTicking;
     synchronized (this) {
       toWake = lanesToWake.toArray(new Lane[0]);
       lanesToWake.clear();
+      ended = List.copyOf(justEnded);
+      justEnded.clear();
       startTicking = !ticking && !awaited.isEmpty();
       ticking |= startTicking;
     }
     for (var lane : toWake) {
       lane.wake();
     }
+    ended.forEach(onEnded);
     if (startTicking) {
       host.scheduleAt(host.uptime() + TICK_NANOS, this::tick);
     }

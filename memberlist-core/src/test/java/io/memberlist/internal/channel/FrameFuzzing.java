@@ -33,7 +33,14 @@ public final class FrameFuzzing {
                       Activity.RESTING, 1, session, 3, 0, 0, 17, offset, "b", "c", List.of(part));
                 })
             .toList();
+    var ended = new EndedLink(5, "s", "c", 0).encode(0);
+    var report = ByteBuffer.allocate(4 + ended.length).putInt(ended.length).put(ended).flip();
+    long end = report.limit();
+    var witness =
+        new Data(
+            Activity.ACTIVE, 1, session, 4, 0, 0, end, 0, "b", Witness.CHANNEL, List.of(report));
     return Stream.of(
+        join(List.of(witness)),
         join(parts),
         join(List.of(new Forward("a", parts.get(1)), new Receipt(Status.ACCEPTED, 1, 2, 3, 4))));
   }
@@ -53,7 +60,7 @@ public final class FrameFuzzing {
     }
     node.stop();
     for (var line : node.logged) {
-      if (line.startsWith("ERROR") && !line.contains("malformed channel frame")) {
+      if (line.startsWith("ERROR") && !line.contains("malformed channel")) {
         throw new AssertionError(line);
       }
     }

@@ -198,6 +198,29 @@ class ChannelFaultsTest {
         .containsExactly(new Gap(sender.name(), Gap.Cause.SENDER_FAILED));
   }
 
+  @ParameterizedTest
+  @CsvSource({"kill, 5", "stop, 5", "kill, 90", "stop, 90"})
+  void aMemberThatReturnsIsToldOfASenderThatNeverReachedIt(String end, int seconds) {
+    var cluster = ChannelCluster.of(4);
+    var sender = cluster.deployment.instances().get(0);
+    cluster.sim.network().isolate(3);
+
+    cluster.deliver(1, 100, 2);
+    if (end.equals("kill")) {
+      cluster.deployment.kill(sender);
+    } else {
+      cluster.deployment.stop(sender);
+    }
+    cluster.sim.run(ofSeconds(seconds));
+    cluster.sim.network().heal();
+    cluster.check();
+
+    assertThat(cluster.ledger.gaps())
+        .as("the two others are told only of a crash")
+        .hasSize(end.equals("kill") ? 3 : 1)
+        .containsOnly(new Gap(cluster.sim.node(0).name(), Gap.Cause.SENDER_FAILED));
+  }
+
   private static Delegate withMeta(String text) {
     return new Delegate() {
       @Override

@@ -1,0 +1,141 @@
+package io.memberlist.internal.channel;
+
+import static io.memberlist.NodeState.ALIVE;
+import static io.memberlist.NodeState.DEAD;
+import static io.memberlist.NodeState.LEFT;
+import static io.memberlist.NodeState.SUSPECT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.memberlist.NodeState;
+import io.memberlist.internal.channel.Recipients.Named;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A member that was away from a sender's first message to its end hears of it from the others. */
+class WitnessTest {
+
+  private final Network network = new Network(1);
+  private final Member sender = network.join("s");
+  private final Member away = network.join("away");
+  private final List<Member> witnesses = List.of(network.join("v"), network.join("w"));
+
+  private void othersLearn(String name, NodeState state) {
+    witnesses.forEach(witness -> witness.learn(name, state));
+    network.runSeconds(1);
+  }
+
+  private void sendDuringACut() {
+    network.isolate("away");
+    sender.send("x");
+    network.runSeconds(1);
+    othersLearn("away", SUSPECT);
+  }
+
+  private void crash() {
+    sender.kill();
+    othersLearn("s", DEAD);
+  }
+
+  private void heal() {
+    network.heal();
+    othersLearn("away", ALIVE);
+  }
+
+  @Test
+  void aCrashIsReportedOnceHoweverLongTheCutLasts() {
+    sendDuringACut();
+    crash();
+    othersLearn("away", DEAD);
+    network.runSeconds(3600);
+    heal();
+
+    assertThat(away.heard).containsExactly("s!SENDER_FAILED");
+    assertThat(away.logged).singleElement().asString().contains("out of its reach, as v has seen");
+  }
+
+  @Test
+  void aGracefulStopIsReported() {
+    sendDuringACut();
+    sender.stop();
+    othersLearn("s", LEFT);
+    heal();
+
+    assertThat(away.heard).containsExactly("s!SENDER_FAILED");
+  }
+
+  @Test
+  void aVerdictAfterTheReturnIsReported() {
+    sendDuringACut();
+    sender.kill();
+    heal();
+    assertThat(away.heard).isEmpty();
+
+    othersLearn("s", DEAD);
+
+    assertThat(away.heard).containsExactly("s!SENDER_FAILED");
+  }
+
+  @Test
+  void aSenderThatLivesDeliversInstead() {
+    sendDuringACut();
+    heal();
+    sender.stop();
+    othersLearn("s", LEFT);
+
+    assertThat(away.heard).containsExactly("s:x");
+  }
+
+  @Test
+  void aProcessThatStartedLaterIsNotTold() {
+    sendDuringACut();
+    crash();
+    var successor = network.start("away");
+    heal();
+
+    assertThat(successor.heard).isEmpty();
+  }
+
+  @Test
+  void anAbsenceLongAfterTheLastMessageCostsNoPacket() {
+    sender.send("x");
+    network.runSeconds(1);
+    crash();
+    network.runSeconds(60);
+    long packets = witnesses.get(0).packets;
+
+    othersLearn("away", SUSPECT);
+    othersLearn("away", ALIVE);
+
+    assertThat(witnesses.get(0).packets).isEqualTo(packets);
+  }
+
+  @Test
+  void aWitnessThatFailsIsNoSenderThatFails() {
+    sendDuringACut();
+    crash();
+    heal();
+    away.logged.clear();
+
+    witnesses.get(0).kill();
+    away.learn("v", DEAD);
+    network.runSeconds(15);
+
+    assertThat(away.logged).isEmpty();
+  }
+
+  @Test
+  void aMalformedReportIsLogged() {
+    sender.session.sender().send(Witness.CHANNEL, new Named(List.of("away")), new byte[9]);
+    network.runSeconds(1);
+
+    assertThat(away.heard).isEmpty();
+    assertThat(away.logged).singleElement().asString().contains("malformed channel report");
+  }
+
+  @Test
+  void theChannelOfReportsCannotBeOpened() {
+    assertThatThrownBy(() -> away.channels.open(Witness.CHANNEL, away))
+        .hasMessageContaining("choose another name");
+  }
+}
