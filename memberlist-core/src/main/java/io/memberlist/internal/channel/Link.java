@@ -118,7 +118,7 @@ final class Link {
    */
   void bind(long newId) {
     for (var chunk = oldest(); chunk != null; chunk = oldest()) {
-      boolean maybeDelivered = first < transmitted && chunk.sentAt <= peer.startedBefore;
+      boolean maybeDelivered = first < transmitted && chunk.sentAt <= peer.predecessorEndedBefore;
       if (chunk.sentAt >= peer.startedAfter && !maybeDelivered) {
         break;
       }

@@ -22,6 +22,9 @@ final class Peer {
   /** Two clocks are taken to differ in speed by at most one part in this many. */
   private static final int DRIFT_DIVISOR = 500;
 
+  /** A node that has left, and then answers nothing for this long, has stopped. */
+  private static final long STOPPED_AFTER_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
   /** Whether a peer has channels. */
   enum Support {
     UNKNOWN,
@@ -61,6 +64,12 @@ final class Peer {
 
   long startedBefore;
 
+  /** The latest time at which the previous session can have got a message. */
+  long predecessorEndedBefore;
+
+  private boolean sessionLeft;
+  private long receiptAt;
+
   /** When a slow answer from a new session was ignored, if no better one has come since. */
   private long ignoredAt = Long.MAX_VALUE;
 
@@ -80,6 +89,7 @@ final class Peer {
     node = current;
     listed = current.state() == NodeState.ALIVE || current.state() == NodeState.SUSPECT;
     usedAt = now;
+    sessionLeft |= current.state() == NodeState.LEFT;
     if (listed && !wasListed) {
       listedAt = now;
     }
@@ -109,6 +119,9 @@ final class Peer {
     }
     ignoredAt = Long.MAX_VALUE;
     helloAt = Long.MAX_VALUE;
+    long stoppedAt = sessionLeft ? receiptAt + STOPPED_AFTER_NANOS : Long.MAX_VALUE;
+    sessionLeft &= sameSession && !listed; // a node that has left may join again
+    receiptAt = now;
     if (!plain) {
       heardAt = now;
       usedAt = now;
@@ -124,6 +137,7 @@ final class Peer {
       long drift = receipt.uptime() / DRIFT_DIVISOR;
       startedAfter = sentAt - receipt.uptime() - drift;
       startedBefore = now - receipt.uptime() + drift;
+      predecessorEndedBefore = Math.min(startedBefore, stoppedAt);
     }
     return true;
   }
