@@ -50,7 +50,8 @@
     <!-- surefire's @{argLine} is replaced by JaCoCo, where that runs -->
     <argLine/>
     <!-- for what ends before the optimizing compiler and the concurrent collector pay off, as most tests do -->
-    <brief.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</brief.jvm>
+    <!-- without that compiler the code cache shrinks to 48 MB, which is tight for a JVM that runs all tests with Spring -->
+    <brief.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC</brief.jvm>
     <test.jvm>${brief.jvm}</test.jvm>
     <!-- for what computes for a minute or two: the usual inlining costs the compiler more than it gains by then -->
     <simulation.jvm>-XX:+UseSerialGC -Xmx1g -Xmn400m -XX:InlineSmallCode=800 -XX:FreqInlineSize=80</simulation.jvm>
@@ -58,8 +59,8 @@
     <spring-boot.run.skip>true</spring-boot.run.skip>
     <!-- tests against real peers and browsers: "optional" skips where a program is absent, "required" fails -->
     <externals>optional</externals>
-    <!-- JUnit tags: "long" takes seconds, "extended" takes minutes; -Dfull runs both -->
-    <excluded.tests>long,extended</excluded.tests>
+    <!-- JUnit tags: "long" takes seconds, "boot" too and depends on Spring Boot's version, "extended" takes minutes; -Dfull runs all -->
+    <excluded.tests>long,boot,extended</excluded.tests>
     <!-- tests provoke thousands of warnings; they go to target/surefire-reports -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- -DskipTests does not compile them either -->

@@ -15,6 +15,8 @@
   <properties>
     <maven.javadoc.skip>false</maven.javadoc.skip>
     <module.name>io.memberlist.spring</module.name>
+    <!-- other modules wait for this one; each further JVM would have to load and warm up Spring again -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>
@@ -179,13 +181,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- other modules wait for this one; each further JVM would have to load and warm up Spring again -->
-          <forkCount>2</forkCount>
-        </configuration>
-      </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>

@@ -6,6 +6,7 @@ import io.memberlist.cli.Cli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +43,7 @@ class SimulateCommandTest {
     assertThat(result.out()).contains("5 nodes idle: 200 packets");
   }
 
+  @Tag("long")
   @Test
   void patientSettingsNoticeFailuresLaterAndForgiveLongerPauses() {
     var hasty = tuning("suspicion-mult=2");
@@ -62,6 +64,7 @@ class SimulateCommandTest {
     assertThat(result.lines()).hasSize(9).first().asString().startsWith("E1  Is detection");
   }
 
+  @Tag("long")
   @Test
   void anExperimentPrintsItsVerdictsAndWritesTables(@TempDir Path dir) throws IOException {
     var result =
@@ -76,6 +79,7 @@ class SimulateCommandTest {
     assertThat(dir.resolve("E6-bootstrap-improved.svg")).exists();
   }
 
+  @Tag("long")
   @Test
   void whatTheAdditionsGainStandsInATable() {
     var result = Cli.run("simulate", "gains", "--runs", "3", "--only", "process, 8|second");

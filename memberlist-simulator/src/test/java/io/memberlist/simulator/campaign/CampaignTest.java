@@ -56,7 +56,7 @@ class CampaignTest {
    * costs. The tolerance is 10 % for suspicions, 2 % for a proxy that dies while its member is
    * silent, and nothing else.
    */
-  @Tag("long")
+  @Tag("extended")
   @Test
   void noRuleOfTheAdditionsKillsMembersThatThePlainProtocolKeeps() {
     var plain = falseDeaths(Variant.COMPAT);

@@ -160,6 +160,7 @@ class FalseDeathsTest {
         .isLessThanOrEqualTo(plain + plain / 10 + 3);
   }
 
+  @Tag("long")
   @ParameterizedTest
   @MethodSource("faults")
   void theAdditionsKillNobodyThatThePlainProtocolKeeps(Fault fault) {

@@ -13,6 +13,7 @@ import io.memberlist.spring.event.NodeJoinedEvent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -49,6 +50,7 @@ class EventBacklogTest {
     recorder.assertGapless();
   }
 
+  @Tag("long")
   @Test
   void aListenerThatNeverReturnsDelaysTheEndForALimitedTime(CapturedOutput output) {
     var entered = new CountDownLatch(1);

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -55,6 +56,7 @@ class PeersFileTest {
                         () -> assertThat(context.getBean(Memberlist.class).node("b")).isPresent()));
   }
 
+  @Tag("long")
   @Test
   void whoSaysGoodbyeIsTakenOutWhileTheNodeRuns() {
     var b = peers.start("b");
@@ -87,6 +89,7 @@ class PeersFileTest {
             });
   }
 
+  @Tag("long")
   @Test
   void aStrangerAtAFormerMembersAddressIsJoinedNeitherAtTheStartNorLater() throws IOException {
     var stranger = peers.start("stranger");

@@ -24,11 +24,13 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /** A node that has ended by itself is no silent one: everybody is told, and it comes back. */
+@Tag("boot")
 class RestartTest {
 
   private static final AtomicReference<PacketListener> PACKETS = new AtomicReference<>();

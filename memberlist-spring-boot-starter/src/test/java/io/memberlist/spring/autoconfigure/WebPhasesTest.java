@@ -29,6 +29,7 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 
 /** The table of phases (5.1), on a real web server with a management port of its own. */
+@Tag("boot")
 class WebPhasesTest {
 
   /** In the order of what happened, on whatever thread. */

@@ -22,6 +22,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.event.EventListener;
 
 /** Cluster events between whole applications. */
+@Tag("boot")
 class ClusterEventsTest {
 
   private static final String[] PACKAGES = {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.context.event.EventListener;
 
 /** The coordinator among whole applications. */
+@Tag("boot")
 class CoordinatorTest {
 
   private final List<TestApplication> started = new ArrayList<>();

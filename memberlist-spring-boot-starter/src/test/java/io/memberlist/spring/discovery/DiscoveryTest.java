@@ -27,6 +27,7 @@ import org.springframework.cloud.client.serviceregistry.Registration;
 import org.springframework.context.event.EventListener;
 
 /** Whole applications find one another through Spring Cloud. */
+@Tag("boot")
 class DiscoveryTest {
 
   private final List<AutoCloseable> started = new ArrayList<>();

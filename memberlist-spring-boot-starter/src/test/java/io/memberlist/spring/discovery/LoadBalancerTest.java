@@ -41,6 +41,7 @@ import org.springframework.web.client.RestClient;
 import org.springframework.web.reactive.function.client.WebClient;
 
 /** Real calls between applications in one JVM. */
+@Tag("boot")
 class LoadBalancerTest {
 
   /** Of most tests, which add instances of their own. */

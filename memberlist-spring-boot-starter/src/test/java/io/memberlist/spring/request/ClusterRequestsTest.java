@@ -31,6 +31,7 @@ import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 
+@Tag("boot")
 class ClusterRequestsTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(30);

@@ -59,6 +59,7 @@ class DemoControlsTest {
     await().atMost(LONG).until(() -> memberlist.numMembers() == 4);
   }
 
+  @Tag("extended")
   @DirtiesContext
   @Test
   void aKilledNodeIsDeclaredFailedAndComesBackUnderItsName() throws Exception {
@@ -72,6 +73,7 @@ class DemoControlsTest {
     assertThat(nodes.find("demo-2").orElseThrow().port()).isEqualTo(before);
   }
 
+  @Tag("extended")
   @DirtiesContext
   @Test
   void aNodeThatLeavesIsLeft() throws Exception {
@@ -80,6 +82,7 @@ class DemoControlsTest {
     await().atMost(LONG).until(() -> state("demo-1") == NodeState.LEFT);
   }
 
+  @Tag("extended")
   @DirtiesContext
   @Test
   void aPausedNodeIsSuspectedAndRefutesWithTheNextIncarnation() throws Exception {
@@ -93,6 +96,7 @@ class DemoControlsTest {
     assertThat(memberlist.node("demo-3").orElseThrow().incarnation()).isGreaterThan(before);
   }
 
+  @Tag("extended")
   @DirtiesContext
   @Test
   void aCutNetworkFallsApartAndHeals() throws Exception {
@@ -148,6 +152,7 @@ class DemoControlsTest {
     await().atMost(LONG).until(() -> state().contains("sent “from here”, received by 4 of 4"));
   }
 
+  @Tag("extended")
   @DirtiesContext
   @Test
   void anEventThatDoesNotReachAllIsSaidToHaveReachedSome() throws Exception {
@@ -158,6 +163,7 @@ class DemoControlsTest {
     await().atMost(LONG).until(() -> state().contains("sent “hello”, received by 2 of 4"));
   }
 
+  @Tag("extended")
   @DirtiesContext
   @Test
   void aSlowNodeDoubtsItselfAndNobodyIsLost() throws Exception {

@@ -9,6 +9,7 @@ import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -16,6 +17,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** J9 over HTTP: a key is exchanged while the cluster runs. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("long")
 class DemoKeysTest {
 
   private static final Duration LONG = Duration.ofSeconds(60);

@@ -53,6 +53,7 @@ class ContainersTest {
     var config = Config.lan().name("seed").bindAddr(seedHost).label("orders-prod").build();
     try (var seed = Memberlist.create(config)) {
       var options = " --server.port=0 --sample.demo-nodes=0 --memberlist.name=orders";
+      variables.put("JAVA_TOOL_OPTIONS", String.join(" ", ExternalProcess.SHORT_LIVED_JVM));
       var orders = shell.start(folder, "java -jar '" + JAR + "'" + options, variables);
       Await.until(orders::log, Shell.LIMIT, () -> seed.node("orders").isPresent());
 

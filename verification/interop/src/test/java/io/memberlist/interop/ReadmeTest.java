@@ -40,6 +40,9 @@ class ReadmeTest {
 
   private static final Pattern ADDRESS = Pattern.compile("(?m)^Open (http://localhost:\\d+/) .*$");
 
+  /** The optimizing compiler would only take processor time from the other tests. */
+  private static final String QUICK_COMPILER_ONLY = "-XX:TieredStopAtLevel=1";
+
   @RegisterExtension final Shell shell = new Shell();
   @TempDir private Path folder;
 
@@ -51,6 +54,7 @@ class ReadmeTest {
     assumeTrue(Files.exists(Readme.ROOT.resolve(".git")), "this is no clone of the repository");
     readme = Readme.read();
     shell.export("MAVEN_ARGS", repositories());
+    shell.export("MAVEN_OPTS", QUICK_COMPILER_ONLY);
     clone = folder.resolve("clone");
     var address = "file://" + Readme.ROOT;
     var cloned = ExternalProcess.run(List.of("git", "clone", "-q", address, clone.toString()));
@@ -92,7 +96,11 @@ class ReadmeTest {
     shell.run(folder.resolve("orders"), Readme.ROOT.resolve("mvnw") + " package");
 
     var host = Cluster.freshAddress();
-    var settings = Map.of("MEMBERLIST_BINDADDR", host, "MEMBERLIST_JOIN_SEEDS", host + ":7946");
+    var settings =
+        Map.of(
+            "MEMBERLIST_BINDADDR", host,
+            "MEMBERLIST_JOIN_SEEDS", host + ":7946",
+            "JAVA_TOOL_OPTIONS", QUICK_COMPILER_ONLY);
     var instances =
         readme.commands().stream()
             .filter(command -> command.startsWith("java -jar target/"))
@@ -126,6 +134,7 @@ class ReadmeTest {
     return shell.start(folder, command, settings);
   }
 
+  @Tag("extended")
   @Test
   void theCommandLineIsBuiltAndPutOnThePath() throws Exception {
     var host = Cluster.freshAddress();
@@ -178,6 +187,7 @@ class ReadmeTest {
             "MEMBERLIST_BINDPORT", "0",
             "MEMBERLIST_UI_ENABLED", "true",
             "MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE", "*",
+            "JAVA_TOOL_OPTIONS", QUICK_COMPILER_ONLY,
             "SPRING_SECURITY_USER_PASSWORD", "secret",
             "SPRING_SECURITY_USER_ROLES", "OPERATOR");
     var command = "java -cp '" + besideOurs() + "' org.example.Orders";

@@ -34,6 +34,7 @@ import org.springframework.context.support.GenericApplicationContext;
 
 /** What MVC and WebFlux answer alike: one application, read over HTTP. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("boot")
 abstract class LivePageContract {
 
   private static final Duration LONG = Duration.ofSeconds(30);

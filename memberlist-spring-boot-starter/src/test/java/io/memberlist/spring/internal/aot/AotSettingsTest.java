@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ import org.springframework.context.support.GenericApplicationContext;
 
 /** Settings that are given at run time to an application that was built ahead of time. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("boot")
 class AotSettingsTest {
 
   @Configuration(proxyBeanMethods = false)

@@ -11,7 +11,17 @@ class LossyBroadcastTest {
   @Tag("long")
   @Test
   void eventsReachAllMembersInSpiteOfThirtyPercentLoss() {
-    for (long seed = 1; seed <= 40; seed++) {
+    assertAllAreReached(1, 5);
+  }
+
+  @Tag("extended")
+  @Test
+  void theyDoWithManyMoreSeeds() {
+    assertAllAreReached(6, 40);
+  }
+
+  private static void assertAllAreReached(long firstSeed, long lastSeed) {
+    for (long seed = firstSeed; seed <= lastSeed; seed++) {
       var broadcast = LossyBroadcast.run(seed, 100, 0.3);
 
       assertThat(broadcast.reached()).as("seed %d", seed).isEqualTo(99);
