@@ -17,6 +17,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 
 /**
  * The service instances among the current members. Queries read a snapshot and never block.
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * @hidden
  */
 @Internal
-public final class Instances {
+public final class Instances implements SmartInitializingSingleton {
 
   /**
    * When suspected members count as instances.
@@ -110,8 +111,8 @@ public final class Instances {
   }
 
   /**
-   * Only the thread that creates the beans is warned. The gateway and Eureka's health check list
-   * the services in the background from early on, and ask again by themselves.
+   * Only the thread that is creating the beans is warned. Beside Eureka, the gateway and health
+   * checks list the services before the node starts, and ask again by themselves.
    */
   List<String> listedServices() {
     var found = names(listed());
@@ -136,6 +137,11 @@ public final class Instances {
               + " @PostConstruct.",
           subject);
     }
+  }
+
+  @Override
+  public void afterSingletonsInstantiated() {
+    creator.clear();
   }
 
   void nodeStarted() {
