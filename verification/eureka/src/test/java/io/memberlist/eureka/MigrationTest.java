@@ -23,12 +23,13 @@ import org.junit.jupiter.api.Test;
 class MigrationTest {
 
   /**
-   * Short intervals save minutes, and still leave Eureka well behind the members. The lease is
-   * long, so that Eureka evicts no instance that a busy machine has held up.
+   * Short intervals save minutes, and still leave Eureka well behind the members. The lease and the
+   * calls' deadline are long, so that a busy machine costs neither an instance nor a call.
    */
   private static final String APPLICATION =
       """
       load.rate=20
+      load.deadline=120
       GOSSIP_KEY=MDEyMzQ1Njc4OWFiY2RlZg==
       management.endpoints.web.exposure.include=refresh,serviceregistry
       eureka.client.registry-fetch-interval-seconds=1

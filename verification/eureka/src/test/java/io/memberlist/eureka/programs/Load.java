@@ -30,7 +30,7 @@ import org.springframework.web.client.RestClient;
 @RestController
 public class Load {
 
-  /** A call that has no answer by then is lost. */
+  /** A call that has no answer by then is lost, unless {@code load.deadline} gives it longer. */
   public static final int DEADLINE_SECONDS = 5;
 
   private final ScheduledExecutorService clock = Executors.newScheduledThreadPool(2);
@@ -41,6 +41,9 @@ public class Load {
 
   @Value("${load.rate}")
   private int rate;
+
+  @Value("${load.deadline:" + DEADLINE_SECONDS + "}")
+  private int deadlineSeconds;
 
   /** The HTTP library is named, because Eureka would otherwise bring one that retries. */
   @Bean(defaultCandidate = false)
@@ -72,7 +75,7 @@ public class Load {
     CompletableFuture.supplyAsync(
             () -> client.get().uri("http://" + target + "/who").retrieve().body(String.class),
             calls)
-        .orTimeout(DEADLINE_SECONDS, SECONDS)
+        .orTimeout(deadlineSeconds, SECONDS)
         .exceptionally(failure -> "lost " + NestedExceptionUtils.getMostSpecificCause(failure))
         .thenAccept(
             answer ->
@@ -84,8 +87,8 @@ public class Load {
   @PostMapping("/finish")
   void finish() throws InterruptedException {
     clock.shutdown();
-    clock.awaitTermination(DEADLINE_SECONDS, SECONDS);
+    clock.awaitTermination(deadlineSeconds, SECONDS);
     calls.shutdown();
-    calls.awaitTermination(2 * DEADLINE_SECONDS, SECONDS);
+    calls.awaitTermination(2L * deadlineSeconds, SECONDS);
   }
 }
