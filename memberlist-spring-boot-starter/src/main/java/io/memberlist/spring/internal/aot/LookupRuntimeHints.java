@@ -6,6 +6,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.aot.hint.TypeReference;
+import org.springframework.util.ClassUtils;
 
 /** Registers what the starter looks up by name, which a native image would take to be absent. */
 final class LookupRuntimeHints implements RuntimeHintsRegistrar {
@@ -29,10 +31,25 @@ final class LookupRuntimeHints implements RuntimeHintsRegistrar {
           "reactor.core.publisher.Flux",
           "reactor.core.publisher.Mono");
 
+  private static final String CONTINUATION = "kotlin.coroutines.Continuation";
+
+  private static final List<String> COROUTINE_TYPES =
+      List.of(
+          CONTINUATION,
+          "kotlin.coroutines.CoroutineContext",
+          "kotlinx.coroutines.ThreadContextElementKt");
+
   @Override
   public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
     var reflection = hints.reflection();
     OPTIONAL_TYPES.forEach(type -> reflection.registerTypeIfPresent(classLoader, type));
+    // A coroutine is kept in its transaction through these, and a proxy of its continuation.
+    for (var type : COROUTINE_TYPES) {
+      reflection.registerTypeIfPresent(classLoader, type, MemberCategory.INVOKE_PUBLIC_METHODS);
+    }
+    if (ClassUtils.isPresent(CONTINUATION, classLoader)) {
+      hints.proxies().registerJdkProxy(TypeReference.of(CONTINUATION));
+    }
     // The node's settings are copied from the getters of the same name.
     for (var type : MemberlistConfigProperties.class.getNestMembers()) {
       reflection.registerType(type, MemberCategory.INVOKE_PUBLIC_METHODS);

@@ -4,9 +4,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.Ordered;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -14,7 +16,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 final class BlockingTransactions {
 
   /** The thread's transactions that have no synchronization, innermost first. */
-  private static final ThreadLocal<@Nullable Deque<HeldTasks>> UNSYNCHRONIZED = new ThreadLocal<>();
+  private static final ThreadLocal<@Nullable Deque<Open>> UNSYNCHRONIZED = new ThreadLocal<>();
 
   /**
    * The tasks of the thread's transaction if it has many synchronizations. Spring copies and sorts
@@ -24,15 +26,14 @@ final class BlockingTransactions {
 
   private static final int FEW_SYNCHRONIZATIONS = 16;
 
-  private static final TransactionExecutionListener LISTENER = new Unsynchronized();
+  private record Open(Unsynchronized listener, HeldTasks tasks) {}
 
   private BlockingTransactions() {}
 
   static @Nullable HeldTasks current() {
     if (!TransactionSynchronizationManager.isActualTransactionActive()
         || !TransactionSynchronizationManager.isSynchronizationActive()) {
-      var open = UNSYNCHRONIZED.get();
-      return open == null ? null : open.peek();
+      return unsynchronized();
     }
     var found = FOUND.get();
     if (found != null && !found.hasEnded()) {
@@ -52,12 +53,40 @@ final class BlockingTransactions {
     return tasks;
   }
 
+  private static @Nullable HeldTasks unsynchronized() {
+    var all = UNSYNCHRONIZED.get();
+    if (all != null) {
+      for (var open : all) {
+        if (!open.listener.isSuspended()) {
+          return open.tasks;
+        }
+      }
+    }
+    return null;
+  }
+
+  /** Returns whether the manager that is ending a transaction on this thread tried to commit it. */
+  private static boolean isWithinCommit() {
+    var manager = AbstractPlatformTransactionManager.class.getName();
+    return StackWalker.getInstance()
+        .walk(
+            frames ->
+                frames
+                    .filter(frame -> frame.getClassName().equals(manager))
+                    .map(StackWalker.StackFrame::getMethodName)
+                    .filter(name -> name.equals("processCommit") || name.equals("processRollback"))
+                    .findFirst())
+        .filter("processCommit"::equals)
+        .isPresent();
+  }
+
   /** The managers of JMS, Kafka and RabbitMQ switch synchronization off, but call listeners. */
   static void watch(AbstractPlatformTransactionManager manager) {
     if (manager.getTransactionSynchronization()
             == AbstractPlatformTransactionManager.SYNCHRONIZATION_NEVER
-        && !manager.getTransactionExecutionListeners().contains(LISTENER)) {
-      manager.addListener(LISTENER);
+        && manager.getTransactionExecutionListeners().stream()
+            .noneMatch(Unsynchronized.class::isInstance)) {
+      manager.addListener(new Unsynchronized(manager));
     }
   }
 
@@ -99,11 +128,24 @@ final class BlockingTransactions {
     @Override
     public void afterCompletion(int status) {
       FOUND.remove();
+      // A synchronization that is registered during the commit, as in JPA's flush, misses its
+      // start.
+      if (status == STATUS_ROLLED_BACK && isWithinCommit()) {
+        tasks.beforeCommit();
+      }
       tasks.complete(status);
     }
   }
 
-  private static final class Unsynchronized implements TransactionExecutionListener {
+  private record Unsynchronized(AbstractPlatformTransactionManager manager)
+      implements TransactionExecutionListener {
+
+    /** No listener is told of {@code NOT_SUPPORTED}. This question begins no transaction. */
+    boolean isSuspended() {
+      var question = new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_SUPPORTS);
+      question.setReadOnly(true);
+      return !manager.getTransaction(question).hasTransaction();
+    }
 
     @Override
     public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
@@ -117,9 +159,9 @@ final class BlockingTransactions {
       }
       if (transaction.isNested() && !open.isEmpty()) {
         open.push(open.element());
-        open.element().savepoint(transaction);
+        open.element().tasks.savepoint(transaction);
       } else {
-        open.push(new HeldTasks());
+        open.push(new Open(this, new HeldTasks()));
       }
     }
 
@@ -127,7 +169,7 @@ final class BlockingTransactions {
     public void beforeCommit(TransactionExecution transaction) {
       var open = UNSYNCHRONIZED.get();
       if (open != null && !transaction.isNested()) {
-        open.element().beforeCommit();
+        open.element().tasks.beforeCommit();
       }
     }
 
@@ -150,11 +192,11 @@ final class BlockingTransactions {
       if (open == null) {
         return;
       }
-      var tasks = open.pop();
+      var tasks = open.pop().tasks;
       if (open.isEmpty()) {
         UNSYNCHRONIZED.remove();
       }
-      if (open.peek() != tasks) {
+      if (open.isEmpty() || open.element().tasks != tasks) {
         tasks.complete(status);
       } else if (status != TransactionSynchronization.STATUS_COMMITTED) {
         tasks.rollBackTo(transaction);

@@ -1,5 +1,6 @@
 package io.memberlist.spring.internal.transaction;
 
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.reactivestreams.Subscription;
@@ -7,6 +8,7 @@ import org.springframework.transaction.reactive.GenericReactiveTransaction;
 import org.springframework.transaction.reactive.TransactionContext;
 import reactor.core.CoreSubscriber;
 import reactor.core.Fuseable;
+import reactor.core.Scannable;
 import reactor.core.publisher.ConnectableFlux;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.FluxOperator;
@@ -16,18 +18,32 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.MonoOperator;
 import reactor.core.publisher.Operators;
 import reactor.core.publisher.ParallelFlux;
+import reactor.core.publisher.Sinks;
 import reactor.util.context.Context;
 
 /**
  * Binds a reactive transaction to the thread while one of its operators runs. The transaction lives
  * in the subscriber's context, which a plain method call inside a lambda has no other way to reach.
- * Operators outside any transaction are wrapped too, because a connection pool may resume them on
- * the stack of somebody else's transaction.
+ *
+ * <p>Outside a transaction, the usual operators run as they would without the hook. Only those at
+ * which a signal can enter a pipeline are followed, because a pool or a shared {@code Mono} may
+ * resume them on the stack of somebody else's transaction.
  */
 final class ReactorScope {
 
   private static final String HOOK = ReactorScope.class.getName();
   private static final ThreadLocal<@Nullable TransactionContext> CURRENT = new ThreadLocal<>();
+
+  private static final Function<? super Publisher<Object>, ? extends Publisher<Object>> ALWAYS =
+      Operators.liftPublisher((source, actual) -> new Scoped(actual));
+
+  private static final Function<? super Publisher<Object>, ? extends Publisher<Object>>
+      IN_TRANSACTION =
+          Operators.liftPublisher(
+              (source, actual) ->
+                  actual.currentContext().hasKey(TransactionContext.class)
+                      ? new Scoped(actual)
+                      : actual);
 
   /** Reactor's hooks belong to the JVM, which several applications may share. */
   private static int users;
@@ -50,6 +66,11 @@ final class ReactorScope {
     return CURRENT.get();
   }
 
+  /** Returns the variable that a coroutine has to set whenever it resumes. */
+  static ThreadLocal<@Nullable TransactionContext> variable() {
+    return CURRENT;
+  }
+
   private static Publisher<Object> wrap(Publisher<Object> source) {
     // Reactor relies on the types of these sources. They run within their subscriber's scope.
     if (source instanceof Fuseable.ScalarCallable
@@ -58,9 +79,23 @@ final class ReactorScope {
       return source;
     }
     if (source instanceof ParallelFlux) {
-      return Operators.<Object, Object>liftPublisher((rails, actual) -> new Scoped(actual))
-          .apply(source);
+      return ALWAYS.apply(source);
     }
+    return switch (OperatorKind.of(source)) {
+      case FLATTENED -> source;
+      case PASSING -> followsSink(source) ? ALWAYS.apply(source) : IN_TRANSACTION.apply(source);
+      case ENTRY -> entry(source);
+    };
+  }
+
+  /** Reactor calls no hook for a sink, so the operator after it is where its signals enter. */
+  private static boolean followsSink(Publisher<Object> source) {
+    var parent = Scannable.from(source).scanUnsafe(Scannable.Attr.PARENT);
+    return parent instanceof Sinks.Empty || parent instanceof Sinks.Many;
+  }
+
+  /** Unlike a lifted operator, this one also binds the transaction while it subscribes. */
+  private static Publisher<Object> entry(Publisher<Object> source) {
     if (source instanceof Mono<Object> mono) {
       return new MonoOperator<Object, Object>(mono) {
         @Override
@@ -101,22 +136,28 @@ final class ReactorScope {
       this.transaction = context.getOrDefault(TransactionContext.class, null);
     }
 
-    private void within(Runnable signal) {
+    /** Takes no lambda, whose frames would triple the stack that a pipeline needs. */
+    private @Nullable TransactionContext bind() {
       var outer = CURRENT.get();
-      if (outer == transaction) {
-        signal.run();
-        return;
+      if (outer != transaction) {
+        CURRENT.set(transaction);
       }
-      CURRENT.set(transaction);
-      try {
-        signal.run();
-      } finally {
+      return outer;
+    }
+
+    private void restore(@Nullable TransactionContext outer) {
+      if (outer != transaction) {
         CURRENT.set(outer);
       }
     }
 
     void subscribeTo(Publisher<Object> source) {
-      within(() -> source.subscribe(this));
+      var outer = bind();
+      try {
+        source.subscribe(this);
+      } finally {
+        restore(outer);
+      }
     }
 
     @Override
@@ -127,35 +168,65 @@ final class ReactorScope {
     @Override
     public void onSubscribe(Subscription subscription) {
       upstream = subscription;
-      within(() -> actual.onSubscribe(this));
+      var outer = bind();
+      try {
+        actual.onSubscribe(this);
+      } finally {
+        restore(outer);
+      }
     }
 
     @Override
     public void onNext(Object value) {
-      if (transaction != null && value instanceof GenericReactiveTransaction begun) {
-        within(() -> ReactiveTransactions.begun(begun));
+      var outer = bind();
+      try {
+        if (transaction != null && value instanceof GenericReactiveTransaction begun) {
+          ReactiveTransactions.begun(begun);
+        }
+        actual.onNext(value);
+      } finally {
+        restore(outer);
       }
-      within(() -> actual.onNext(value));
     }
 
     @Override
     public void onError(Throwable failure) {
-      within(() -> actual.onError(failure));
+      var outer = bind();
+      try {
+        actual.onError(failure);
+      } finally {
+        restore(outer);
+      }
     }
 
     @Override
     public void onComplete() {
-      within(actual::onComplete);
+      var outer = bind();
+      try {
+        actual.onComplete();
+      } finally {
+        restore(outer);
+      }
     }
 
     @Override
     public void request(long count) {
-      within(() -> upstream.request(count));
+      var outer = bind();
+      try {
+        upstream.request(count);
+      } finally {
+        restore(outer);
+      }
     }
 
     @Override
     public void cancel() {
-      within(upstream::cancel);
+      var outer = bind();
+      try {
+        upstream.cancel();
+      } finally {
+        restore(outer);
+      }
     }
 
     @Override

@@ -51,7 +51,7 @@ public final class Transactions implements AutoCloseable {
    * Follows the transactions of those managers that bind nothing to the thread.
    *
    * @param needed whether the application sends anything; asked only if it has a reactive manager,
-   *     because following one slows every operator of Reactor a little
+   *     because following one needs a hook in Reactor
    */
   public synchronized void watch(ConfigurableListableBeanFactory beans, BooleanSupplier needed) {
     if (PRESENT) {
@@ -75,7 +75,7 @@ public final class Transactions implements AutoCloseable {
       boolean hooked = hookedBefore;
       for (var name : beans.getBeanNamesForType(TransactionManager.class, false, false)) {
         if (beans.isTypeMatch(name, ReactiveTransactionManager.class)) {
-          hooked = hooked || hookIf(needed);
+          hooked = hooked || hookIf(needed, beans);
           if (hooked && beans.getBean(name) instanceof ConfigurableTransactionManager manager) {
             ReactiveTransactions.watch(manager);
           }
@@ -87,12 +87,13 @@ public final class Transactions implements AutoCloseable {
       return hooked;
     }
 
-    private static boolean hookIf(BooleanSupplier needed) {
+    private static boolean hookIf(BooleanSupplier needed, ConfigurableListableBeanFactory beans) {
       if (!needed.getAsBoolean()) {
         return false;
       }
       ReactorScope.install();
       reactive = true;
+      Coroutines.follow(beans);
       return true;
     }
   }

@@ -7,6 +7,7 @@ import static org.springframework.transaction.TransactionDefinition.PROPAGATION_
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRES_NEW;
 
 import io.memberlist.spring.test.ReactiveDatabase;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -99,6 +100,60 @@ class ReactiveTransactionsTest {
         .block();
 
     assertThat(sent).containsExactly("other");
+  }
+
+  @Test
+  void aStrangerIsRecognisedAfterTheFirstOperatorOfASink() {
+    var connection = Sinks.<String>one();
+    connection.asMono().map(String::strip).subscribe(this::send);
+
+    transaction(
+            PROPAGATION_REQUIRED, false, Mono.fromRunnable(() -> connection.tryEmitValue("other")))
+        .block();
+
+    assertThat(sent).containsExactly("other");
+  }
+
+  @Test
+  void chainsThatReactorFlattensMayHaveAnyLength() {
+    int rows = 3000;
+    var save = sending("row").subscribeOn(Schedulers.single());
+    var saves = Mono.<Void>empty();
+    var both = Mono.<Void>empty();
+    var concatenated = Flux.<Void>empty();
+    var merged = Flux.<Void>empty();
+    for (int row = 0; row < rows; row++) {
+      saves = saves.then(save);
+      both = both.and(sending("row"));
+      concatenated = concatenated.concatWith(sending("row"));
+      merged = merged.mergeWith(sending("row"));
+    }
+
+    transaction(PROPAGATION_REQUIRED, true, Mono.when(saves, both, concatenated, merged))
+        .block(Duration.ofMinutes(1));
+
+    assertThat(sent).hasSize(4 * rows);
+  }
+
+  @Test
+  void theUsualOperatorsHaveTheirOwnStackAndFusionOutsideATransaction() {
+    long hooked = stackDepthOfAPipeline();
+    transactions.close();
+
+    assertThat(hooked).isEqualTo(stackDepthOfAPipeline());
+  }
+
+  private static long stackDepthOfAPipeline() {
+    var pipeline = Flux.range(0, 2);
+    for (int i = 0; i < 10; i++) {
+      pipeline = pipeline.map(n -> n + 1).filter(n -> n > 0).concatMap(Mono::just);
+    }
+    return pipeline
+        .map(
+            n ->
+                StackWalker.getInstance()
+                    .walk(all -> all.filter(f -> !f.getMethodName().equals("subscribe")).count()))
+        .blockLast();
   }
 
   @Test
