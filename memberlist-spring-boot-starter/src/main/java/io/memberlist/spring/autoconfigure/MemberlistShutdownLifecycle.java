@@ -1,18 +1,25 @@
 package io.memberlist.spring.autoconfigure;
 
 import io.memberlist.Memberlist;
+import io.memberlist.spring.cluster.CacheEvictions;
 import io.memberlist.spring.event.MemberlistStoppedEvent;
 import io.memberlist.spring.internal.lifecycle.Phases;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextAware;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 
 /**
  * Shuts the node down after the web server has stopped, so that in-flight requests can still query
- * it and send messages.
+ * it and send messages. If background tasks may still evict from shared caches, the node, which has
+ * left by then, is shut down only after their executors.
  */
-public class MemberlistShutdownLifecycle implements SmartLifecycle {
+public class MemberlistShutdownLifecycle implements SmartLifecycle, ApplicationContextAware {
 
   private final Memberlist memberlist;
   private final EventQueue events;
+  private volatile @Nullable ApplicationContext context;
 
   /**
    * Creates a lifecycle that shuts down the given node.
@@ -26,13 +33,35 @@ public class MemberlistShutdownLifecycle implements SmartLifecycle {
   }
 
   @Override
+  public void setApplicationContext(ApplicationContext context) {
+    this.context = context;
+  }
+
+  @Override
   public void start() {
     // the node is started by MemberlistLifecycle
   }
 
   @Override
   public void stop() {
-    shutDown(memberlist, events);
+    if (isKeptForEvictions()) {
+      events.add(MemberlistStoppedEvent::new); // No event is delivered after the next phase.
+    } else {
+      shutDown(memberlist, events);
+    }
+  }
+
+  private boolean isKeptForEvictions() {
+    if (!(context instanceof ConfigurableApplicationContext closing) || !closing.isClosed()) {
+      return false;
+    }
+    var beans = closing.getBeanFactory();
+    for (var name : beans.getBeanNamesForType(CacheEvictions.class, false, false)) {
+      if (beans.getSingleton(name) instanceof CacheEvictions evictions) {
+        return evictions.keepForBackgroundTasks(memberlist);
+      }
+    }
+    return false;
   }
 
   static void shutDown(Memberlist memberlist, EventQueue events) {

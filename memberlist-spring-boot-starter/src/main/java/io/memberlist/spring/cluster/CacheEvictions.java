@@ -11,6 +11,7 @@ import io.memberlist.spring.internal.cache.Eviction;
 import io.memberlist.spring.internal.cache.EvictionChannel;
 import io.memberlist.spring.internal.cache.Outbox;
 import io.memberlist.spring.internal.cache.SharedCaches;
+import io.memberlist.spring.internal.lifecycle.BackgroundTasks;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,6 +26,7 @@ import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.AbstractCacheInvoker;
 import org.springframework.cache.interceptor.CacheResolver;
@@ -54,6 +56,7 @@ public final class CacheEvictions
   private final Map<Clear, Long> clears = new ConcurrentHashMap<>();
   private @Nullable BeanFactory beans;
   private @Nullable EvictionChannel channel;
+  private @Nullable Memberlist kept;
 
   /** Whether the start has found that nothing can be sent. */
   private volatile boolean off;
@@ -185,8 +188,28 @@ public final class CacheEvictions
     return clears.getOrDefault(new Clear(cache, cause), 0L);
   }
 
+  /**
+   * Takes over the shutdown of the node while the context closes, if tasks may still evict.
+   *
+   * @return false if the caller is to shut the node down now
+   */
+  public boolean keepForBackgroundTasks(Memberlist node) {
+    if (channel == null
+        || !(beans instanceof ConfigurableListableBeanFactory all)
+        || !(events instanceof ClusterEvents own)
+        || !BackgroundTasks.endBeforeNode(all, ClusterEvents.class)) {
+      return false;
+    }
+    own.stopReceiving();
+    kept = node;
+    return true;
+  }
+
   @Override
   public void destroy() {
+    if (kept != null) {
+      kept.shutdown();
+    }
     if (channel != null) {
       channel.close();
       outbox.close();

@@ -249,6 +249,14 @@ public final class ClusterEvents
     losses.lost(Outcome.UNSENT, 1, "Cluster event '{}' was not sent: {}", message.name(), why);
   }
 
+  /** Keeps the events of other members from listeners that are about to be destroyed. */
+  void stopReceiving() {
+    var open = channel;
+    if (open != null) {
+      open.stopReceiving();
+    }
+  }
+
   /** Returns whether a member without channels is a Spring application, not a Go program. */
   boolean isOldApplication(Node member) {
     return parts.old().isApplication(member, memberlist.get());

@@ -53,6 +53,7 @@ final class EventChannel {
   private volatile @Nullable Announced announced;
   private volatile @Nullable Long stopDeadline;
   private volatile boolean watching;
+  private volatile boolean receiving = true;
 
   /** Until an event has a target, what Go members refuse need not be read. */
   private volatile boolean targeted;
@@ -180,6 +181,10 @@ final class EventChannel {
     return application.equalsIgnoreCase(known == null ? parts.application : known.application);
   }
 
+  void stopReceiving() {
+    receiving = false;
+  }
+
   void close() {
     channel.close();
     local.close();
@@ -190,6 +195,9 @@ final class EventChannel {
 
     @Override
     public void received(String sender, byte[] bytes) {
+      if (!receiving) {
+        return;
+      }
       if (Envelope.isOne(bytes)) {
         parts.old.receive(bytes, alreadySentToAll -> {});
         return;

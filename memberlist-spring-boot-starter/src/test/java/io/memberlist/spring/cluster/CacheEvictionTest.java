@@ -3,6 +3,7 @@ package io.memberlist.spring.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration;
 import io.memberlist.spring.test.ReactiveDatabase;
@@ -38,6 +39,7 @@ import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.support.TransactionTemplate;
 import reactor.core.publisher.Mono;
@@ -92,6 +94,48 @@ class CacheEvictionTest {
   private static void fill(TestApplication application, Object... keys) {
     for (var key : keys) {
       cache(application, "prices").put(key, "price");
+    }
+  }
+
+  @Test
+  void aTaskThatOutlastsTheLastPhaseStillEvicts() {
+    fill(a, "late");
+    var all =
+        new String[] {
+          "memberlist.name=c",
+          "memberlist.join.seeds=" + a.seed(),
+          "memberlist.cache-eviction.enabled=true",
+          "memberlist.cache-eviction.caches=prices"
+        };
+    var c = TestApplication.startWithoutWeb(List.of(Caches.class, LateExecutor.class), all);
+    var node = c.memberlist();
+    try (c) {
+      await().until(() -> node.numMembers() == 3);
+      var prices = cache(c, "prices");
+      var executor = c.context().getBean(LateExecutor.class);
+      executor.execute(() -> prices.evict(executor.destroying.join()));
+      await().until(() -> executor.getActiveCount() == 1);
+    }
+
+    assertThat(node.status()).isEqualTo(Memberlist.Status.STOPPED);
+    await().until(() -> !has(a, "late"));
+  }
+
+  /** As with {@code spring.task.execution.shutdown.await-termination}. */
+  static class LateExecutor extends ThreadPoolTaskExecutor {
+    private static final long serialVersionUID = 1L;
+
+    final transient CompletableFuture<String> destroying = new CompletableFuture<>();
+
+    LateExecutor() {
+      setWaitForTasksToCompleteOnShutdown(true);
+      setAwaitTerminationSeconds(60);
+    }
+
+    @Override
+    public void destroy() {
+      destroying.complete("late");
+      super.destroy();
     }
   }
 

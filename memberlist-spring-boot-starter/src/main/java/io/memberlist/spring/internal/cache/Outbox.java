@@ -64,7 +64,7 @@ public final class Outbox {
     log.warn(
         "Evictions from cache '{}' were not sent, because the node was not running and the"
             + " application has ended; other members may keep stale entries. If a background task"
-            + " made them, give its executor the phase of the web server, so that it ends first",
+            + " made them, run it on an executor that is a bean and awaits its tasks",
         cache);
   }
 
