@@ -2,6 +2,7 @@ package io.memberlist.sample;
 
 import io.memberlist.spring.cluster.ClusterEventPublisher;
 import java.util.Map;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
@@ -11,6 +12,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Cluster events over HTTP. */
 @RestController
+@ConditionalOnBooleanProperty(name = "memberlist.cluster-events.enabled", matchIfMissing = true)
 class EventController {
 
   private final ClusterEventPublisher publisher;

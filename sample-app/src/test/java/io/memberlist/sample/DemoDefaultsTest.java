@@ -87,9 +87,11 @@ class DemoDefaultsTest {
     assertThat(environment.getProperty("memberlist.trusted-network")).isEqualTo(trusted);
   }
 
+  /** A Serf cluster also needs the events switched off. */
   @Test
   void withoutDemoNodesThereIsNothingToControl() {
-    try (var sample = Sample.start("alone")) {
+    try (var sample = Sample.start("alone", "--memberlist.cluster-events.enabled=false")) {
+      assertThat(sample.command("POST", "/events", "{}").statusCode()).isIn(404, 405);
       assertThat(sample.get("/demo").statusCode()).isEqualTo(404);
       assertThat(sample.command("POST", "/demo/nodes", "{}").statusCode()).isEqualTo(404);
     }
