@@ -9,6 +9,8 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.memberlist.Keyring;
+import io.memberlist.internal.net.FormerMember;
 import io.memberlist.simulator.SimCluster;
 import io.memberlist.simulator.campaign.Deployment;
 import io.memberlist.simulator.campaign.Instance;
@@ -63,6 +65,21 @@ class NewcomersTest {
     assertThat(fleet.files.get(newcomer.name())).containsExactly(NEW, OLD);
     assertThat(removeOld().members()).hasSize(3);
     assertThat(ring(newcomer).keys()).containsExactly(NEW);
+  }
+
+  /** Seeds from the database and from the peers file have to answer to their names first. */
+  @Test
+  void aSeedThatIsCheckedByNameGivesTheKeyToo() {
+    var config = cluster.node(2).config().toBuilder().keyring(Keyring.of(OLD)).build();
+    var newcomer = cluster.node(2).memberlist(config);
+    try (var rotation = KeyRotation.open(newcomer, null)) {
+      newcomer.start();
+      var seed = a.name() + "/" + a.memberlist().localNode().addressText();
+
+      newcomer.join(List.of(FormerMember.mark(seed)));
+
+      assertThat(newcomer.numMembers()).isEqualTo(3);
+    }
   }
 
   @Test

@@ -135,6 +135,7 @@ class JoinFailureAnalysisTest extends StartFailures {
                 + seed)
         .containsPattern(
             "connection closed without an answer|could not decrypt the answer|refused: ");
+    assertThat(output).contains("Set 'memberlist.secret-key' to the key that the members use now");
     assertThat(output).doesNotContain(KEY);
   }
 
