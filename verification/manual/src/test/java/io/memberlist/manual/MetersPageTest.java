@@ -23,7 +23,7 @@ class MetersPageTest {
 
   @BeforeAll
   static void scrape() {
-    try (var application = Application.startWithWeb()) {
+    try (var application = Application.startWithWeb("memberlist.websocket.enabled=true")) {
       scraped = application.send("GET", "/actuator/prometheus", "").body();
     }
   }
