@@ -27,7 +27,8 @@ public interface ManagedOwnership extends Ownership, AutoCloseable {
   /**
    * Sets whether this instance takes a share of the keys. Declare it ready only after the node has
    * joined, or it would own all keys. A node that is started again is not ready. When a call with
-   * {@code false} returns, the instance owns nothing.
+   * {@code false} returns, the instance owns nothing. After a fatal error of the node, such a call
+   * also tells the listener, on the calling thread.
    *
    * @throws IllegalStateException if the instance is declared ready while its node is stopped
    */

@@ -9,7 +9,9 @@ import static io.memberlist.simulator.campaign.Fault.STOP;
 import static io.memberlist.simulator.campaign.Fault.WRONG_CLOCKS;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.memberlist.Node;
 import io.memberlist.NodeState;
+import io.memberlist.cluster.Ownership;
 import io.memberlist.simulator.SimCluster;
 import io.memberlist.simulator.campaign.ApplicationCampaign;
 import io.memberlist.simulator.campaign.Fault;
@@ -62,6 +64,12 @@ class OwnershipCampaignTest {
         .hasStackTraceContaining("a key or a shard has two owners");
   }
 
+  @Test
+  void theCheckFindsInstancesThatDisagreeWithoutAReason() {
+    assertThatThrownBy(() -> ApplicationCampaign.run(2, MOST_NODES, Set.of(), Deaf::new))
+        .hasStackTraceContaining("a key or a shard has two owners");
+  }
+
   /** The planted fault: an instance waits neither for a confirmation nor for the delay. */
   private static final class Hasty extends Promise {
     Hasty(SimCluster cluster) {
@@ -74,12 +82,31 @@ class OwnershipCampaignTest {
     }
   }
 
-  /** Fails on two owners, unless a condition of the promise has been broken just before. */
+  /** The planted fault: an instance never hears that another one has come. */
+  private static final class Deaf extends Promise {
+    Deaf(SimCluster cluster) {
+      super(cluster, 1);
+    }
+
+    @Override
+    public void launch(Instance instance) {
+      var builder = Ownership.builder(instance.memberlist(), "shop");
+      processes.put(instance, builder.candidates((application, member) -> false).build());
+    }
+  }
+
+  /**
+   * Fails on two owners, unless a condition of the promise has been broken just before. The member
+   * lists and the faults decide that, because a fault of ownership must not excuse itself.
+   */
   private static class Promise extends Tenants {
 
     private final int minMembers;
     private final Map<List<Instance>, Long> behindSince = new HashMap<>();
     private long brokenAt = -DELAY.toNanos();
+
+    /** Whether a fault may have held up messages between members that list each other. */
+    private boolean obstructed;
 
     Promise(SimCluster cluster, int minMembers) {
       super(cluster, builder -> builder.takeoverDelay(DELAY).minMembers(minMembers));
@@ -87,23 +114,36 @@ class OwnershipCampaignTest {
     }
 
     @Override
+    public void faultBegins(Fault fault) {
+      obstructed |= !OF_PROCESSES.contains(fault);
+    }
+
+    /** A paused instance owns nothing, so what it has missed excuses nothing. */
+    @Override
     public void check() {
       long now = cluster.clock().now();
       var acting = running().stream().filter(each -> !each.stalled()).toList();
-      for (var observer : running()) {
-        for (var subject : running()) {
+      behindSince.keySet().removeIf(pair -> !acting.containsAll(pair));
+      for (var observer : acting) {
+        for (var subject : acting) {
           var pair = List.of(observer, subject);
-          if (lists(observer, subject) == lists(subject, subject)) {
+          if (!isBehind(observer, subject)) {
             behindSince.remove(pair);
           } else if (now - behindSince.computeIfAbsent(pair, key -> now)
                   >= DELAY.toNanos() - 2 * CHECK_INTERVAL.toNanos()
-              || (acting.contains(subject)
-                  && observer.machine().sees(subject.machine()) == NodeState.DEAD)) {
+              || observer.machine().sees(subject.machine()) == NodeState.DEAD) {
             brokenAt = now;
           }
         }
       }
       super.check();
+    }
+
+    private boolean isBehind(Instance observer, Instance subject) {
+      var address = subject.memberlist().node(subject.name()).map(Node::address);
+      var listed = observer.memberlist().node(subject.name()).filter(n -> !n.state().deadOrLeft());
+      return (!subject.stopping() && !listed.map(Node::address).equals(address))
+          || (obstructed && lists(observer, subject) != lists(subject, subject));
     }
 
     private boolean lists(Instance observer, Instance subject) {

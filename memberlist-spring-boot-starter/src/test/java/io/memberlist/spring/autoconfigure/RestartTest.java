@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.memberlist.Config;
 import io.memberlist.Memberlist;
 import io.memberlist.Problem;
+import io.memberlist.cluster.Ownership;
+import io.memberlist.spring.cluster.OwnershipChangedEvent;
 import io.memberlist.spring.event.MemberlistFailedEvent;
 import io.memberlist.spring.event.MemberlistStartedEvent;
 import io.memberlist.spring.event.NodeLeftEvent;
@@ -21,6 +23,8 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
@@ -28,6 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.EventListener;
 
 /** A node that has ended by itself is no silent one: everybody is told, and it comes back. */
 @Tag("boot")
@@ -107,6 +112,39 @@ class RestartTest {
       assertThat(application.get("/actuator/health/memberlist").status()).isEqualTo(200);
       assertThat(failures(application)).hasSize(1);
       recorder.assertGapless();
+    }
+  }
+
+  static class Outbox {
+    final Set<Integer> open = ConcurrentHashMap.newKeySet();
+
+    Outbox(Ownership ownership) {
+      ownership.shards("outbox", 4);
+    }
+
+    @EventListener
+    void moved(OwnershipChangedEvent event) {
+      open.removeAll(event.lost("outbox"));
+      open.addAll(event.gained("outbox"));
+    }
+  }
+
+  @Test
+  void aListenerHearsThatTheShardsAreLostAndThatTheyAreBack() {
+    try (var application =
+        TestApplication.startWithoutWeb(
+            List.of(Application.class, Outbox.class),
+            "memberlist.restart=false",
+            "memberlist.ownership.takeover-delay=0")) {
+      var open = application.context().getBean(Outbox.class).open;
+      await().until(() -> open.size() == 4);
+
+      fail();
+      await().until(open::isEmpty);
+
+      application.context().stop();
+      application.context().start();
+      await().until(() -> open.size() == 4);
     }
   }
 

@@ -51,7 +51,13 @@ final class Notifier {
     lane.close();
   }
 
-  private void deliver() {
+  /** Tells the listener on the calling thread that keys have moved. */
+  void deliverNow() {
+    keysMoved.set(true);
+    deliver();
+  }
+
+  private synchronized void deliver() {
     due.set(false);
     boolean moved = keysMoved.getAndSet(false);
     var gained = new HashMap<String, Set<Integer>>();

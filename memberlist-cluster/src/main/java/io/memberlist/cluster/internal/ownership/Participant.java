@@ -42,6 +42,7 @@ final class Participant implements Standing.User {
   private final Notifier notifier;
   private final AtomicLong withdrawals = new AtomicLong();
   private volatile Decision decision = Decision.NONE;
+  private volatile boolean closed;
 
   private boolean ready;
   private long readyAfter;
@@ -103,6 +104,11 @@ final class Participant implements Standing.User {
       throw new IllegalStateException(
           "The node is stopped or its ownership is closed; declare it ready after it has joined");
     }
+    if (!value && !closed && !channel.isRunning() && !decision.share.isEmpty()) {
+      // A node that has failed runs no more tasks, and has not told the listener.
+      decision = Decision.NONE;
+      notifier.deliverNow();
+    }
     long after = value ? withdrawals.get() : withdrawals.incrementAndGet();
     channel.execute(
         () -> {
@@ -113,6 +119,7 @@ final class Participant implements Standing.User {
   }
 
   void close() {
+    closed = true;
     withdrawals.incrementAndGet();
     peers.sayGoodbye(new Announcement(application, false, List.of(), Roster.EMPTY));
     channel.close();
@@ -123,6 +130,7 @@ final class Participant implements Standing.User {
     ready = false;
     announced = false;
     peers.clear();
+    membershipVersion = -1; // A new run can reach the same version as the last one.
     decide();
     standing.started();
     notifier.started();

@@ -63,13 +63,24 @@ public final class NodeOwnership implements AutoCloseable {
   public ManagedOwnership.Builder builderFor(Memberlist member) {
     return Ownership.builder(member, application)
         .takeoverDelay(takeoverDelay)
-        .candidates(NodeOwnership::mayBeInstance);
+        .candidates(
+            (name, other) -> mayBeInstance(name, other) || isRenamedAlike(name, member, other));
   }
 
   /** A member without the tag may have had no room for it, or a Delegate with its own metadata. */
   private static boolean mayBeInstance(String application, Node member) {
     var announced = member.tags().getOrDefault(ServiceTags.APP, "");
     return announced.isBlank() || announced.equalsIgnoreCase(application);
+  }
+
+  /** A refresh can change the tags of running instances, which keep their application. */
+  private boolean isRenamedAlike(String name, Memberlist local, Node member) {
+    return name.equalsIgnoreCase(application)
+        && local
+            .node(local.config().name())
+            .map(self -> self.tags().get(ServiceTags.APP))
+            .filter(tag -> mayBeInstance(tag, member))
+            .isPresent();
   }
 
   /** Makes this instance take a share of the keys whenever it is ready. */

@@ -7,6 +7,7 @@ import io.memberlist.cluster.ManagedOwnership;
 import io.memberlist.spring.autoconfigure.JoinBoard;
 import io.memberlist.spring.autoconfigure.Seeds;
 import io.memberlist.spring.autoconfigure.announce.ServiceAnnouncement;
+import io.memberlist.spring.event.MemberlistFailedEvent;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ApplicationArguments;
@@ -70,7 +71,9 @@ final class Readiness implements SmartApplicationListener, NodeWatcher {
 
   @Override
   public boolean supportsEventType(Class<? extends ApplicationEvent> type) {
-    return type == ContextClosedEvent.class || AvailabilityChangeEvent.class.isAssignableFrom(type);
+    return type == ContextClosedEvent.class
+        || type == MemberlistFailedEvent.class
+        || AvailabilityChangeEvent.class.isAssignableFrom(type);
   }
 
   /** The keys are given up before any other listener hears that the shutdown has begun. */
@@ -80,7 +83,15 @@ final class Readiness implements SmartApplicationListener, NodeWatcher {
   }
 
   @Override
-  public synchronized void onApplicationEvent(ApplicationEvent event) {
+  public void onApplicationEvent(ApplicationEvent event) {
+    if (!(event instanceof MemberlistFailedEvent)) {
+      follow(event);
+    } else if (!timers.isRunning()) {
+      ownership.setReady(false); // It calls the application's listeners, so no lock is held.
+    }
+  }
+
+  private synchronized void follow(ApplicationEvent event) {
     if (event.getSource() instanceof ApplicationContext source && source != context) {
       return;
     }
@@ -131,7 +142,8 @@ final class Readiness implements SmartApplicationListener, NodeWatcher {
   }
 
   private void declare(boolean ready) {
-    if (ready != declared) {
+    // The withdrawal after a failure can overtake the declaration after the restart.
+    if (ready != declared || (ready && ownership.status() == ManagedOwnership.Status.NOT_READY)) {
       try {
         ownership.setReady(ready);
         declared = ready;

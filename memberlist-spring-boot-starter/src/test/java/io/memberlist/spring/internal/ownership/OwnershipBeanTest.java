@@ -11,10 +11,12 @@ import io.memberlist.cluster.Ownership;
 import io.memberlist.spring.autoconfigure.InvalidMemberlistPropertyException;
 import io.memberlist.spring.autoconfigure.JoinBoard;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.autoconfigure.NodeTags;
 import io.memberlist.spring.autoconfigure.SeedProvider;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistCoordinatorAutoConfiguration;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistOwnershipAutoConfiguration;
 import io.memberlist.spring.cluster.OwnershipChangedEvent;
+import io.memberlist.spring.discovery.ServiceTags;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -212,6 +214,25 @@ class OwnershipBeanTest {
                     .withPropertyValues(
                         "memberlist.name=b", "memberlist.join.seeds=" + seedOf(first))
                     .run(second -> awaitShared(first, second)));
+  }
+
+  @Test
+  void instancesWhoseServiceIdARefreshHasChangedStillFindEachOther() {
+    runner
+        .withPropertyValues("memberlist.name=a")
+        .run(
+            first ->
+                runner.run(
+                    second -> {
+                      for (var each : List.of(first, second)) {
+                        awaitOwning(each.getBean(Ownership.class));
+                        each.getBean(NodeTags.class).announce(ServiceTags.APP, "renamed");
+                        each.getBean(Memberlist.class).updateNode(PATIENCE);
+                      }
+                      second.getBean(Memberlist.class).join(List.of(seedOf(first)));
+
+                      awaitShared(first, second);
+                    }));
   }
 
   /** With lazy initialization, a listener or a scheduled job can create it at just that moment. */
