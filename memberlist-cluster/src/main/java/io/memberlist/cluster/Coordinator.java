@@ -9,7 +9,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Selects the instance that has been running longest for work that only one should do. <b>This is
@@ -24,8 +26,8 @@ import java.util.function.Consumer;
  * coordinator.handOver().join();
  * }</pre>
  *
- * <p>The instances are the members that have built a coordinator; a node can have one. All methods
- * may be called from any thread, and none blocks.
+ * <p>The instances are the members that have built a coordinator; a node can have one per
+ * {@linkplain Builder#name name}. All methods may be called from any thread, and none blocks.
  */
 public final class Coordinator implements AutoCloseable {
 
@@ -94,6 +96,14 @@ public final class Coordinator implements AutoCloseable {
   }
 
   /**
+   * Reports a due time that this instance's scheduler has left out because it was paused or busy.
+   * Unless another instance had the role then, it counts as skipped.
+   */
+  public void leftOut(String job, Instant due) {
+    election.leftOut(job, due);
+  }
+
+  /**
    * Returns a turn for work that has no due time, if this instance is the coordinator. While there
    * is none at the start or in a hand-over, the call is deferred instead.
    *
@@ -140,6 +150,8 @@ public final class Coordinator implements AutoCloseable {
   public static final class Builder {
 
     private final Memberlist node;
+    private String name = "";
+    private @Nullable BiConsumer<String, Instant> missed;
     private Duration settleTime = Duration.ofSeconds(5);
     private int minMembers = 1;
     private Duration handOverTimeout = Duration.ofSeconds(15);
@@ -178,6 +190,25 @@ public final class Coordinator implements AutoCloseable {
       return this;
     }
 
+    /**
+     * Lets this instance make up for due times from before its start, which the others pass on to
+     * it. Without this, a due time is skipped if all instances that saw it stop before it has run.
+     *
+     * @param executor calls {@code jobs}, on another thread than the caller's
+     * @param jobs gets the name of a job and a due time, perhaps repeatedly, and passes them to
+     *     {@link #runOnce} or {@link #due} if it has that job
+     */
+    public Builder missed(Executor executor, BiConsumer<String, Instant> jobs) {
+      missed = (job, due) -> executor.execute(() -> jobs.accept(job, due));
+      return this;
+    }
+
+    /** Sets the name of an election that is independent of the usual one, whose name is empty. */
+    public Builder name(String election) {
+      name = Objects.requireNonNull(election, "name");
+      return this;
+    }
+
     /** Sets which members are instances of this application; by default, all of them. */
     public Builder roster(Roster instances) {
       roster = instances;
@@ -197,10 +228,11 @@ public final class Coordinator implements AutoCloseable {
     /**
      * Opens the coordinator's channel and takes part in the election.
      *
-     * @throws IllegalStateException if the node already has a coordinator
+     * @throws IllegalStateException if the node already has a coordinator of this name
      */
     public Coordinator build() {
-      var settings = new Settings(settleTime, minMembers, handOverTimeout, maxLateness);
+      var settings =
+          new Settings(name, settleTime, minMembers, handOverTimeout, maxLateness, missed);
       return new Coordinator(Election.open(node, settings, roster, listener));
     }
 

@@ -89,8 +89,9 @@ class CoordinatorFaultsTest {
   }
 
   @Seeded
-  void dueTimesThatOnlyStoppingInstancesSawAreReported(long seed) {
+  void dueTimesThatNoNewcomerCanInheritAreReported(long seed) {
     var stage = Stage.of(seed, 2, builder -> builder);
+    stage.jobs.inherits = false;
     var job = stage.coordinator(0).call("long", turn -> {}).orElseThrow();
     var unused = stage.coordinator(0).handOver();
     stage.run(3000);
@@ -194,7 +195,7 @@ class CoordinatorFaultsTest {
     var first = stage.line.get(0);
 
     stage.run(stage.jobs.now() % SECOND < SECOND / 10 ? 100 : 0); // not in the middle of a job
-    first.machine().pause(ofMillis(List.of(1500, 10_000, 30_000).get((int) (seed % 3))));
+    first.machine().pause(ofMillis(List.of(1500, 10_000, 100_000, 30_000).get((int) (seed % 4))));
     stage.until(() -> !first.stalled());
 
     assertThat(stage.coordinator(0).isCoordinator()).isFalse();

@@ -39,7 +39,9 @@ class CronJobs implements Scenario {
   final List<Run> runs = new ArrayList<>();
   final Map<Due, List<Instance>> seen = new LinkedHashMap<>();
   final List<String> events = new ArrayList<>();
+  final Set<Instance> unscheduled = new LinkedHashSet<>();
   Duration jobLength = Duration.ofMillis(50);
+  boolean inherits = true;
   long longestOverlapNanos;
 
   private final BiFunction<Instance, Coordinator.Builder, Coordinator.Builder> settings;
@@ -65,6 +67,11 @@ class CronJobs implements Scenario {
         Coordinator.builder(instance.memberlist())
             .listener(
                 Runnable::run, held -> events.add(instance + (held ? " granted" : " revoked")));
+    if (inherits) {
+      builder.missed(
+          task -> cluster.clock().after(Duration.ofMillis(1), () -> whenAwake(instance, task)),
+          (job, due) -> report(instance, new Due(job, due.getEpochSecond())));
+    }
     coordinators.put(instance, settings.apply(instance, builder).build());
   }
 
@@ -80,7 +87,7 @@ class CronJobs implements Scenario {
   private void tick(long second) {
     cluster.clock().at((second + 1) * SECOND, () -> tick(second + 1));
     for (var instance : List.copyOf(coordinators.keySet())) {
-      if (instance.running() && !instance.stopping()) {
+      if (instance.running() && !instance.stopping() && !unscheduled.contains(instance)) {
         whenAwake(instance, () -> fire(instance, new Due("nightly-" + second % 60, second)));
         // After a pause, a scheduler runs the first due time that it has missed, and no other.
         if (late.add(instance)) {
@@ -100,6 +107,10 @@ class CronJobs implements Scenario {
       return;
     }
     seen.computeIfAbsent(due, key -> new ArrayList<>()).add(instance);
+    report(instance, due);
+  }
+
+  private void report(Instance instance, Due due) {
     var unused =
         coordinators
             .get(instance)

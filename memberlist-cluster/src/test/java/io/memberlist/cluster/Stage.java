@@ -44,8 +44,13 @@ final class Stage {
 
   /** Returns a settled cluster, a random time after a due time, with one spare machine. */
   static Stage of(long seed, int size, UnaryOperator<Coordinator.Builder> settings) {
+    return of(seed, size, 1, settings);
+  }
+
+  static Stage of(long seed, int size, int spare, UnaryOperator<Coordinator.Builder> settings) {
     var stage =
-        new Stage(seed, size + 1, cluster -> new CronJobs(cluster, (i, b) -> settings.apply(b)));
+        new Stage(
+            seed, size + spare, cluster -> new CronJobs(cluster, (i, b) -> settings.apply(b)));
     // The oldest has the last name, so that a rule which goes by name fails.
     for (int machine = size - 1; machine >= 0; machine--) {
       stage.launch(machine);
@@ -68,6 +73,16 @@ final class Stage {
     return instance;
   }
 
+  /** Ends the scheduler now, and the process once it has handed over. */
+  void stopInTheBackground(Instance instance) {
+    jobs.unscheduled.add(instance);
+    var unused =
+        jobs.coordinators
+            .get(instance)
+            .handOver()
+            .thenRun(() -> cluster.clock().after(Duration.ZERO, () -> deployment.stop(instance)));
+  }
+
   Coordinator coordinator(int place) {
     return jobs.coordinators.get(line.get(place));
   }
@@ -77,7 +92,7 @@ final class Stage {
   }
 
   Duration until(BooleanSupplier condition) {
-    return cluster.runUntil(condition, Duration.ofSeconds(90));
+    return cluster.runUntil(condition, Duration.ofSeconds(120));
   }
 
   Duration untilActing(int place) {

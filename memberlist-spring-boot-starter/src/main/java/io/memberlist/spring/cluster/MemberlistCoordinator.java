@@ -12,9 +12,11 @@ import io.memberlist.spring.event.MemberlistFailedEvent;
 import io.memberlist.spring.event.MemberlistStartedEvent;
 import io.memberlist.spring.event.MemberlistStoppedEvent;
 import io.memberlist.spring.internal.Listeners;
+import io.memberlist.spring.internal.jobs.Elections;
 import io.memberlist.spring.internal.jobs.TaggedInstances;
 import io.memberlist.spring.internal.lifecycle.Phases;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -25,6 +27,7 @@ import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -58,11 +61,12 @@ public final class MemberlistCoordinator
   private final MemberlistCoordinatorProperties properties;
   private final @Nullable NodeTags tags;
   private final ApplicationEventPublisher publisher;
-  private final TaggedInstances instances = new TaggedInstances(this::correctStart);
+  private final TaggedInstances instances;
   private final ThreadFactory threads;
   private final ThreadPoolExecutor listeners;
 
   private volatile @Nullable Coordinator election;
+  private volatile @Nullable BiConsumer<String, Instant> cronJobs;
   private volatile boolean wanted;
   private volatile boolean stopped;
   private boolean closed;
@@ -102,6 +106,8 @@ public final class MemberlistCoordinator
     this.properties = properties;
     this.tags = tags;
     this.publisher = publisher;
+    this.instances =
+        new TaggedInstances(this::correctStart, () -> Elections.wasNamedBlank(publisher));
     this.wanted = !(publisher instanceof ApplicationContext);
     var factory = new CustomizableThreadFactory("memberlist-coordinator-");
     factory.setDaemon(true);
@@ -178,7 +184,7 @@ public final class MemberlistCoordinator
   private synchronized @Nullable Coordinator enter(Memberlist node) {
     wanted = true;
     if (election == null && !closed && node.config() != null) {
-      election =
+      var builder =
           Coordinator.builder(node)
               .settleTime(properties.getSettleTime())
               .minMembers(properties.getMinMembers())
@@ -186,9 +192,22 @@ public final class MemberlistCoordinator
               .maxLateness(properties.getMaxLateness())
               .roster(instances)
               .listener(listeners, this::publish)
-              .build();
+              .missed(task -> threads.newThread(task).start(), this::makeUp);
+      election = Elections.enter(builder, publisher);
     }
     return election;
+  }
+
+  /** Sets what calls a cron job for a due time that came before the scheduler began. */
+  void makeUpWith(BiConsumer<String, Instant> jobs) {
+    cronJobs = jobs;
+  }
+
+  private void makeUp(String job, Instant due) {
+    var jobs = cronJobs;
+    if (jobs != null) {
+      jobs.accept(job, due);
+    }
   }
 
   @Override

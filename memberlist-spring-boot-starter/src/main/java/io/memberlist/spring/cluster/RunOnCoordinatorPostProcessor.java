@@ -2,6 +2,7 @@ package io.memberlist.spring.cluster;
 
 import io.memberlist.Internal;
 import io.memberlist.spring.event.MemberlistEvent;
+import io.memberlist.spring.internal.jobs.CronJobs;
 import io.memberlist.spring.internal.jobs.CronScheduler;
 import io.memberlist.spring.internal.jobs.JobGuard;
 import io.memberlist.spring.internal.jobs.JobShapes;
@@ -61,6 +62,7 @@ public final class RunOnCoordinatorPostProcessor
   private final Set<String> missing = new HashSet<>();
 
   private final Set<String> guardedNames = ConcurrentHashMap.newKeySet();
+  private @Nullable CronJobs cronJobs;
   private @Nullable BeanFactory beans;
 
   /** Creates a post-processor that looks up the coordinator lazily and checks it on each call. */
@@ -104,6 +106,7 @@ public final class RunOnCoordinatorPostProcessor
     boolean ofClass = !AopUtils.isJdkDynamicProxy(bean) && shapes.needsClassProxy();
     var proxy = Proxies.guard(bean, beanName, guard(beanName), beans, ofClass);
     shapes.checkMethods(proxy);
+    cronJobs().add(beanName, proxy, shapes);
     guardedNames.addAll(shapes.guardedNames());
     return proxy;
   }
@@ -124,8 +127,19 @@ public final class RunOnCoordinatorPostProcessor
   public void configureTasks(ScheduledTaskRegistrar tasks) {
     var scheduler = tasks.getScheduler();
     if (scheduler != null) {
-      tasks.setTaskScheduler(new CronScheduler(scheduler, guardedNames::contains));
+      tasks.setTaskScheduler(new CronScheduler(scheduler, guardedNames::contains, this::offerJobs));
     }
+  }
+
+  private void offerJobs(CronScheduler scheduler) {
+    coordinator.get().makeUpWith((job, due) -> cronJobs().fire(job, due, scheduler));
+  }
+
+  private synchronized CronJobs cronJobs() {
+    if (cronJobs == null) {
+      cronJobs = new CronJobs();
+    }
+    return cronJobs;
   }
 
   private @Nullable Executor scheduler() {

@@ -16,16 +16,27 @@ final class Conversation {
   private final Peers peers;
   private final Ledger ledger;
   private final Doubt doubt;
+  private final Bequest bequest;
+  private final boolean inherits;
 
   private Role role = Role.WAITING;
   private boolean released;
 
-  Conversation(Memberlist node, Channel channel, Peers peers, Ledger ledger, Doubt doubt) {
+  Conversation(
+      Memberlist node,
+      Channel channel,
+      Peers peers,
+      Ledger ledger,
+      Doubt doubt,
+      Bequest bequest,
+      boolean inherits) {
     this.node = node;
     this.channel = channel;
     this.peers = peers;
     this.ledger = ledger;
     this.doubt = doubt;
+    this.bequest = bequest;
+    this.inherits = inherits;
   }
 
   void reset() {
@@ -42,9 +53,18 @@ final class Conversation {
     released = nowReleased;
     if (news) {
       peers.tell(status());
+      bequest.toldAll();
     } else if (first != null && first.takesPart() && peers.isAhead(first)) {
       peers.tell(List.of(first.name()), status());
     }
+  }
+
+  /** Says goodbye, with the due times that have come since the retirement. */
+  void declareEnd(boolean nowReleased) {
+    if (role == Role.RETIRED && !bequest.waiting().isEmpty()) {
+      peers.tell(status());
+    }
+    declare(Role.RETIRED, nowReleased);
   }
 
   /** Follows the member list, and greets the instances that are new. */
@@ -132,6 +152,8 @@ final class Conversation {
         answer,
         doubt.informedNanos(),
         listedAs,
-        ledger.all());
+        ledger.all(),
+        inherits,
+        bequest.waiting());
   }
 }

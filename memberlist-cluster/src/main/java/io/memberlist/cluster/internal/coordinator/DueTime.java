@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A due time that this instance has seen, and that no other instance is known to have run. */
+/** A due time that this instance knows of, and that no other instance is known to have run. */
 final class DueTime {
 
   final String job;
@@ -18,8 +18,22 @@ final class DueTime {
   /** The caller that would run the job on its own thread; done once it has stopped waiting. */
   final CompletableFuture<Optional<Turn>> caller;
 
-  final Consumer<Turn> later;
+  /** Runs the job. It is null while the application has not reported this due time itself. */
+  @Nullable Consumer<Turn> later;
+
   long since;
+
+  /** Whether the scheduler left it out while no other instance had the role. It never runs. */
+  boolean leftOut;
+
+  /** Whether the application has been asked for the work. */
+  boolean asked;
+
+  /** Whether it has been sent to an instance that takes it on. */
+  boolean bequeathed;
+
+  long askedAt;
+  long expectedSince;
 
   /** Whether it came during an earlier run of its job. Schedulers leave such due times out. */
   boolean overlapped;
@@ -35,7 +49,16 @@ final class DueTime {
   final Set<String> confirmedBy = new HashSet<>();
   boolean disputed;
 
-  DueTime(String job, long due, CompletableFuture<Optional<Turn>> caller, Consumer<Turn> later) {
+  /** Creates a due time that comes without its work. */
+  DueTime(String job, long due) {
+    this(job, due, CompletableFuture.completedFuture(Optional.empty()), null);
+  }
+
+  DueTime(
+      String job,
+      long due,
+      CompletableFuture<Optional<Turn>> caller,
+      @Nullable Consumer<Turn> later) {
     this.job = job;
     this.due = due;
     this.caller = caller;

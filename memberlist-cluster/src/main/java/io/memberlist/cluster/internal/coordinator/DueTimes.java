@@ -1,17 +1,20 @@
 package io.memberlist.cluster.internal.coordinator;
 
 import io.memberlist.channel.Channel;
+import io.memberlist.cluster.Coordinator.Turn;
 import io.memberlist.cluster.internal.coordinator.Message.Answer;
 import io.memberlist.cluster.internal.coordinator.Message.Run;
+import io.memberlist.cluster.internal.coordinator.Message.Waiting;
+import io.memberlist.cluster.internal.standing.Standing;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -34,7 +37,9 @@ final class DueTimes {
   private final Skips skips;
   private final Doubt doubt;
   private final Ledger ledger;
-  private final Map<String, Deque<DueTime>> waiting = new LinkedHashMap<>();
+  private final Backlog backlog = new Backlog();
+  private final Inheritance inheritance;
+  private final Bequest bequest;
 
   /** The jobs that are being made up for, each with the due times that have come meanwhile. */
   private final Map<String, Integer> makingUp = new HashMap<>();
@@ -43,6 +48,9 @@ final class DueTimes {
 
   /** Whether the role has been handed over since the last update. */
   private boolean handedOver;
+
+  /** When another instance last had the role, in milliseconds since 1970. */
+  private long elsewhereAt = Long.MIN_VALUE;
 
   /** The number of runs on this instance whose end the others have not been told of. */
   private int unreported;
@@ -55,7 +63,8 @@ final class DueTimes {
       Peers peers,
       Turns turns,
       Skips skips,
-      Doubt doubt) {
+      Doubt doubt,
+      Standing standing) {
     this.lane = lane;
     this.settings = settings;
     this.channel = channel;
@@ -64,35 +73,64 @@ final class DueTimes {
     this.skips = skips;
     this.doubt = doubt;
     this.ledger = new Ledger(channel);
+    this.inheritance = new Inheritance(channel, settings.missed());
+    this.bequest = new Bequest(channel, backlog, ledger, peers, doubt, standing);
   }
 
+  /** Takes a due time that the application has reported, with or without its work. */
   void add(DueTime time) {
-    if (!waiting.containsKey(time.job) && waiting.size() >= Ledger.MOST_JOBS) {
-      skip(time, Ledger.MOST_JOBS + " other jobs are waiting; use fewer job names");
+    inheritance.seen(time);
+    var known = backlog.find(time.job, time.due);
+    if (known != null) {
+      known.later = known.later != null ? known.later : time.later;
+      known.leftOut &= time.leftOut;
+      time.releaseCaller();
       return;
     }
-    var queue = waiting.computeIfAbsent(time.job, job -> new ArrayDeque<>());
-    if (!queue.isEmpty() && queue.getLast().due >= time.due) {
-      time.releaseCaller();
+    if (ledger.passedOver(time)) {
+      skip(time, "the scheduler reported it after a later one of the same job had started");
       return;
     }
     time.since = channel.nanoTime();
     time.overlapped = ledger.isRunning(time.job);
-    if (makingUp.containsKey(time.job) && makingUp.merge(time.job, 1, Integer::sum) > 1) {
+    if (time.later != null
+        && makingUp.containsKey(time.job)
+        && makingUp.merge(time.job, 1, Integer::sum) > 1) {
       // The job is slower than its schedule, so it would never catch up.
-      drop(queue, each -> true, "the job takes longer than its period");
+      drop(backlog.of(time.job), each -> true, "the job takes longer than its period");
     }
-    if (queue.size() >= MOST_PER_JOB) {
+    insert(time);
+  }
+
+  /** Takes on a due time that another instance has seen and this one has not. */
+  void inherit(Waiting other) {
+    if (inheritance.accepts(other) && backlog.find(other.job(), other.due()) == null) {
+      var time = new DueTime(other.job(), other.due());
+      time.since = channel.nanoTime() - Math.max(0, other.ageNanos());
+      time.overlapped = other.overlapped();
+      insert(time);
+    }
+  }
+
+  private void insert(DueTime time) {
+    if (!backlog.hasRoomFor(time.job)) {
+      skip(time, Ledger.MOST_JOBS + " other jobs are waiting; use fewer job names");
+      return;
+    }
+    backlog.insert(time);
+    var queue = backlog.of(time.job);
+    if (queue.size() > MOST_PER_JOB) {
       skip(queue.removeFirst(), MOST_PER_JOB + " later due times are waiting");
     }
-    queue.add(time);
   }
 
   /** Handles the announcement or the end of a run. */
   void received(String sender, Run run) {
-    var queue = waiting.get(run.job());
-    if (queue != null && !run.ended()) {
-      drop(queue, each -> each.due < run.due(), "the coordinator was paused, busy or starting");
+    if (!run.ended()) {
+      drop(
+          backlog.of(run.job()),
+          each -> each.due < run.due(),
+          "the coordinator was paused, busy or starting");
     }
     var known = ledger.covering(run.job(), run.due());
     ledger.add(run);
@@ -102,7 +140,7 @@ final class DueTimes {
   }
 
   void received(String sender, Answer answer) {
-    for (var time : waiting.getOrDefault(answer.run().job(), new ArrayDeque<>())) {
+    for (var time : backlog.of(answer.run().job())) {
       if (answer.run().equals(time.announced)) {
         time.disputed |= !answer.confirmed();
         if (answer.confirmed()) {
@@ -116,15 +154,16 @@ final class DueTimes {
    * Starts, keeps or drops what is waiting.
    *
    * @param mayStart whether this instance occupies the role and is in good standing
-   * @param settled whether the settle time is over
+   * @param longVacant whether there has been no coordinator for unusually long. Until then, a
+   *     newcomer expects to find one that has run its due times.
    */
-  void update(Phase current, boolean mayStart, boolean settled) {
+  void update(Phase current, boolean mayStart, boolean longVacant) {
     boolean steppedUp = current == Phase.HERE && phase != Phase.HERE;
     boolean latestOnly =
         switch (current) {
           case HERE -> steppedUp && phase != Phase.HAND_OVER && !handedOver;
           case VACANT, CUT_OFF -> true;
-          case STARTING -> settled;
+          case STARTING -> longVacant;
           case ELSEWHERE, UNANNOUNCED, HAND_OVER -> false;
         };
     boolean starting = phase == Phase.STARTING || current == Phase.STARTING;
@@ -137,9 +176,9 @@ final class DueTimes {
     }
     if (peers.takeUnheardLoss(starting) && vacant) {
       var why = "an instance that may have run it went away before it was heard";
-      waiting.values().forEach(queue -> drop(queue, time -> !ranElsewhere(time), why));
+      backlog.queues().forEach(queue -> drop(queue, time -> !ledger.ranElsewhere(time), why));
     }
-    for (var queue : List.copyOf(waiting.values())) {
+    for (var queue : backlog.queues()) {
       prune(queue, latestOnly);
       if (mayStart) {
         advance(queue);
@@ -150,12 +189,16 @@ final class DueTimes {
         }
       }
     }
-    waiting.values().removeIf(Deque::isEmpty);
+    backlog.removeEmptyQueues();
   }
 
   /** Notes a hand-over, which can be complete before an update sees its phase. */
   void handedOver() {
     handedOver = phase != Phase.VACANT && phase != Phase.CUT_OFF;
+  }
+
+  void heldElsewhere() {
+    elsewhereAt = channel.now().toEpochMilli();
   }
 
   private void giveUpDoubtful() {
@@ -173,10 +216,14 @@ final class DueTimes {
 
   private void prune(Deque<DueTime> queue, boolean latestOnly) {
     long now = channel.nanoTime();
-    while (!queue.isEmpty() && (phase == Phase.UNANNOUNCED || ranElsewhere(queue.getFirst()))) {
+    while (!queue.isEmpty()
+        && (phase == Phase.UNANNOUNCED || ledger.ranElsewhere(queue.getFirst()))) {
       queue.removeFirst().releaseCaller();
     }
-    var latest = queue.peekLast();
+    // A successor owes what its predecessor has left, however busy its own scheduler was.
+    queue.forEach(time -> time.leftOut &= time.due > elsewhereAt);
+    drop(queue, time -> time.leftOut && phase == Phase.HERE, "the scheduler was paused or busy");
+    var latest = queue.stream().filter(time -> !time.leftOut).reduce((a, b) -> b).orElse(null);
     if (latest != null && phase == Phase.ELSEWHERE && ledger.isRunning(latest.job)) {
       queue.removeIf(time -> now - time.since > settings.latenessNanos());
     }
@@ -193,11 +240,6 @@ final class DueTimes {
         "it may have run while this instance was paused or not listed, and no instance that would know has answered");
   }
 
-  private boolean ranElsewhere(DueTime time) {
-    var run = ledger.covering(time.job, time.due);
-    return run != null && !run.equals(time.announced);
-  }
-
   /** Announces and starts the due times of one job, in their order. */
   private void advance(Deque<DueTime> queue) {
     while (!queue.isEmpty() && !makingUp.containsKey(queue.getFirst().job)) {
@@ -205,9 +247,17 @@ final class DueTimes {
       if (time.announced == null && phase != Phase.HERE) {
         return;
       }
+      var later = time.later;
+      if (later == null) {
+        if (inheritance.askFor(time)) {
+          return;
+        }
+        skip(queue.removeFirst(), "this instance has no such job, or not with that schedule");
+        continue;
+      }
       var run = time.announced != null ? time.announced : announce(time);
       if (isConfirmed(time)) {
-        start(queue.removeFirst(), run);
+        start(queue.removeFirst(), run, later);
       } else if (time.disputed && isOverdue(time)) {
         skip(queue.removeFirst(), "another coordinator announced it too, and may have run it");
       } else {
@@ -220,7 +270,7 @@ final class DueTimes {
     var run = new Run(time.job, time.due, peers.life(), false);
     time.announced = run;
     time.announcedAt = channel.nanoTime();
-    ledger.add(run);
+    ledger.addOwn(run);
     peers.tell(run);
     return run;
   }
@@ -243,13 +293,13 @@ final class DueTimes {
     return channel.nanoTime() - time.announcedAt >= CONFIRM_NANOS;
   }
 
-  private void start(DueTime time, Run run) {
+  private void start(DueTime time, Run run, Consumer<Turn> later) {
     unreported++;
     var turn = turns.open(() -> lane.execute(() -> ended(time, run)));
     if (!time.caller.complete(Optional.of(turn))) {
       time.late = true;
       makingUp.put(time.job, 0);
-      Turns.give(turn, time.later, why -> skips.dueTime(time.job, time.due, why));
+      Turns.give(turn, later, why -> skips.dueTime(time.job, time.due, why));
     }
   }
 
@@ -279,6 +329,7 @@ final class DueTimes {
   private void skip(DueTime time, String why) {
     time.releaseCaller();
     skips.dueTime(time.job, time.due, why);
+    inheritance.skipped(time);
     if (time.announced != null) {
       end(time.announced);
     }
@@ -286,29 +337,25 @@ final class DueTimes {
 
   /** Returns whether a due time is about to start, or its end has yet to be reported. */
   boolean isBusy(boolean mayStart) {
-    return unreported > 0
-        || (mayStart && waiting.values().stream().anyMatch(q -> q.getFirst().announced != null));
-  }
-
-  /** Returns whether a due time would be lost if this instance stopped now. */
-  boolean hasUnshared() {
-    return waiting.values().stream().flatMap(Deque::stream).anyMatch(this::isUnshared);
-  }
-
-  private boolean isUnshared(DueTime time) {
-    return !ranElsewhere(time) && !peers.any(peer -> peer.canMakeUpFor(time));
+    return unreported > 0 || (mayStart && backlog.all().anyMatch(time -> time.announced != null));
   }
 
   /** Forgets what is waiting, at the end of a life of the node. */
   void clear() {
-    for (var queue : waiting.values()) {
-      queue.forEach(DueTime::releaseCaller);
-      drop(queue, this::isUnshared, "the last instance that saw it stopped");
+    backlog.all().forEach(DueTime::releaseCaller);
+    var unshared = Set.copyOf(bequest.unshared());
+    for (var queue : backlog.queues()) {
+      drop(queue, unshared::contains, "the last instance that knew of it stopped");
     }
-    waiting.clear();
+    backlog.clear();
+    inheritance.clear();
     makingUp.clear();
     unreported = 0;
     phase = Phase.STARTING;
+  }
+
+  Bequest bequest() {
+    return bequest;
   }
 
   Ledger ledger() {

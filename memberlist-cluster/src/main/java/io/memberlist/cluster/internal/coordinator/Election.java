@@ -47,6 +47,7 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
   private final Turns turns;
   private final Doubt doubt;
   private final DueTimes dueTimes;
+  private final Bequest bequest;
   private final Conversation conversation;
   private final Vacancy vacancy;
 
@@ -75,8 +76,11 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
     peers = new Peers(node, channel, roster);
     turns = new Turns(skips, () -> channel.execute(this::decide));
     doubt = new Doubt(channel, peers, standing);
-    dueTimes = new DueTimes(settings, channel, this::inTurn, peers, turns, skips, doubt);
-    conversation = new Conversation(node, channel, peers, dueTimes.ledger(), doubt);
+    dueTimes = new DueTimes(settings, channel, this::inTurn, peers, turns, skips, doubt, standing);
+    bequest = dueTimes.bequest();
+    conversation =
+        new Conversation(
+            node, channel, peers, dueTimes.ledger(), doubt, bequest, settings.missed() != null);
     vacancy = new Vacancy(settings, peers);
   }
 
@@ -84,7 +88,8 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
   public static Election open(
       Memberlist node, Settings settings, Roster roster, Consumer<Boolean> listener) {
     var relay = new Relay();
-    var channel = node.channel(CHANNEL, relay);
+    var channel =
+        node.channel(settings.name().isEmpty() ? CHANNEL : CHANNEL + "." + settings.name(), relay);
     var election = new Election(node, channel, settings, roster, listener);
     relay.target = election;
     channel.watch(election);
@@ -111,17 +116,28 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
   /** Gives the turn for a due time to {@code caller} or else to {@code later}, or to neither. */
   public void due(
       String job, Instant due, CompletableFuture<Optional<Turn>> caller, Consumer<Turn> later) {
-    if (job.isEmpty() || job.length() > Run.LONGEST_JOB) {
-      throw new IllegalArgumentException(
-          "the name of a job must have 1 to 1000 characters, but has " + job.length());
-    }
-    var time = new DueTime(job, due.toEpochMilli(), caller, later);
+    var time = new DueTime(checked(job), due.toEpochMilli(), caller, later);
     if (channel.isRunning()) {
       inTurn(() -> dueTimes.add(time));
     } else {
       turns.call(job, later, false);
       time.releaseCaller();
     }
+  }
+
+  /** Notes a due time that the scheduler has left out. */
+  public void leftOut(String job, Instant due) {
+    var time = new DueTime(checked(job), due.toEpochMilli());
+    time.leftOut = true;
+    inTurn(() -> dueTimes.add(time));
+  }
+
+  private static String checked(String job) {
+    if (job.isEmpty() || job.length() > Run.LONGEST_JOB) {
+      throw new IllegalArgumentException(
+          "the name of a job must have 1 to 1000 characters, but has " + job.length());
+    }
+    return job;
   }
 
   /** Leaves the line, and returns a future that completes when the role has been handed over. */
@@ -134,7 +150,7 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
             boolean stays =
                 succession != null
                     && legacy == null
-                    && dueTimes.hasUnshared()
+                    && !bequest.unshared().isEmpty()
                     && succession.claimBeforeStop(now);
             staysUntil = stays ? now + LAST_RUNS_NANOS : now;
           }
@@ -207,7 +223,7 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
   public void stopping() {
     if (succession != null) {
       boolean released = succession.role().occupies() || succession.released(channel.nanoTime());
-      conversation.declare(Role.RETIRED, released);
+      conversation.declareEnd(released);
       end();
     }
   }
@@ -242,6 +258,7 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
     var message = Message.decode(bytes).orElse(null);
     if (message instanceof Status status) {
       conversation.received(sender, status);
+      status.waiting().forEach(dueTimes::inherit);
       if (status.released()
           && !status.role().occupies()
           && current.releasedBy(sender, channel.nanoTime())) {
@@ -304,7 +321,7 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
       return;
     }
     long now = channel.nanoTime();
-    if (retired && !dueTimes.hasUnshared()) {
+    if (retired && bequest.unshared().isEmpty()) {
       staysUntil = now;
     }
     boolean stays = !retired || now - staysUntil < 0;
@@ -318,6 +335,9 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
     if (current.holder() != null && current.holder() != before) {
       turns.forget();
     }
+    if (current.holder() != null) {
+      dueTimes.heldElsewhere();
+    }
     var role = current.role();
     var phase = current.phase(now, legacy);
     named = current.named();
@@ -328,7 +348,7 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
     }
     turns.update(now, settings.latenessNanos());
     boolean mayStart = role.occupies() && standing.isGood();
-    dueTimes.update(phase, mayStart, current.hasSettled(now));
+    dueTimes.update(phase, mayStart, vacancy.isLong());
     if (role == Role.DRAINING && isDrained(current, now)) {
       current.release(now, available);
     }

@@ -3,9 +3,11 @@ package io.memberlist.cluster.internal.coordinator;
 import io.memberlist.channel.Channel;
 import io.memberlist.cluster.internal.coordinator.Message.Run;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The latest announced run of each job. A due time up to that one never runs again. */
@@ -16,8 +18,14 @@ final class Ledger {
   /** A run further in the future comes from a broken clock, and must not block its job. */
   private static final long HORIZON_MILLIS = Duration.ofDays(1).toMillis();
 
+  private static final int MOST_IN_A_SERIES = 64;
+
   private final Channel channel;
   private final Map<String, Run> runs = new LinkedHashMap<>();
+
+  /** The latest due times of each job that this instance has announced, and no other between. */
+  private final Map<String, TreeSet<Long>> series = new HashMap<>();
+
   private boolean warned;
 
   Ledger(Channel channel) {
@@ -33,6 +41,34 @@ final class Ledger {
     return run.due() - Math.max(due, channel.now().toEpochMilli()) > HORIZON_MILLIS ? null : run;
   }
 
+  /** Returns whether another announcement than its own keeps a due time from running. */
+  boolean ranElsewhere(DueTime time) {
+    var run = covering(time.job, time.due);
+    return run != null && !run.equals(time.announced);
+  }
+
+  /**
+   * Returns whether this instance has announced due times on both sides of this one, but not it.
+   */
+  boolean passedOver(DueTime time) {
+    var own = series.get(time.job);
+    return own != null
+        && own.first() < time.due
+        && time.due < own.last()
+        && !own.contains(time.due);
+  }
+
+  /** Notes a run that this instance announces. */
+  void addOwn(Run run) {
+    var own = series.getOrDefault(run.job(), new TreeSet<>());
+    add(run);
+    own.add(run.due());
+    if (own.size() > MOST_IN_A_SERIES) {
+      own.pollFirst();
+    }
+    series.put(run.job(), own);
+  }
+
   boolean isRunning(String job) {
     var run = runs.get(job);
     return run != null && !run.ended();
@@ -44,10 +80,15 @@ final class Ledger {
     if (known != null && (known.due() > run.due() || known.ended() || !run.ended())) {
       return;
     }
-    runs.remove(run.job());
+    var before = runs.remove(run.job());
+    if (before != null && before.life() != run.life()) {
+      series.remove(run.job());
+    }
     runs.put(run.job(), run);
     if (runs.size() > MOST_JOBS) {
-      runs.remove(runs.keySet().iterator().next());
+      var oldest = runs.keySet().iterator().next();
+      runs.remove(oldest);
+      series.remove(oldest);
       if (!warned) {
         warned = true;
         Election.LOG.warn(

@@ -28,6 +28,8 @@ interface Message {
    * @param informedNanos for how long it has been in a position to hear every announcement
    * @param listedAs in a question or an answer, the address at which it lists the receiver, if any
    * @param runs the latest run of each job, as far as the instance knows
+   * @param inherits whether it can run due times that it has not seen
+   * @param waiting due times that have not run. The first version ends before these two fields.
    */
   record Status(
       long life,
@@ -39,7 +41,9 @@ interface Message {
       long answer,
       long informedNanos,
       String listedAs,
-      List<Run> runs)
+      List<Run> runs,
+      boolean inherits,
+      List<Waiting> waiting)
       implements Message {
     @Override
     public void write(DataOutputStream out) throws IOException {
@@ -57,6 +61,11 @@ interface Message {
       for (var run : runs) {
         run.writeFields(out);
       }
+      out.writeBoolean(inherits);
+      out.writeShort(waiting.size());
+      for (var time : waiting) {
+        time.write(out);
+      }
     }
 
     static Status read(DataInputStream in) throws IOException {
@@ -73,6 +82,12 @@ interface Message {
       for (int left = in.readUnsignedShort(); left > 0; left--) {
         runs.add(Run.read(in));
       }
+      boolean extended = in.available() > 0;
+      boolean inherits = extended && in.readBoolean();
+      var waiting = new ArrayList<Waiting>();
+      for (int left = extended ? in.readUnsignedShort() : 0; left > 0; left--) {
+        waiting.add(Waiting.read(in));
+      }
       if (role >= Role.values().length) {
         throw new IOException("unknown role " + role);
       }
@@ -86,7 +101,29 @@ interface Message {
           answer,
           informed,
           listedAs,
-          runs);
+          runs,
+          inherits,
+          waiting);
+    }
+  }
+
+  /**
+   * A due time that waits for a coordinator.
+   *
+   * @param due in milliseconds since 1970
+   * @param overlapped whether it came during an earlier run of its job
+   */
+  record Waiting(String job, long due, long ageNanos, boolean overlapped) {
+
+    void write(DataOutputStream out) throws IOException {
+      out.writeUTF(job);
+      out.writeLong(due);
+      out.writeLong(ageNanos);
+      out.writeBoolean(overlapped);
+    }
+
+    static Waiting read(DataInputStream in) throws IOException {
+      return new Waiting(Run.readJob(in), in.readLong(), in.readLong(), in.readBoolean());
     }
   }
 
@@ -118,11 +155,15 @@ interface Message {
     }
 
     static Run read(DataInputStream in) throws IOException {
+      return new Run(readJob(in), in.readLong(), in.readLong(), in.readBoolean());
+    }
+
+    static String readJob(DataInputStream in) throws IOException {
       var job = in.readUTF();
       if (job.length() > LONGEST_JOB) {
         throw new IOException("the name of a job is too long");
       }
-      return new Run(job, in.readLong(), in.readLong(), in.readBoolean());
+      return job;
     }
   }
 

@@ -97,6 +97,11 @@ final class Peer {
     return isInLine() && role() != Role.DRAINING && upSince - time.since < 0;
   }
 
+  /** Returns whether the member takes on due times from before its start, and is staying. */
+  boolean isHeir() {
+    return status != null && status.inherits() && isInLine() && role() != Role.DRAINING;
+  }
+
   boolean isInLine() {
     return start() >= 0 && role() != Role.RETIRED;
   }

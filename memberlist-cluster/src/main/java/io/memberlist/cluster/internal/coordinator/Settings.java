@@ -1,10 +1,18 @@
 package io.memberlist.cluster.internal.coordinator;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** The settings of a coordinator, which its builder explains. */
 public record Settings(
-    Duration settleTime, int minMembers, Duration handOverTimeout, Duration maxLateness) {
+    String name,
+    Duration settleTime,
+    int minMembers,
+    Duration handOverTimeout,
+    Duration maxLateness,
+    @Nullable BiConsumer<String, Instant> missed) {
 
   /** A longer time means "never", and sums of such times could overflow in nanoseconds. */
   private static final Duration LONGEST = Duration.ofDays(3650);

@@ -252,11 +252,6 @@ final class Succession {
     return holder == null || holder.role() == Role.DRAINING || cutOff ? null : holder.name();
   }
 
-  /** Returns whether the settle time after the start or the last failure is over. */
-  boolean hasSettled(long now) {
-    return now - notBefore >= 0;
-  }
-
   @Nullable Peer holder() {
     return holder;
   }

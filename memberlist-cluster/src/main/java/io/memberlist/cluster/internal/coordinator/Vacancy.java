@@ -55,6 +55,11 @@ final class Vacancy {
             + peers.counted();
   }
 
+  /** Returns whether the vacancy is long enough for a warning. */
+  boolean isLong() {
+    return warned;
+  }
+
   void reset() {
     vacant = false;
     warned = false;

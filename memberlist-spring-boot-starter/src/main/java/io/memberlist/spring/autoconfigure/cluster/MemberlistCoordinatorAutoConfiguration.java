@@ -63,9 +63,12 @@ public final class MemberlistCoordinatorAutoConfiguration {
     } catch (BeansException e) {
       // it starts while its bean is made
     }
-    var name = environment.getProperty("spring.application.name", "application");
-    tags.announce(
-        ServiceTags.APP, environment.getProperty("memberlist.discovery.service-id", name));
+    var name =
+        Stream.of("memberlist.discovery.service-id", "spring.application.name")
+            .map(property -> environment.getProperty(property, ""))
+            .filter(value -> !value.isBlank())
+            .findFirst();
+    tags.announce(ServiceTags.APP, name.orElse("application"));
     tags.announce(ServiceTags.SINCE, Long.toString(System.currentTimeMillis()));
     tags.announce(ServiceTags.UP, "0");
     if (Tags.encode(tags.all()).length > MOST_BYTES) { // the application's own need the room

@@ -4,15 +4,21 @@ import java.lang.reflect.Method;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledFuture;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.SchedulingAwareRunnable;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.Trigger;
 import org.springframework.scheduling.support.CronTrigger;
+import org.springframework.scheduling.support.SimpleTriggerContext;
 
 /**
  * Tells a cron job the instant that it was scheduled for, which Spring keeps to itself. The clock
@@ -24,16 +30,31 @@ public final class CronScheduler implements TaskScheduler {
    * A due time of a cron job.
    *
    * @param scheduler runs a task where the job itself would run
+   * @param leftOut the due times that have come while this one was late, which Spring leaves out
    */
-  record Due(String method, Instant instant, Executor scheduler) {}
+  record Due(String method, Instant instant, Executor scheduler, List<Instant> leftOut) {}
+
+  private record Schedule(
+      String method, Trigger trigger, Executor alike, ScheduledFuture<?> future) {}
+
+  /** The most due times that are reported after one pause. The log says if there were more. */
+  private static final int MOST_LEFT_OUT = 1000;
 
   private static final ThreadLocal<Due> RUNNING = new ThreadLocal<>();
 
   private final TaskScheduler scheduler;
   private final Predicate<String> isGuarded;
+  private final Consumer<CronScheduler> inUse;
+  private final Queue<Schedule> schedules = new ConcurrentLinkedQueue<>();
 
-  /** Wraps a scheduler. Tasks whose method name does not match are passed on as they are. */
-  public CronScheduler(TaskScheduler scheduler, Predicate<String> isGuarded) {
+  /**
+   * Wraps a scheduler. Tasks whose method name does not match are passed on as they are.
+   *
+   * @param inUse is told whenever one that matches has been scheduled
+   */
+  public CronScheduler(
+      TaskScheduler scheduler, Predicate<String> isGuarded, Consumer<CronScheduler> inUse) {
+    this.inUse = inUse;
     this.scheduler = scheduler;
     this.isGuarded = isGuarded;
   }
@@ -61,25 +82,71 @@ public final class CronScheduler implements TaskScheduler {
     Executor alike = late -> scheduler.schedule(new Routed(task, late), getClock().instant());
     Runnable run =
         () -> {
-          try {
-            var instant = instants.pollFirst();
-            if (instant != null) {
-              RUNNING.set(new Due(method, instant, alike));
-            }
+          var instant = instants.pollFirst();
+          if (instant == null) {
             task.run();
-          } finally {
-            RUNNING.remove();
+          } else {
+            var leftOut = leftOut(description, trigger, instant, instants.higher(instant));
+            run(new Due(method, instant, alike, leftOut), task);
           }
         };
-    return scheduler.schedule(
-        new Routed(task, run),
-        context -> {
-          var next = trigger.nextExecution(context);
-          if (next != null) {
-            instants.add(next);
-          }
-          return next;
-        });
+    var future =
+        scheduler.schedule(
+            new Routed(task, run),
+            context -> {
+              var next = trigger.nextExecution(context);
+              if (next != null) {
+                instants.add(next);
+              }
+              return next;
+            });
+    if (future != null) {
+      schedules.removeIf(each -> each.future.isCancelled());
+      schedules.add(new Schedule(method, trigger, alike, future));
+      inUse.accept(this);
+    }
+    return future;
+  }
+
+  private List<Instant> leftOut(
+      String job, Trigger trigger, Instant late, @Nullable Instant planned) {
+    var end = planned != null ? planned : getClock().instant();
+    var result = new ArrayList<Instant>();
+    for (var each = after(trigger, late);
+        each != null && each.isBefore(end);
+        each = after(trigger, each)) {
+      if (result.size() == MOST_LEFT_OUT) {
+        JobGuard.log.warn("The scheduler has also left out {} from {} to {}", job, each, end);
+        break;
+      }
+      result.add(each);
+    }
+    return result;
+  }
+
+  private static @Nullable Instant after(Trigger trigger, Instant instant) {
+    return trigger.nextExecution(new SimpleTriggerContext(instant, instant, instant));
+  }
+
+  /** Makes a call count as a due time, if a method of that name has such a schedule. */
+  void runAsDue(String method, Instant instant, Runnable call) {
+    if (instant.isAfter(getClock().instant())) {
+      return; // An instance whose clock is ahead must not make the job run early.
+    }
+    schedules.stream()
+        .filter(each -> each.method.equals(method) && !each.future.isCancelled())
+        .filter(each -> instant.equals(after(each.trigger, instant.minusSeconds(1))))
+        .findFirst()
+        .ifPresent(each -> run(new Due(method, instant, each.alike, List.of()), call));
+  }
+
+  private static void run(Due due, Runnable call) {
+    RUNNING.set(due);
+    try {
+      call.run();
+    } finally {
+      RUNNING.remove();
+    }
   }
 
   /** Runs {@code work} on the scheduler that the {@code original} task names. */

@@ -129,7 +129,9 @@ public final class JobGuard implements MethodInterceptor {
       return Optional.empty();
     }
     if (due != null) {
-      return await(election.due(name(method), due.instant(), later));
+      var answer = election.due(name(method), due.instant(), later);
+      due.leftOut().forEach(instant -> election.leftOut(name(method), instant));
+      return await(answer);
     }
     var arguments = Arrays.asList(invocation.getArguments());
     int continuation = KotlinDetector.isSuspendingFunction(method) ? 1 : 0;
@@ -138,7 +140,7 @@ public final class JobGuard implements MethodInterceptor {
   }
 
   private String name(Method method) {
-    return beanName + "." + method.getName();
+    return CronJobs.name(beanName, method);
   }
 
   private void submit(@Nullable Due due, Runnable job) {

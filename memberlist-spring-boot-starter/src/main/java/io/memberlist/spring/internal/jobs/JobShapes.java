@@ -64,6 +64,10 @@ public final class JobShapes {
     return methods.stream().filter(JobShapes::isGuarded).map(Method::getName).toList();
   }
 
+  List<Method> guardedJobs() {
+    return methods.stream().filter(method -> isGuarded(method) && isScheduled(method)).toList();
+  }
+
   /** Returns whether a proxy of the bean's interfaces would hide one of the methods. */
   public boolean needsClassProxy() {
     return methods.stream().anyMatch(method -> !isImplementation(method));

@@ -1,11 +1,15 @@
 package io.memberlist.spring.internal.jobs;
 
 import io.memberlist.cluster.Coordinator.Turn;
+import java.lang.reflect.Method;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.core.CoroutinesUtils;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.ReactiveAdapterRegistry;
+import org.springframework.util.ReflectionUtils;
 import reactor.core.publisher.Flux;
 
 /**
@@ -37,6 +41,16 @@ final class ReactiveJobs {
     return adapter.fromPublisher(adapter.isMultiValue() ? guarded : guarded.singleOrEmpty());
   }
 
+  /** Calls a scheduled method and subscribes to its result, as Spring's scheduler does. */
+  static void subscribe(Method method, Object bean) {
+    var result =
+        KotlinDetector.isSuspendingFunction(method)
+            ? CoroutinesUtils.invokeSuspendingFunction(
+                method, bean, (Object[]) method.getParameters())
+            : ReflectionUtils.invokeMethod(method, bean);
+    toFlux(result).subscribe(value -> {}, e -> JobGuard.log.error("{} failed", method, e));
+  }
+
   private static void runLate(ProxyMethodInvocation invocation, Turn turn) {
     run(invocation, turn)
         .subscribe(value -> {}, e -> JobGuard.log.error("{} failed", invocation.getMethod(), e));
@@ -48,14 +62,17 @@ final class ReactiveJobs {
 
   private static Flux<Object> proceed(ProxyMethodInvocation invocation) {
     try {
-      var result = invocation.invocableClone().proceed();
-      var adapter =
-          result == null
-              ? null
-              : ReactiveAdapterRegistry.getSharedInstance().getAdapter(result.getClass());
-      return adapter == null ? Flux.empty() : Flux.from(adapter.toPublisher(result));
+      return toFlux(invocation.invocableClone().proceed());
     } catch (Throwable e) {
       return Flux.error(e);
     }
+  }
+
+  private static Flux<Object> toFlux(@Nullable Object result) {
+    var adapter =
+        result == null
+            ? null
+            : ReactiveAdapterRegistry.getSharedInstance().getAdapter(result.getClass());
+    return adapter == null ? Flux.empty() : Flux.from(adapter.toPublisher(result));
   }
 }

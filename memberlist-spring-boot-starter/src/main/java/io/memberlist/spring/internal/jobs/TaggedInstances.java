@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 
 /**
@@ -21,9 +22,15 @@ import java.util.function.LongConsumer;
 public final class TaggedInstances implements Roster {
 
   private final LongConsumer correction;
+  private final BooleanSupplier formerlyBlank;
 
-  /** Creates a roster that passes a corrected start of the local node to {@code correction}. */
-  public TaggedInstances(LongConsumer correction) {
+  /**
+   * Creates a roster that passes a corrected start of the local node to {@code correction}.
+   *
+   * @param formerlyBlank whether older versions announce a blank name with the local settings
+   */
+  public TaggedInstances(LongConsumer correction, BooleanSupplier formerlyBlank) {
+    this.formerlyBlank = formerlyBlank;
     this.correction = correction;
   }
 
@@ -35,7 +42,11 @@ public final class TaggedInstances implements Roster {
   @Override
   public boolean includes(Node local, Node member) {
     var application = local.tags().get(ServiceTags.APP);
-    return Objects.equals(application, member.tags().get(ServiceTags.APP))
+    var other = member.tags().get(ServiceTags.APP);
+    if (other != null && other.isBlank() && application != null && formerlyBlank.getAsBoolean()) {
+      return true;
+    }
+    return Objects.equals(application, other)
         && (application != null || (local.meta().length == 0) == (member.meta().length == 0));
   }
 
