@@ -11,21 +11,35 @@ import io.memberlist.spring.internal.transaction.Transactions;
 import io.r2dbc.h2.CloseableConnectionFactory;
 import io.r2dbc.h2.H2ConnectionFactory;
 import io.r2dbc.spi.R2dbcNonTransientResourceException;
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import kotlin.coroutines.Continuation;
+import kotlin.coroutines.CoroutineContext;
+import kotlin.coroutines.EmptyCoroutineContext;
+import kotlinx.coroutines.BuildersKt;
+import kotlinx.coroutines.CoroutineStart;
+import kotlinx.coroutines.Dispatchers;
+import kotlinx.coroutines.GlobalScope;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.r2dbc.connection.R2dbcTransactionManager;
 import org.springframework.r2dbc.core.DatabaseClient;
+import org.springframework.transaction.interceptor.TransactionInterceptor;
 import org.springframework.transaction.reactive.GenericReactiveTransaction;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
+import org.springframework.util.ClassUtils;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -36,13 +50,13 @@ class R2dbcTransactionsTest {
   private final List<String> sent = new CopyOnWriteArrayList<>();
   private final CloseableConnectionFactory database =
       H2ConnectionFactory.inMemory(UUID.randomUUID().toString());
+  private final DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
   private final Manager manager = new Manager();
   private final Transactions transactions = new Transactions();
   private final DatabaseClient client = DatabaseClient.create(database);
 
   @BeforeEach
   void watch() {
-    var beans = new DefaultListableBeanFactory();
     beans.registerSingleton("manager", manager);
     transactions.watch(beans, () -> true);
     client.sql("create table changes (name varchar)").then().block();
@@ -147,6 +161,83 @@ class R2dbcTransactionsTest {
     assertThatThrownBy(change::block).hasStackTraceContaining("connection lost");
 
     assertThat(sent).containsExactly("eviction");
+  }
+
+  @Test
+  void aCoroutineStaysInItsTransactionOnAnotherThread() {
+    var proxy = new ProxyFactory((Runnable) () -> {});
+    proxy.addAdvice(new TransactionInterceptor());
+    var advisors = ((Advised) beans.initializeBean(proxy.getProxy(), "service")).getAdvisors();
+    var last = (MethodInterceptor) advisors[advisors.length - 1].getAdvice();
+    var body = Mono.defer(() -> new SuspendingCall().through(last));
+
+    transaction(PROPAGATION_REQUIRED, false, body).block();
+    assertThat(sent).isEmpty();
+    transaction(PROPAGATION_REQUIRED, true, body).block();
+
+    assertThat(sent).containsExactly("resumed");
+  }
+
+  /**
+   * Java cannot declare a suspending function. This does what Spring does to call one: it starts a
+   * coroutine in the context of the last argument.
+   */
+  private final class SuspendingCall implements MethodInvocation, Continuation<Object> {
+    private final Object[] arguments = {this};
+
+    Mono<?> through(MethodInterceptor advice) {
+      try {
+        return (Mono<?>) advice.invoke(this);
+      } catch (Throwable e) {
+        return Mono.error(e);
+      }
+    }
+
+    public Mono<?> save(Continuation<?> caller) {
+      var done = new CompletableFuture<>();
+      BuildersKt.launch(
+          GlobalScope.INSTANCE,
+          caller.getContext().plus(Dispatchers.getDefault()),
+          CoroutineStart.DEFAULT,
+          (scope, rest) -> {
+            send("resumed");
+            return done.complete(null);
+          });
+      return Mono.fromFuture(done);
+    }
+
+    @Override
+    public Object proceed() {
+      return save((Continuation<?>) arguments[0]);
+    }
+
+    @Override
+    public Method getMethod() {
+      return ClassUtils.getMethod(getClass(), "save", Continuation.class);
+    }
+
+    @Override
+    public Object[] getArguments() {
+      return arguments;
+    }
+
+    @Override
+    public Object getThis() {
+      return this;
+    }
+
+    @Override
+    public Method getStaticPart() {
+      return getMethod();
+    }
+
+    @Override
+    public CoroutineContext getContext() {
+      return EmptyCoroutineContext.INSTANCE;
+    }
+
+    @Override
+    public void resumeWith(Object result) {}
   }
 
   private final class Manager extends R2dbcTransactionManager {
