@@ -1,5 +1,6 @@
 package example;
 
+import io.memberlist.cluster.Ownership;
 import io.memberlist.spring.cluster.MemberlistCoordinator;
 import io.memberlist.spring.cluster.RunOnCoordinator;
 import org.springframework.boot.SpringApplication;
@@ -7,6 +8,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.util.ClassUtils;
 
 /** Prints the coordinator and the due times that it runs. It also runs on released jars. */
 @EnableAutoConfiguration
@@ -29,6 +31,20 @@ public class JobApplication {
     }
   }
 
+  /** Prints its shards. Released jars have no ownership. */
+  public static class Outbox {
+    private final Ownership ownership;
+
+    Outbox(Ownership ownership) {
+      this.ownership = ownership;
+    }
+
+    @Scheduled(fixedDelay = 500)
+    void report() {
+      System.out.println("shards " + ownership.shards("outbox", 16).mine().size());
+    }
+  }
+
   /** The second of the job that was created last, which Spring schedules before it goes on. */
   private static int lastSecond = -1;
 
@@ -42,6 +58,9 @@ public class JobApplication {
     var application = new SpringApplication(JobApplication.class);
     application.addInitializers(
         context -> {
+          if (ClassUtils.isPresent("io.memberlist.cluster.Ownership", null)) {
+            ((GenericApplicationContext) context).registerBean(Outbox.class);
+          }
           for (int i = 0; i < 60; i++) {
             ((GenericApplicationContext) context)
                 .registerBean("job" + i, Job.class, () -> new Job(++lastSecond));

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Cron jobs of real applications that are upgraded one by one, and then rolled back. */
+/** Cron jobs and shards of real applications that are upgraded one by one, and then rolled back. */
 @Tag("extended")
 class JobUpgradeTest {
 
@@ -62,6 +62,20 @@ class JobUpgradeTest {
     line.values().stream()
         .filter(each -> each != coordinator)
         .forEach(each -> assertThat(lines(each, "ran ")).as("%s", each.logFile()).isEmpty());
+    awaitAllShardsOnTheNewInstances();
+  }
+
+  private void awaitAllShardsOnTheNewInstances() {
+    var owners = line.keySet().stream().filter(name -> name.startsWith("new")).toList();
+    for (var name : owners) {
+      var owner = line.get(name);
+      int before = lines(owner, "shards ").size();
+      var share = "shards " + 16 / owners.size();
+      Await.until(
+          () -> share + " in " + owner.logFile(),
+          Applications.LIMIT,
+          () -> lines(owner, "shards ").stream().skip(before).anyMatch(share::equals));
+    }
   }
 
   private String oldest() {
