@@ -14,7 +14,7 @@ final class TopicTrial {
   private static final int WINDOW = 50_000;
 
   private static final int STRIDE = 500;
-  private static final int WARM_UP_ROUNDS = 5;
+  private static final int WARM_UP_ROUNDS = 10;
   private static final int ROUNDS = 5;
   private static final int SINGLE_MESSAGES_A_SECOND = 50;
 
@@ -49,6 +49,7 @@ final class TopicTrial {
     }
     if (rows.contains("tenfold")) {
       long count = (long) (rate * roundNanos / 1e9);
+      System.gc(); // A full collection shrinks the heap, so both runs have to follow one.
       publishFixedCount("once", count);
       publishFixedCount("tenfold", 10 * count);
     }
