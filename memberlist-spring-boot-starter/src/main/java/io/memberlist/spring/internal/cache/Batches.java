@@ -39,6 +39,11 @@ final class Batches<T> {
     }
   }
 
+  /** Returns whether the action is yet to run for a reason that was added. */
+  boolean isDue(String cache) {
+    return !waiting.getOrDefault(cache, List.of()).isEmpty();
+  }
+
   /** Replaces the timers that ended with the node's previous start. */
   void restart() {
     waiting.keySet().forEach(cache -> channel.schedule(gather, () -> run(cache)));

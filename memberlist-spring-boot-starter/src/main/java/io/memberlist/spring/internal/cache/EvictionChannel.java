@@ -50,7 +50,13 @@ public final class EvictionChannel implements AutoCloseable {
   private static final Duration GATHER = Duration.ofMillis(250);
 
   private static final Duration BETWEEN_CLEARS = Duration.ofSeconds(1);
-  private static final Duration BETWEEN_SEARCHES = Duration.ofMillis(200);
+  private static final Duration BETWEEN_SCANS = Duration.ofMillis(200);
+
+  /** A report may overtake the eviction that it names, most of all when a cut ends. */
+  private static final Duration OVERTAKING = Duration.ofMillis(500);
+
+  /** A reported eviction seems later than it was, by the time that it and the report travelled. */
+  private static final Duration TRAVEL = Duration.ofMillis(100);
 
   /** An eviction is recent for this long, or for ten probe intervals if those take longer. */
   private static final Duration SHORTLY = Duration.ofSeconds(10);
@@ -64,6 +70,7 @@ public final class EvictionChannel implements AutoCloseable {
   private final Channel reports;
   private final Witness witness;
   private final Batches<Gap> clears;
+  private final Batches<Eviction> sentClears;
   private final Batches<KeyText> searches;
 
   /** When each cache was last cleared for a gap, or the node started. */
@@ -87,9 +94,11 @@ public final class EvictionChannel implements AutoCloseable {
           node.channel(
               "memberlist.caches.reports",
               (sender, bytes) -> channel.execute(() -> handler.received(sender, bytes)));
-      this.witness = new Witness(node, reports, senders, shortly.multipliedBy(6));
+      this.witness = new Witness(node, channel, reports, senders, shortly.multipliedBy(6));
       this.clears = new Batches<>(channel, GATHER, BETWEEN_CLEARS, this::clear);
-      this.searches = new Batches<>(channel, Duration.ZERO, BETWEEN_SEARCHES, caches::search);
+      this.sentClears =
+          new Batches<>(channel, Duration.ZERO, BETWEEN_SCANS, (cache, all) -> caches.clear(cache));
+      this.searches = new Batches<>(channel, Duration.ZERO, BETWEEN_SCANS, caches::search);
     } finally {
       handler.constructed.complete(true);
     }
@@ -98,9 +107,12 @@ public final class EvictionChannel implements AutoCloseable {
   }
 
   private void apply(Eviction eviction) {
+    if (sentClears.isDue(eviction.cache())) {
+      return;
+    }
     var key = eviction.key();
     if (key == null) {
-      caches.clear(eviction.cache());
+      sentClears.add(eviction.cache(), eviction);
     } else if (!caches.evict(eviction.cache(), key)) {
       searches.add(eviction.cache(), key);
     }
@@ -133,12 +145,22 @@ public final class EvictionChannel implements AutoCloseable {
   /** Clears a cache that lacks the reported eviction, and was not empty since. */
   private void compare(LastHeard last) {
     long at = channel.nanoTime() - last.ageNanos();
-    if (!last.gone().equals(node.config().name())
-        && !senders.has(last.gone(), last.cache(), last.id())
-        && at - freshAt.getOrDefault(last.cache(), at) >= 0) {
-      senders.heard(last.gone(), last.cache(), last.id(), at);
-      clears.add(last.cache(), new Gap(last.gone(), Gap.Cause.SENDER_FAILED));
+    if (lacks(last, at)) {
+      channel.schedule(
+          OVERTAKING,
+          () -> {
+            if (lacks(last, at)) {
+              senders.heard(last.gone(), last.cache(), last.id(), at);
+              clears.add(last.cache(), new Gap(last.gone(), Gap.Cause.SENDER_FAILED));
+            }
+          });
     }
+  }
+
+  private boolean lacks(LastHeard last, long at) {
+    return !last.gone().equals(node.config().name())
+        && !senders.has(last.gone(), last.cache(), last.id())
+        && at - freshAt.getOrDefault(last.cache(), at) >= 0;
   }
 
   @Override
@@ -172,7 +194,9 @@ public final class EvictionChannel implements AutoCloseable {
         return;
       }
       if (message instanceof Evict evict) {
-        senders.heard(sender, evict.cache(), evict.id(), channel.nanoTime());
+        long now = channel.nanoTime();
+        senders.heard(sender, evict.cache(), evict.id(), now);
+        witness.heard(sender, now);
         apply(evict.eviction());
       } else if (message instanceof LastHeard last) {
         compare(last);
@@ -208,9 +232,10 @@ public final class EvictionChannel implements AutoCloseable {
     @Override
     public void started() {
       senders.clear();
-      caches.names().forEach(cache -> freshAt.put(cache, channel.nanoTime()));
+      caches.names().forEach(cache -> freshAt.put(cache, channel.nanoTime() + TRAVEL.toNanos()));
       witness.started();
       clears.restart();
+      sentClears.restart();
       searches.restart();
       listener.replaced(outbox.flush());
     }

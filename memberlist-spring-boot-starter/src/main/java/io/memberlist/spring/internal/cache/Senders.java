@@ -99,16 +99,28 @@ final class Senders {
         : sender.evictions.values().stream().filter(last -> last.at - since >= 0).toList();
   }
 
-  /** Returns the last evictions since the given time of the processes that have left or failed. */
-  List<Last> ofEnded(Set<String> members, long since) {
+  /** Returns the last evictions since the given time of the processes that may be gone. */
+  List<Last> ofEnded(Set<String> alive, long since) {
+    return ofEnded(alive).stream().filter(last -> last.at - since >= 0).toList();
+  }
+
+  private List<Last> ofEnded(Set<String> alive) {
     var ended = new ArrayList<Last>();
     senders.forEach(
         (name, sender) ->
             sender.evictions.values().stream()
-                .filter(last -> !members.contains(name) || last.id.run() != sender.run)
-                .filter(last -> last.at - since >= 0)
+                .filter(last -> !alive.contains(name) || last.id.run() != sender.run)
                 .forEach(ended::add));
     return ended;
+  }
+
+  /** Returns for each cache the latest eviction among the processes that may be gone. */
+  List<Last> latestOfEnded(Set<String> alive) {
+    var latest = new LinkedHashMap<String, Last>();
+    for (var last : ofEnded(alive)) {
+      latest.merge(last.cache, last, (one, other) -> one.at - other.at >= 0 ? one : other);
+    }
+    return List.copyOf(latest.values());
   }
 
   /** Forgets all, because times of different starts of the node cannot be compared. */

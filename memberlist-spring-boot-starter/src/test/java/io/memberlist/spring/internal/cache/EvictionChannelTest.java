@@ -4,6 +4,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -87,6 +88,22 @@ class EvictionChannelTest {
 
     assertFreshSoonAfterContact();
     assertThat(shop.clears).allMatch(clear -> clear.startsWith("c ") && seconds > 60);
+  }
+
+  @Test
+  void aBurstOfClearsIsCoalescedAndEndsWithOne() {
+    start(1);
+    for (int i = 0; i < 1000; i++) {
+      shop.get("a").outbox.send(new Eviction("prices", null));
+      shop.cluster.advance(ofMillis(1));
+    }
+    var b = shop.get("b");
+    b.prices.put("loaded before the last clear", 1);
+    shop.get("a").outbox.send(new Eviction("prices", null));
+    shop.run(ofMillis(500));
+
+    assertThat(b.prices).isEmpty();
+    assertThat(b.emptied).isBetween(2, 7);
   }
 
   @Test
@@ -196,6 +213,71 @@ class EvictionChannelTest {
 
     assertFreshSoonAfterContact();
     assertThat(shop.clears).contains("c prices SENDER_FAILED").noneMatch(c -> c.contains("stock"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, true", "1, false", "3, true", "3, false"})
+  void aSenderThatStopsDuringAShortCutLeavesNothingStale(int seconds, boolean leaves) {
+    start(seconds);
+    var sender = shop.get("a").node.memberlist();
+    if (leaves) {
+      sender.leave(ofSeconds(5));
+      shop.run(ofSeconds(2));
+    }
+    shop.cluster.partition("c");
+    shop.run(ofSeconds(seconds), "a");
+    sender.shutdown();
+    shop.cluster.heal();
+
+    assertFreshSoonAfterContact();
+    assertThat(shop.clears).containsExactly("c prices SENDER_FAILED");
+  }
+
+  @Test
+  void anInstanceThatStartedOutOfReachLearnsOfASenderThatItNeverMet() {
+    shop = new Shop(1, "a", "b");
+    var newcomer = shop.add("c").node.memberlist();
+    shop.cluster.partition("c");
+    newcomer.start();
+    shop.run(ofSeconds(1), "a");
+    shop.stop("a");
+    shop.run(ofSeconds(90));
+    shop.cluster.heal();
+    newcomer.join(List.of("b"));
+
+    assertFreshSoonAfterContact();
+    assertThat(shop.clears).containsExactly("c prices SENDER_FAILED");
+  }
+
+  @Test
+  void anInstanceThatWasCutOffDuringARolloutLearnsFromTheNewInstances() {
+    start(1);
+    var successor = shop.add("d").node;
+    shop.cluster.partition("c");
+    shop.run(ofSeconds(60));
+    successor.restart();
+    shop.run(ofSeconds(1), "a");
+    shop.stop("a");
+    shop.stop("b");
+    shop.run(ofSeconds(5));
+    shop.cluster.heal();
+    shop.get("c").node.memberlist().join(List.of("d"));
+
+    assertFreshSoonAfterContact();
+    assertThat(shop.clears).containsExactly("c prices SENDER_FAILED");
+  }
+
+  @Test
+  void aSuccessorThatStartsRightAfterTheLastEvictionIsNotCleared() {
+    start(1);
+    shop.get("a").change();
+    shop.cluster.advance(ofMillis(1));
+    shop.start("d");
+    shop.cluster.latency(ofMillis(20), ofMillis(30));
+    shop.stop("a");
+    shop.run(ofSeconds(5));
+
+    assertThat(shop.clears).isEmpty();
   }
 
   @Test

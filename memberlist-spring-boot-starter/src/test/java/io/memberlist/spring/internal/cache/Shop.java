@@ -31,11 +31,20 @@ final class Shop implements AutoCloseable {
     cluster.awaitConverged();
   }
 
-  Instance start(String name) {
+  /** Adds an instance whose node is not yet running. */
+  Instance add(String name) {
     var instance = new Instance(cluster.add(name));
     instances.put(name, instance);
-    instance.node.restart();
     return instance;
+  }
+
+  void start(String name) {
+    add(name).node.restart();
+  }
+
+  void stop(String name) {
+    get(name).node.memberlist().leave(Duration.ofSeconds(5));
+    get(name).node.memberlist().shutdown();
   }
 
   Instance get(String name) {
@@ -82,6 +91,7 @@ final class Shop implements AutoCloseable {
     final Map<String, Integer> prices = new HashMap<>();
     boolean findsKeysAtOnce = true;
     int searches;
+    int emptied;
 
     Instance(VirtualNode node) {
       this.node = node;
@@ -106,6 +116,7 @@ final class Shop implements AutoCloseable {
     public void clear(String cache) {
       if (cache.equals("prices")) {
         prices.clear();
+        emptied++;
       }
     }
 
