@@ -21,6 +21,7 @@ final class StreamThreads implements Executor {
 
   private static final int IDLE_SECONDS = 5;
 
+  private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
   private final ThreadPoolExecutor pool;
   private final Set<Thread> busy = ConcurrentHashMap.newKeySet();
   private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
@@ -39,7 +40,25 @@ final class StreamThreads implements Executor {
             IDLE_SECONDS,
             TimeUnit.SECONDS,
             new SynchronousQueue<>(),
-            body -> factory.newThread(() -> runThread(body)));
+            body -> newThread(factory, () -> runThread(body)));
+  }
+
+  /**
+   * Creates a worker as if the thread that started the node did. Any thread that sends on a channel
+   * may create one, and would pass its own class loader on to the application's handlers.
+   */
+  private Thread newThread(ThreadFactory factory, Runnable body) {
+    var caller = Thread.currentThread();
+    var own = caller.getContextClassLoader();
+    if (own == loader) {
+      return factory.newThread(body);
+    }
+    caller.setContextClassLoader(loader);
+    try {
+      return factory.newThread(body);
+    } finally {
+      caller.setContextClassLoader(own);
+    }
   }
 
   /**
