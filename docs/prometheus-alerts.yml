@@ -98,3 +98,14 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} lost cluster events: {{ $labels.outcome }}"
+
+      - alert: MemberlistClusterEventsIgnored
+        # Many applications ignore the events of others for good, so only the beginning is reported.
+        expr: >-
+          memberlist_cluster_events_total{outcome="unknown"} > 0
+          unless
+          memberlist_cluster_events_total{outcome="unknown"} offset 10m > 0
+        labels:
+          severity: info
+        annotations:
+          summary: "{{ $labels.instance }} ignores cluster events; its log names their types"

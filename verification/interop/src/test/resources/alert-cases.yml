@@ -140,3 +140,17 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, outcome: unsent, severity: warning}
             exp_annotations: {summary: "a lost cluster events: unsent"}
+
+  - name: events without a listener are reported when they begin
+    interval: 1m
+    input_series:
+      - series: memberlist_cluster_events_total{instance="a", outcome="unknown"}
+        values: 0x14 1+1x5
+      - series: memberlist_cluster_events_total{instance="b", outcome="unknown"}
+        values: 0+1x20
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: MemberlistClusterEventsIgnored
+        exp_alerts:
+          - exp_labels: {instance: a, outcome: unknown, severity: info}
+            exp_annotations: {summary: a ignores cluster events; its log names their types}

@@ -7,6 +7,7 @@ import io.memberlist.OperationTimeoutException;
 import io.memberlist.spring.autoconfigure.announce.ServiceAnnouncement;
 import io.memberlist.spring.event.MemberlistStartedEvent;
 import io.memberlist.spring.internal.config.Durations;
+import io.memberlist.spring.internal.lifecycle.EventsBeforeJoin;
 import io.memberlist.spring.internal.lifecycle.JoinTask;
 import io.memberlist.spring.internal.lifecycle.KeepAlive;
 import io.memberlist.spring.internal.lifecycle.NodeRestarter;
@@ -263,17 +264,22 @@ public class MemberlistLifecycle implements SmartLifecycle, BeanFactoryAware {
   public void stop() {
     running = false;
     restarter.cancel();
+    var task = join;
+    var timeout = properties.getLeave().getTimeout();
+    if (task != null && memberlist.status() == Memberlist.Status.RUNNING) {
+      timeout = EventsBeforeJoin.await(task, board, memberlist, beans, timeout);
+    }
     cancelJoin();
-    leave();
+    leave(timeout);
   }
 
-  private void leave() {
+  private void leave(Duration timeout) {
     if (!properties.getLeave().isEnabled() || memberlist.status() != Memberlist.Status.RUNNING) {
       return;
     }
     boolean others = memberlist.numMembers() > 1;
     try {
-      memberlist.leave(properties.getLeave().getTimeout());
+      memberlist.leave(timeout);
     } catch (OperationTimeoutException e) {
       log.info("Some members may not know that this node has left: {}", e.getMessage());
     } catch (RuntimeException e) {

@@ -46,7 +46,8 @@ public final class ClusterEventCounts {
   /** Creates an instance with all values set to zero. */
   public ClusterEventCounts() {}
 
-  void count(Outcome outcome, long number) {
+  /** Adds to the number of events with the given outcome. */
+  public void count(Outcome outcome, long number) {
     counts.addAndGet(outcome.ordinal(), number);
   }
 

@@ -124,12 +124,12 @@ public final class ClusterEventTypes {
     return Optional.ofNullable(byName.get(name));
   }
 
-  /** Searches for one name, or for all if null. Each source is searched at most once. */
+  /** Searches for one name, or for all if null. Only a new listener causes a second search. */
   private synchronized void search(@Nullable String name) {
     if (search == null) {
       return;
     }
-    if (heard == null) {
+    if (heard == null || heard.isOutdated()) {
       heard = new HeardTypes(search.beans);
       heard.types().stream().filter(search::allows).forEach(this::addOrWarn);
     }

@@ -8,9 +8,7 @@ import io.memberlist.spring.autoconfigure.NodeMessages;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
 import io.memberlist.spring.internal.transaction.Transactions;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanNameAware;
@@ -33,7 +31,7 @@ public final class ClusterEvents
         AutoCloseable {
 
   private static final int CONNECT_ATTEMPTS = 200;
-  private static final long CONNECT_PAUSE_MILLIS = 50;
+  private static final int MOST_BROADCASTS = 1024;
 
   private final Supplier<Memberlist> memberlist;
   private final Supplier<ClusterEventTypes> types;
@@ -41,13 +39,12 @@ public final class ClusterEvents
   private final ClusterEventCounts counts = new ClusterEventCounts();
   private final EventLosses losses = new EventLosses(counts);
   private final Transactions transactions = new Transactions();
-  private final TransmitLimitedQueue noBroadcasts = new TransmitLimitedQueue(1, () -> 1, () -> 0);
+  private final TransmitLimitedQueue broadcasts;
   private final EventWriter writer;
   private final EventChannel.Parts parts;
-  private volatile @Nullable EventChannel channel;
+  private final EventConnection connection;
   private volatile @Nullable String beanName;
   private volatile boolean used;
-  private volatile boolean closed;
 
   /**
    * Creates an instance without sending or receiving anything.
@@ -76,6 +73,10 @@ public final class ClusterEvents
     this.writer = new EventWriter(this.types, knownCodecs, options.maxBytes());
     this.parts =
         new EventChannel.Parts(reader, listeners, old, losses, applicationName(publisher), locally);
+    this.connection = new EventConnection(memberlist, parts);
+    this.broadcasts =
+        new TransmitLimitedQueue(
+            options.retransmitMult(), () -> memberlist.get().numMembers(), () -> MOST_BROADCASTS);
   }
 
   /**
@@ -131,12 +132,14 @@ public final class ClusterEvents
   @Override
   public void setBeanName(String name) {
     beanName = name;
+    parts.listeners().hold();
   }
 
   /** Opens the channel once the listeners exist, which is before the node starts. */
   @Override
   public void afterSingletonsInstantiated() {
-    tryConnect();
+    parts.listeners().release();
+    connection.tryOpen(0);
     watchTransactions(false);
   }
 
@@ -153,47 +156,12 @@ public final class ClusterEvents
         || types.get().size() > 0;
   }
 
-  /** Returns the channel of the current node, which a supplier may have replaced. */
-  private EventChannel connect() {
-    var node = memberlist.get();
-    var open = channel;
-    return open != null && open.node() == node ? open : open(node);
-  }
-
-  private synchronized EventChannel open(Memberlist node) {
-    Assert.state(!closed, "the application has stopped, so nothing can be published");
-    var open = channel;
-    if (open == null || open.node() != node) {
-      if (open != null) {
-        open.close();
-      }
-      open = new EventChannel(node, parts);
-      channel = open;
-    }
-    return open;
-  }
-
-  /** Returns false if the node does not exist yet, or is a mock. */
-  private boolean tryConnect() {
-    try {
-      connect();
-      return true;
-    } catch (UnsupportedOperationException e) {
-      losses.warn(
-          "Cluster events are neither sent nor received: {}", String.valueOf(e.getMessage()));
-      return true;
-    } catch (RuntimeException e) {
-      return false;
-    }
-  }
-
   /**
    * Outside a context, the supplier may know a node only once {@code Memberlist.create} returns.
    */
   private void connectSoon(int attempts) {
-    if (beanName == null && !closed && !tryConnect() && attempts > 0) {
-      CompletableFuture.delayedExecutor(CONNECT_PAUSE_MILLIS, TimeUnit.MILLISECONDS)
-          .execute(() -> connectSoon(attempts - 1));
+    if (beanName == null) {
+      connection.tryOpen(attempts);
     }
   }
 
@@ -215,10 +183,13 @@ public final class ClusterEvents
 
   private String publish(Object event, String target, @Nullable String member) {
     var message = writer.write(event, target);
-    var bytes = writer.encode(message);
-    var open = connect();
+    var open = connection.channel();
+    var bytes = writer.encode(message, open.node().config().channelBacklogBytes());
     if (open.node().status() == Memberlist.Status.STOPPED) {
-      throw new IllegalStateException("the node is not running, so nothing can be published");
+      throw new IllegalStateException(
+          "the node is not running, so nothing can be published. In an application it starts"
+              + " after @PostConstruct and stops before @PreDestroy; publish from an"
+              + " ApplicationRunner or on ContextClosedEvent instead");
     }
     if (!used) {
       used = true;
@@ -251,10 +222,7 @@ public final class ClusterEvents
 
   /** Keeps the events of other members from listeners that are about to be destroyed. */
   void stopReceiving() {
-    var open = channel;
-    if (open != null) {
-      open.stopReceiving();
-    }
+    connection.stopReceiving();
   }
 
   /** Returns whether a member without channels is a Spring application, not a Go program. */
@@ -268,7 +236,7 @@ public final class ClusterEvents
    */
   void sendToOldMember(Node member, Object event) {
     var message = writer.write(event, EventMessage.ALL);
-    connect().sendToOldMember(member, message, message.encode().length);
+    connection.channel().sendToOldMember(member, message, message.encode().length);
   }
 
   /**
@@ -288,7 +256,7 @@ public final class ClusterEvents
 
   private void relay(byte[] envelope) {
     try {
-      connect().relay(envelope);
+      connection.channel().relay(envelope);
     } catch (RuntimeException e) {
       losses.warn("Could not pass on the cluster event of an older version: {}", e.toString());
     }
@@ -300,7 +268,7 @@ public final class ClusterEvents
   }
 
   /**
-   * Returns a queue that stays empty.
+   * Returns a queue that holds only what the application adds to it.
    *
    * @deprecated events are no longer gossiped, so a delegate need not return this
    */
@@ -308,18 +276,18 @@ public final class ClusterEvents
   @Override
   public TransmitLimitedQueue broadcastQueue() {
     connectSoon(CONNECT_ATTEMPTS);
-    return noBroadcasts;
+    return broadcasts;
   }
 
   /**
-   * Returns no messages.
+   * Returns what the application has added to {@link #broadcastQueue}.
    *
    * @deprecated events are no longer gossiped, so a delegate need not call this
    */
   @Deprecated(since = "1.0")
   public List<byte[]> getBroadcasts(int overhead, int limit) {
     connectSoon(0);
-    return List.of();
+    return broadcasts.getBroadcasts(overhead, limit);
   }
 
   /**
@@ -337,13 +305,10 @@ public final class ClusterEvents
   }
 
   @Override
-  public synchronized void close() {
-    closed = true;
+  public void close() {
+    connection.close();
     transactions.close();
-    var open = channel;
-    if (open != null) {
-      open.close();
-    }
+    parts.listeners().release();
   }
 
   private record Targeted(ClusterEvents events, String target, @Nullable String member)

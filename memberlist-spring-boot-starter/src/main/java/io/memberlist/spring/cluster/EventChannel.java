@@ -3,7 +3,6 @@ package io.memberlist.spring.cluster;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
-import io.memberlist.channel.Audience;
 import io.memberlist.channel.Channel;
 import io.memberlist.channel.ChannelHandler;
 import io.memberlist.channel.Gap;
@@ -12,9 +11,9 @@ import io.memberlist.channel.Refusal;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
 import io.memberlist.spring.discovery.ServiceTags;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** The channel of cluster events on one node: who gets an event, and what arrives. */
@@ -25,7 +24,7 @@ final class EventChannel {
   /** How long a stopping node waits for its listeners and for members of older versions. */
   private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(3);
 
-  private static final int MOST_AUDIENCES = 1000;
+  private static final int MOST_APPLICATIONS = 1000;
 
   /**
    * What does not depend on the node.
@@ -49,7 +48,7 @@ final class EventChannel {
   private final OldMemberQueues oldQueues;
   private final Channel channel;
   private final LocalEvents local;
-  private final Map<String, Audience> audiences = new ConcurrentHashMap<>();
+  private final Map<String, TargetApplication> applications = new HashMap<>();
   private volatile @Nullable Announced announced;
   private volatile @Nullable Long stopDeadline;
   private volatile boolean watching;
@@ -63,7 +62,9 @@ final class EventChannel {
     this.name = node.config().name();
     this.parts = parts;
     this.oldQueues = new OldMemberQueues(node, parts.losses);
-    this.channel = Objects.requireNonNull(node.channel(NAME, new Handler()), "channel");
+    synchronized (this) {
+      this.channel = Objects.requireNonNull(node.channel(NAME, new Handler()), "channel");
+    }
     this.local = new LocalEvents(name, channel, parts.listeners, parts.losses);
   }
 
@@ -92,8 +93,9 @@ final class EventChannel {
       here = parts.locally;
     } else {
       targeted = true;
-      audience(message.target()).send(bytes);
-      here = parts.locally && isInstanceOf(message.target());
+      boolean own = isInstanceOf(message.target());
+      application(message.target()).send(message.name(), bytes, own);
+      here = parts.locally && own;
     }
     if (here) {
       local.add(event, message.id(), message.at(), bytes.length);
@@ -142,29 +144,12 @@ final class EventChannel {
     }
   }
 
-  /** A member that announces no name gets the event too, and decides for itself. */
-  private Audience audience(String application) {
-    var audience = audiences.get(application);
-    if (audience != null) {
-      return audience;
+  private TargetApplication application(String target) {
+    if (applications.size() >= MOST_APPLICATIONS) {
+      applications.clear();
     }
-    if (!isInstanceOf(application)
-        && node.members().stream().noneMatch(each -> announces(each, application))) {
-      parts.losses.warn(
-          "A cluster event is addressed to application '{}', but no member announces that name",
-          application);
-    }
-    if (audiences.size() >= MOST_AUDIENCES) {
-      audiences.clear();
-    }
-    audience =
-        channel.to(
-            each ->
-                !each.name().equals(name)
-                    && application.equalsIgnoreCase(
-                        each.tags().getOrDefault(ServiceTags.APP, application)));
-    audiences.put(application, audience);
-    return audience;
+    return applications.computeIfAbsent(
+        target, any -> new TargetApplication(target, node, channel, parts.losses));
   }
 
   private static boolean announces(Node member, String application) {
@@ -181,6 +166,11 @@ final class EventChannel {
     return application.equalsIgnoreCase(known == null ? parts.application : known.application);
   }
 
+  /** The lock waits for the constructor, during which a running node may already receive. */
+  private synchronized void later(Runnable task) {
+    channel.execute(task);
+  }
+
   void stopReceiving() {
     receiving = false;
   }
@@ -192,6 +182,8 @@ final class EventChannel {
   }
 
   private final class Handler implements ChannelHandler {
+
+    private final UnreadEvents unread = new UnreadEvents(EventChannel.this::later, parts.listeners);
 
     @Override
     public void received(String sender, byte[] bytes) {
@@ -207,15 +199,20 @@ final class EventChannel {
         message = EventMessage.decode(bytes);
       } catch (RuntimeException e) {
         parts.reader.malformed(e);
+        unread.add(sender);
         return;
       }
-      if (message.target().isBlank() || isInstanceOf(message.target())) {
-        parts.reader.receive(message.toEnvelope(sender));
+      boolean forUs = message.target().isBlank() || isInstanceOf(message.target());
+      if (forUs && !parts.reader.receive(message.toEnvelope(sender))) {
+        unread.add(sender);
       }
     }
 
     @Override
     public void missed(Gap gap) {
+      if (gap.cause() == Gap.Cause.RESTARTED) {
+        unread.clear();
+      }
       parts.listeners.missed(gap.sender(), gap.cause());
     }
 

@@ -5,11 +5,14 @@ import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.ResolvableTypeProvider;
@@ -19,15 +22,46 @@ final class EventListeners {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
+  private static final long POLL_NANOS = 10_000_000;
+
   private final Object source;
   private final ApplicationEventPublisher publisher;
   private final ClusterEventCounts counts;
   private final Map<Class<?>, Types> types = new ConcurrentHashMap<>();
 
+  /** The thread that creates the application's beans, until its listeners are registered. */
+  private volatile @Nullable Thread starting;
+
   EventListeners(Object source, ApplicationEventPublisher publisher, ClusterEventCounts counts) {
     this.source = source;
     this.publisher = publisher;
     this.counts = counts;
+  }
+
+  /**
+   * Makes deliveries wait for {@link #release}. A node that the application starts itself gets
+   * events before Spring has registered any {@code @EventListener}.
+   */
+  void hold() {
+    starting = Thread.currentThread();
+  }
+
+  void release() {
+    starting = null;
+  }
+
+  /** Spring never releases a bean that it creates lazily, so a running context does too. */
+  private void awaitRelease() {
+    while (starting != null && starting != Thread.currentThread()) {
+      if (publisher instanceof ConfigurableApplicationContext context
+          && context.isActive()
+          && !context.isRunning()
+          && !Thread.currentThread().isInterrupted()) {
+        LockSupport.parkNanos(POLL_NANOS);
+      } else {
+        release();
+      }
+    }
   }
 
   void deliver(Object event, String origin, String id, long at, boolean local) {
@@ -51,10 +85,15 @@ final class EventListeners {
   }
 
   private void tell(Object published, Object event) {
+    awaitRelease();
+    boolean interrupted = Thread.currentThread().isInterrupted();
     try {
       publisher.publishEvent(published);
-    } catch (RuntimeException | Error e) {
+    } catch (Throwable e) {
       log.error("A listener of {} failed", event.getClass().getSimpleName(), e);
+    }
+    if (!interrupted) {
+      Thread.interrupted(); // an interrupt that a listener leaves behind would hit the next one
     }
   }
 

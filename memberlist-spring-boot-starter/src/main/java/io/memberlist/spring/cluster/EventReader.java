@@ -42,16 +42,18 @@ final class EventReader {
     this.losses = losses;
   }
 
-  void receive(Envelope envelope) {
-    var type = types.get().named(envelope.name()).orElse(null);
-    if (type == null) {
-      ignore(envelope);
-      return;
-    }
+  /** Delivers an event if a listener accepts its type. Returns false if it cannot be read. */
+  boolean receive(Envelope envelope) {
+    Class<?> type = null;
     Object event;
     try {
+      type = types.get().named(envelope.name()).orElse(null);
+      if (type == null) {
+        ignore(envelope);
+        return true;
+      }
       event = read(envelope, type);
-    } catch (RuntimeException e) {
+    } catch (Exception | Error e) {
       losses.lost(
           Outcome.INVALID,
           1,
@@ -60,12 +62,13 @@ final class EventReader {
               + " Jackson must be present in both or in neither",
           envelope.name(),
           envelope.origin(),
-          type.getName(),
-          String.valueOf(e.getMessage()));
-      return;
+          type == null ? "any type" : type.getName(),
+          e instanceof RuntimeException ? String.valueOf(e.getMessage()) : e.toString());
+      return false;
     }
     counts.count(Outcome.RECEIVED, 1);
     listeners.deliver(event, envelope.origin(), envelope.id(), envelope.at(), false);
+    return true;
   }
 
   void malformed(RuntimeException problem) {

@@ -45,8 +45,9 @@ final class EventWriter {
   }
 
   /** Returns the bytes to send, without the second form of the event if only that makes it fit. */
-  byte[] encode(EventMessage message) {
-    int limit = Math.min(maxBytes, Channel.MAX_MESSAGE_BYTES);
+  byte[] encode(EventMessage message, int backlogBytes) {
+    // The channel checks its limits too, but within a transaction only after the commit.
+    int limit = Math.min(Math.min(maxBytes, Channel.MAX_MESSAGE_BYTES), backlogBytes / 4 * 3);
     var bytes = message.encode();
     if (bytes.length > limit) {
       bytes = message.withoutCommon().encode();
@@ -54,15 +55,18 @@ final class EventWriter {
     if (bytes.length > limit) {
       throw new IllegalArgumentException(
           "cluster event '%s' takes %s bytes; at most %s are allowed (%s)"
-              .formatted(
-                  message.name(),
-                  bytes.length,
-                  limit,
-                  limit == maxBytes
-                      ? "memberlist.cluster-events.max-size"
-                      : "the limit of a channel, whatever memberlist.cluster-events.max-size is"));
+              .formatted(message.name(), bytes.length, limit, sourceOf(limit)));
     }
     return bytes;
+  }
+
+  private String sourceOf(int limit) {
+    if (limit == maxBytes) {
+      return "memberlist.cluster-events.max-size";
+    }
+    return limit == Channel.MAX_MESSAGE_BYTES
+        ? "the limit of a channel, whatever memberlist.cluster-events.max-size is"
+        : "three quarters of memberlist.channels.backlog-bytes";
   }
 
   /** What is looked up once for each class of events. */

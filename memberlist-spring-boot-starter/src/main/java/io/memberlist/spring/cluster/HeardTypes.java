@@ -3,7 +3,9 @@ package io.memberlist.spring.cluster;
 import io.memberlist.spring.event.MemberlistEvent;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
@@ -29,6 +31,7 @@ import org.springframework.core.annotation.AnnotationUtils;
 final class HeardTypes {
 
   private final Set<Class<?>> types = new LinkedHashSet<>();
+  private final Map<AbstractApplicationContext, Integer> listenerCounts = new HashMap<>();
   private boolean open;
 
   /**
@@ -40,6 +43,7 @@ final class HeardTypes {
         next instanceof HierarchicalBeanFactory each;
         next = each.getParentBeanFactory()) {
       if (each instanceof AbstractApplicationContext context) {
+        listenerCounts.put(context, context.getApplicationListeners().size());
         context.getApplicationListeners().stream()
             .map(Object::getClass)
             .filter(type -> !isOfSpring(type))
@@ -62,13 +66,21 @@ final class HeardTypes {
     return open;
   }
 
+  /** Whether listeners have been added or removed since this instance was created. */
+  boolean isOutdated() {
+    return listenerCounts.entrySet().stream()
+        .anyMatch(each -> each.getKey().getApplicationListeners().size() != each.getValue());
+  }
+
   private void look(ConfigurableListableBeanFactory beans, String name) {
-    Class<?> type;
     try {
-      type = AutoProxyUtils.determineTargetClass(beans, name);
+      look(beans, name, AutoProxyUtils.determineTargetClass(beans, name));
     } catch (RuntimeException | LinkageError e) {
-      return; // of a bean that needs a missing library, for example, nothing can be said
+      // of a bean that needs a missing library, for example, nothing can be said
     }
+  }
+
+  private void look(ConfigurableListableBeanFactory beans, String name, @Nullable Class<?> type) {
     if (type == null || isOfSpring(type)) {
       return;
     }
@@ -121,10 +133,14 @@ final class HeardTypes {
     }
   }
 
-  /** The samples of Spring are applications like any other. */
+  /**
+   * The samples of Spring are applications like any other, and the lambda of {@code
+   * ApplicationListener.forPayload} listens for an application.
+   */
   static boolean isOfSpring(Class<?> type) {
     var name = type.getName();
     return name.startsWith("org.springframework.")
-        && !name.startsWith("org.springframework.samples.");
+        && !name.startsWith("org.springframework.samples.")
+        && !name.startsWith(ApplicationListener.class.getName() + "$$");
   }
 }

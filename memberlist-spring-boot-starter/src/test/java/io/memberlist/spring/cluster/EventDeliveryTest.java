@@ -7,7 +7,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.memberlist.Memberlist;
 import io.memberlist.Tags;
+import io.memberlist.broadcast.Broadcast;
 import io.memberlist.broadcast.ClusterBroadcastOptions;
+import io.memberlist.broadcast.UniqueBroadcast;
 import io.memberlist.channel.Channel;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
 import io.memberlist.spring.cluster.EventMember.Note;
@@ -120,18 +122,19 @@ class EventDeliveryTest {
     a.events.to("billing").publish(note(2));
 
     await().until(() -> output.getAll().contains("Member deaf did not get cluster event 'note'"));
-    assertThat(a.count(Outcome.UNSENT)).isOne();
-    assertThat(output).contains("addressed to application 'odrers', but no member");
+    assertThat(a.count(Outcome.UNSENT)).isEqualTo(2);
+    assertThat(output).contains("'note' is addressed to application 'odrers', which no member");
     assertThatThrownBy(() -> a.events.to(" ")).hasMessageContaining("must not be blank");
   }
 
   @Test
   void aTargetThatHasLeftIsNamed(CapturedOutput output) {
     var a = member("a", "orders");
-    var b = member("b", "orders");
+    var b = member("b", "billing");
     var toB = a.events.to(b.node.localNode());
-    toB.publish(note(1));
-    awaitHeard(b, 1);
+    toB.publish(note(0));
+    a.events.to("billing").publish(note(1));
+    awaitHeard(b, 0, 1);
     b.node.leave(Duration.ofSeconds(5));
     b.node.shutdown();
     await().until(() -> a.node.numMembers() == 1);
@@ -140,6 +143,11 @@ class EventDeliveryTest {
 
     assertThat(a.count(Outcome.UNSENT)).isOne();
     assertThat(output).contains("Cluster event 'note' is addressed to b, which is not a member");
+
+    a.events.to("billing").publish(note(3));
+
+    assertThat(a.count(Outcome.UNSENT)).isEqualTo(2);
+    assertThat(output).contains("'note' is addressed to application 'billing', which no member");
   }
 
   @Test
@@ -205,8 +213,88 @@ class EventDeliveryTest {
       channel.send(Arrays.copyOf(whole, length));
     }
 
-    awaitHeard(a, 0);
+    await().until(() -> a.heard().contains(0));
+    assertThat(a.heard()).startsWith("stranger DROPPED").containsOnly("stranger DROPPED", 0);
     assertThat(a.count(Outcome.INVALID)).isEqualTo(whole.length);
+  }
+
+  @Test
+  void listenersAreToldOfUnreadableEventsButNotOfEachInABurst() {
+    var a = member("a", "orders");
+    var stranger = node("stranger", "orders");
+    var channel = stranger.channel(EventChannel.NAME, (sender, message) -> {});
+    join(stranger);
+    var free = new CompletableFuture<Void>();
+    a.listener = note -> free.join();
+    a.events.publish(note(1));
+    awaitHeard(a, 1);
+    var unreadable = new EventMessage(new UUID(1, 2), 0, "", "note", "cbor", new byte[1], null);
+
+    IntStream.range(0, 100).forEach(i -> channel.send(unreadable.encode()));
+    assertThat(channel.flush(Duration.ofSeconds(30))).isTrue();
+    free.complete(null);
+
+    await().until(() -> a.heard().size() == 3);
+    assertThat(a.count(Outcome.INVALID)).isEqualTo(100);
+    assertThat(a.heard()).containsExactly(1, "stranger DROPPED", "stranger DROPPED");
+  }
+
+  @Test
+  void whatAListenerLeavesBehindDoesNotHitTheNextEvent() {
+    var a = member("a", "orders");
+    var free = new CompletableFuture<Void>();
+    var interrupted = new CopyOnWriteArrayList<Boolean>();
+    a.listener =
+        note -> {
+          free.join();
+          interrupted.add(Thread.currentThread().isInterrupted());
+          Thread.currentThread().interrupt();
+          throw new AssertionError("thrown by the test");
+        };
+
+    IntStream.range(0, 3).forEach(i -> a.events.publish(note(i)));
+    free.complete(null);
+
+    await().until(() -> interrupted.size() == 3);
+    assertThat(interrupted).containsOnly(false);
+  }
+
+  /** The threads of the common pool do not see the classes of an executable jar. */
+  @Test
+  void listenersDoNotInheritTheClassLoaderOfAPublishingThread() {
+    var a = member("a", "orders");
+    var loader = new CompletableFuture<ClassLoader>();
+    a.listener = note -> loader.complete(Thread.currentThread().getContextClassLoader());
+    var publishing = new Thread(() -> a.events.publish(note(1)));
+    publishing.setContextClassLoader(ClassLoader.getPlatformClassLoader());
+
+    publishing.start();
+
+    assertThat(loader.join()).isSameAs(Thread.currentThread().getContextClassLoader());
+  }
+
+  /** A delegate has only one queue, so one that passed events on put its own broadcasts there. */
+  @Test
+  @SuppressWarnings("deprecation")
+  void theQueueOfADelegateThatIsWiredByHandStillCarriesItsOwnBroadcasts() {
+    var events = member("a", "orders").events;
+
+    events.broadcastQueue().queueBroadcast(new Own(new byte[] {7}));
+
+    for (int i = 0; i < ClusterBroadcastOptions.DEFAULT.retransmitMult(); i++) {
+      assertThat(events.getBroadcasts(0, 100)).containsExactly(new byte[] {7});
+    }
+    assertThat(events.getBroadcasts(0, 100)).isEmpty();
+  }
+
+  private record Own(byte[] message) implements UniqueBroadcast {
+    @Override
+    public boolean invalidates(Broadcast other) {
+      return false;
+    }
+
+    @Override
+    public void finished() {}
   }
 
   /** A plain Java program wires the events to its delegate, and has its node only afterwards. */

@@ -41,8 +41,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.InfrastructureProxy;
-import org.springframework.core.Ordered;
-import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -85,13 +83,15 @@ public final class MemberlistClusterEventsAutoConfiguration {
       return ClusterEventTypes.heardIn(context, context.getClassLoader(), packages, only);
     }
 
-    /** No type of Jackson in the signature: it may be missing. */
+    /**
+     * Has no order, so that the application's own codecs come first. Its signature has no type of
+     * Jackson, which may be missing.
+     */
     @Bean
     @Lazy
     @ConditionalOnClass(name = "tools.jackson.databind.json.JsonMapper")
     @ConditionalOnMissingClass(ONLY_IN_BOOT_3)
     @ConditionalOnMissingBean
-    @Order(Ordered.LOWEST_PRECEDENCE - 100)
     JacksonClusterEventCodec memberlistJacksonClusterEventCodec(BeanFactory beans) {
       return JacksonClusterEventCodec.ofApplication(beans);
     }
@@ -101,7 +101,6 @@ public final class MemberlistClusterEventsAutoConfiguration {
     @Lazy
     @ConditionalOnClass(name = {"com.fasterxml.jackson.databind.ObjectMapper", ONLY_IN_BOOT_3})
     @ConditionalOnMissingBean
-    @Order(Ordered.LOWEST_PRECEDENCE - 100)
     JsonClusterEventCodec memberlistJackson2ClusterEventCodec(BeanFactory beans) {
       return new JsonClusterEventCodec(
           standard -> Jackson2Mapping.ofApplication(beans, standard), Jackson2Mapping::standard);

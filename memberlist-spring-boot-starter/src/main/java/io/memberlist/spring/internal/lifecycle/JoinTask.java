@@ -106,11 +106,24 @@ public final class JoinTask implements JoinListener {
     }
   }
 
+  /** Waits for the first attempt at the start, and says so if no seed has answered in time. */
+  public void awaitFirstAttempt(Duration limit) {
+    if (!attemptEndsWithin(limit)
+        && limit.compareTo(Duration.ZERO) > 0
+        && !Thread.currentThread().isInterrupted()
+        && memberlist.numMembers() <= 1) {
+      log.info(
+          "No seed has answered within {} (memberlist.discovery.join-wait), so the start goes on."
+              + " Other services cannot be called until this node has joined.",
+          Durations.format(limit));
+    }
+  }
+
   /**
    * Waits until the first attempt has ended in any way, but no longer than the limit. A seed that
    * is switched off delays the attempt's end, so knowing a member shortens the wait.
    */
-  public void awaitFirstAttempt(Duration limit) {
+  boolean attemptEndsWithin(Duration limit) {
     long start = System.nanoTime();
     long allowed = TimeUnit.NANOSECONDS.convert(limit);
     try {
@@ -119,19 +132,13 @@ public final class JoinTask implements JoinListener {
           allowed = Math.min(allowed, waited + OTHER_SEEDS_NANOS);
         }
         if (attempted.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
-          return;
+          return true;
         }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return;
     }
-    if (allowed > 0 && memberlist.numMembers() <= 1) {
-      log.info(
-          "No seed has answered within {} (memberlist.discovery.join-wait), so the start goes on."
-              + " Other services cannot be called until this node has joined.",
-          Durations.format(limit));
-    }
+    return false;
   }
 
   private synchronized RetryingJoin started() {

@@ -1,0 +1,79 @@
+package io.memberlist.spring.cluster;
+
+import io.memberlist.Memberlist;
+import io.memberlist.channel.Audience;
+import io.memberlist.channel.Channel;
+import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
+import io.memberlist.spring.discovery.ServiceTags;
+
+/**
+ * Sends events to the other instances of one application, and reports those that find none. A
+ * member that announces no name gets the events too, and decides for itself. Not thread-safe.
+ */
+final class TargetApplication {
+
+  private final String application;
+  private final Memberlist node;
+  private final EventLosses losses;
+  private final Audience audience;
+  private long checkedVersion = -1;
+  private boolean seen;
+  private boolean absent;
+
+  TargetApplication(String application, Memberlist node, Channel channel, EventLosses losses) {
+    this.application = application;
+    this.node = node;
+    this.losses = losses;
+    var local = node.config().name();
+    this.audience =
+        channel.to(
+            each ->
+                !each.name().equals(local)
+                    && application.equalsIgnoreCase(
+                        each.tags().getOrDefault(ServiceTags.APP, application)));
+  }
+
+  /**
+   * Sends an event.
+   *
+   * @param own whether the publisher is itself an instance of the application
+   */
+  void send(String event, byte[] bytes, boolean own) {
+    audience.send(bytes);
+    if (!own && isAbsent()) {
+      losses.lost(
+          Outcome.UNSENT,
+          1,
+          "Cluster event '{}' is addressed to application '{}', which no member runs",
+          event,
+          application);
+    }
+  }
+
+  /**
+   * Returns whether there is no instance. That remains open if none has ever been seen, and this
+   * node has yet to join or some member announces no name.
+   */
+  private boolean isAbsent() {
+    long version = node.membershipVersion();
+    if (version == checkedVersion && version != 0) {
+      return absent;
+    }
+    var local = node.config().name();
+    var names =
+        node.members().stream()
+            .filter(each -> !each.name().equals(local))
+            .map(each -> each.tags().getOrDefault(ServiceTags.APP, ""))
+            .toList();
+    boolean present = names.stream().anyMatch(application::equalsIgnoreCase);
+    seen |= present;
+    absent = !present && (seen || !(names.isEmpty() || names.contains("")));
+    if (!present && !absent && checkedVersion < 0) {
+      losses.warn(
+          "A cluster event is addressed to application '{}', but no member announces that name",
+          application);
+    }
+    checkedVersion = version;
+    return absent;
+  }
+}

@@ -1,0 +1,70 @@
+package io.memberlist.spring.internal.lifecycle;
+
+import io.memberlist.Memberlist;
+import io.memberlist.spring.autoconfigure.JoinBoard;
+import io.memberlist.spring.cluster.ClusterEventCounts;
+import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
+import io.memberlist.spring.cluster.ClusterEvents;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+
+/** Saves the events of an application that stops before it has joined, such as a short job. */
+public final class EventsBeforeJoin {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
+
+  /** What a timeout of zero means to {@link Memberlist#leave}. */
+  private static final Duration LONGEST = Duration.ofSeconds(60);
+
+  private static final Duration LEAST_FOR_LEAVING = Duration.ofSeconds(1);
+
+  private EventsBeforeJoin() {}
+
+  /**
+   * Lets the first attempt to join end if events wait for it, and reports them if it fails.
+   *
+   * @param timeout the time for leaving
+   * @return the time that is left for leaving
+   */
+  public static Duration await(
+      JoinTask join,
+      JoinBoard board,
+      Memberlist node,
+      @Nullable BeanFactory beans,
+      Duration timeout) {
+    var counts = board.status().joined() ? null : counts(beans);
+    long published = counts == null ? 0 : counts.get(Outcome.PUBLISHED);
+    if (counts == null || published == 0) {
+      return timeout;
+    }
+    var limit = timeout.isZero() ? LONGEST : timeout;
+    long start = System.nanoTime();
+    join.attemptEndsWithin(limit);
+    if (!board.status().joined() && !board.isAlone() && node.numMembers() <= 1) {
+      counts.count(Outcome.UNSENT, published);
+      log.warn(
+          "This instance stops without having joined the cluster, so its {} cluster events and"
+              + " evictions have reached no other. With memberlist.join.fail-fast=true, it joins"
+              + " before it starts.",
+          published);
+    }
+    var left = limit.minusNanos(System.nanoTime() - start);
+    return left.compareTo(LEAST_FOR_LEAVING) < 0 ? LEAST_FOR_LEAVING : left;
+  }
+
+  /** Creates no bean, because the context is closing. */
+  private static @Nullable ClusterEventCounts counts(@Nullable BeanFactory beans) {
+    if (beans instanceof ConfigurableListableBeanFactory all) {
+      for (var name : all.getBeanNamesForType(ClusterEvents.class, false, false)) {
+        if (all.getSingleton(name) instanceof ClusterEvents events) {
+          return events.counts();
+        }
+      }
+    }
+    return null;
+  }
+}
