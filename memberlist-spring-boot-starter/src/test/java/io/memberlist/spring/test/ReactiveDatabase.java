@@ -11,6 +11,19 @@ import reactor.core.scheduler.Schedulers;
 public final class ReactiveDatabase extends AbstractReactiveTransactionManager {
   private static final long serialVersionUID = 1L;
 
+  private boolean immediate;
+
+  /** Returns a database that answers on the calling thread. */
+  public static ReactiveDatabase immediate() {
+    var database = new ReactiveDatabase();
+    database.immediate = true;
+    return database;
+  }
+
+  private Mono<Void> answer() {
+    return immediate ? Mono.empty() : query();
+  }
+
   /** Completes on another thread. */
   public static Mono<Void> query() {
     return Mono.just(1).publishOn(Schedulers.parallel()).then();
@@ -29,7 +42,7 @@ public final class ReactiveDatabase extends AbstractReactiveTransactionManager {
   @Override
   protected Mono<Void> doBegin(
       TransactionSynchronizationManager manager, Object transaction, TransactionDefinition rules) {
-    return query();
+    return answer();
   }
 
   @Override
@@ -46,12 +59,12 @@ public final class ReactiveDatabase extends AbstractReactiveTransactionManager {
   @Override
   protected Mono<Void> doCommit(
       TransactionSynchronizationManager manager, GenericReactiveTransaction status) {
-    return query();
+    return answer();
   }
 
   @Override
   protected Mono<Void> doRollback(
       TransactionSynchronizationManager manager, GenericReactiveTransaction status) {
-    return query();
+    return answer();
   }
 }

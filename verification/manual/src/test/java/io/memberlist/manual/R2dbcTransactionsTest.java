@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import kotlin.Unit;
 import kotlin.coroutines.Continuation;
 import kotlin.coroutines.CoroutineContext;
 import kotlin.coroutines.EmptyCoroutineContext;
@@ -24,6 +26,9 @@ import kotlinx.coroutines.BuildersKt;
 import kotlinx.coroutines.CoroutineStart;
 import kotlinx.coroutines.Dispatchers;
 import kotlinx.coroutines.GlobalScope;
+import kotlinx.coroutines.reactor.FluxKt;
+import kotlinx.coroutines.reactor.MonoKt;
+import kotlinx.coroutines.reactor.ReactorFlowKt;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.junit.jupiter.api.AfterEach;
@@ -38,6 +43,7 @@ import org.springframework.transaction.interceptor.TransactionInterceptor;
 import org.springframework.transaction.reactive.GenericReactiveTransaction;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 import org.springframework.transaction.reactive.TransactionalOperator;
+import org.springframework.transaction.reactive.TransactionalOperatorExtensionsKt;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.util.ClassUtils;
 import reactor.core.publisher.Flux;
@@ -176,6 +182,61 @@ class R2dbcTransactionsTest {
     transaction(PROPAGATION_REQUIRED, true, body).block();
 
     assertThat(sent).containsExactly("resumed");
+  }
+
+  /** The body of a suspending function that publishes in {@code withContext(Dispatchers.IO)}. */
+  private Object publishOnAnotherThread(String name, Continuation<? super Unit> rest) {
+    return BuildersKt.withContext(
+        Dispatchers.getIO(),
+        (scope, inner) -> {
+          send(name);
+          return Unit.INSTANCE;
+        },
+        rest);
+  }
+
+  @Test
+  void everyBuilderOfKotlinStaysInItsTransaction() {
+    var unconfined = Dispatchers.getUnconfined();
+    Function<String, Flux<Object>> flow =
+        name ->
+            ReactorFlowKt.asFlux(
+                (collector, rest) -> publishOnAnotherThread(name, rest), unconfined);
+    var body =
+        Flux.concat(
+                MonoKt.<Unit>mono(
+                    unconfined, (scope, rest) -> publishOnAnotherThread("mono", rest)),
+                FluxKt.flux(unconfined, (scope, rest) -> publishOnAnotherThread("flux", rest)),
+                flow.apply("flow"),
+                flow.apply("mapped flow").map(value -> value),
+                Flux.defer(() -> flow.apply("deferred flow")))
+            .then();
+
+    transaction(PROPAGATION_REQUIRED, false, body).block();
+    assertThat(sent).isEmpty();
+    transaction(PROPAGATION_REQUIRED, true, body).block();
+
+    assertThat(sent).containsExactly("mono", "flux", "flow", "mapped flow", "deferred flow");
+  }
+
+  @Test
+  void executeAndAwaitSendsOnlyAfterACommit() throws InterruptedException {
+    for (var name : List.of("undone", "kept")) {
+      BuildersKt.<Unit>runBlocking(
+          EmptyCoroutineContext.INSTANCE,
+          (scope, caller) ->
+              TransactionalOperatorExtensionsKt.<Unit>executeAndAwait(
+                  TransactionalOperator.create(manager),
+                  (status, rest) -> {
+                    if (name.equals("undone")) {
+                      status.setRollbackOnly();
+                    }
+                    return publishOnAnotherThread(name, rest);
+                  },
+                  caller));
+    }
+
+    assertThat(sent).containsExactly("kept");
   }
 
   /**

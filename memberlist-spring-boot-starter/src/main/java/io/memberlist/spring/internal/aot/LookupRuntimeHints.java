@@ -16,6 +16,7 @@ final class LookupRuntimeHints implements RuntimeHintsRegistrar {
   private static final List<String> OPTIONAL_TYPES =
       List.of(
           "com.github.benmanes.caffeine.cache.Cache",
+          "com.mongodb.reactivestreams.client.MongoClient",
           "io.micrometer.core.instrument.MeterRegistry",
           "java.sql.Timestamp",
           "org.springframework.batch.core.Job",
@@ -26,6 +27,7 @@ final class LookupRuntimeHints implements RuntimeHintsRegistrar {
           "org.springframework.cache.transaction.TransactionAwareCacheDecorator",
           "org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier",
           "org.springframework.cloud.task.listener.TaskLifecycleListener",
+          "org.springframework.r2dbc.connection.R2dbcTransactionManager",
           "org.springframework.transaction.TransactionManager",
           "org.springframework.web.servlet.function.ServerResponse",
           "reactor.core.publisher.Flux",
@@ -37,7 +39,25 @@ final class LookupRuntimeHints implements RuntimeHintsRegistrar {
       List.of(
           CONTINUATION,
           "kotlin.coroutines.CoroutineContext",
-          "kotlinx.coroutines.ThreadContextElementKt");
+          "kotlin.jvm.functions.Function2",
+          "kotlinx.coroutines.ThreadContextElementKt",
+          "kotlinx.coroutines.flow.Flow",
+          "kotlinx.coroutines.reactor.FluxKt",
+          "kotlinx.coroutines.reactor.MonoKt",
+          "kotlinx.coroutines.reactor.ReactorFlowKt");
+
+  /** The types whose fields are read to follow a reactive transaction. */
+  private static final List<String> OPERATOR_TYPES =
+      List.of(
+          "kotlinx.coroutines.reactor.FlowAsFlux",
+          "org.springframework.transaction.reactive.TransactionalOperatorImpl",
+          "reactor.core.publisher.FluxContextWriteRestoringThreadLocals",
+          "reactor.core.publisher.FluxDefer",
+          "reactor.core.publisher.FluxDeferContextual",
+          "reactor.core.publisher.FluxSource",
+          "reactor.core.publisher.MonoCreate",
+          "reactor.core.publisher.MonoDelayUntil",
+          "reactor.core.publisher.MonoZip");
 
   @Override
   public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
@@ -46,6 +66,17 @@ final class LookupRuntimeHints implements RuntimeHintsRegistrar {
     // A coroutine is kept in its transaction through these, and a proxy of its continuation.
     for (var type : COROUTINE_TYPES) {
       reflection.registerTypeIfPresent(classLoader, type, MemberCategory.INVOKE_PUBLIC_METHODS);
+    }
+    reflection.registerTypeIfPresent(
+        classLoader,
+        "reactor.core.publisher.OptimizableOperator",
+        MemberCategory.INVOKE_PUBLIC_METHODS);
+    for (var type : OPERATOR_TYPES) {
+      if (ClassUtils.isPresent(type, classLoader)) {
+        for (var field : ClassUtils.resolveClassName(type, classLoader).getDeclaredFields()) {
+          reflection.registerField(field);
+        }
+      }
     }
     if (ClassUtils.isPresent(CONTINUATION, classLoader)) {
       hints.proxies().registerJdkProxy(TypeReference.of(CONTINUATION));

@@ -7,8 +7,6 @@ import java.util.Objects;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.Advised;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -19,45 +17,28 @@ import org.springframework.util.ReflectionUtils;
 /**
  * Keeps a suspending {@code @Transactional} function in its transaction after it has resumed on
  * another thread. Spring starts the function in the coroutine context of its last argument, so this
- * advice adds an element to that context. It uses reflection, because Kotlin is optional.
+ * advice adds an element to that context. Unlike {@link CoroutineBuilders}, it needs only Kotlin's
+ * public API, and so also works in a native image.
  */
 final class Coroutines implements MethodInterceptor, BeanPostProcessor {
 
-  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
+  private static final String CONTINUATION = "kotlin.coroutines.Continuation";
 
-  private static final String ELEMENTS = "kotlinx.coroutines.ThreadContextElementKt";
+  private final Class<?> continuation =
+      ClassUtils.resolveClassName(CONTINUATION, Coroutines.class.getClassLoader());
+  private final Method getContext = ClassUtils.getMethod(continuation, "getContext");
 
-  private final Class<?> continuation;
-  private final Method getContext;
-  private final Method plus;
-  private final Method asContextElement;
-
-  private Coroutines(@Nullable ClassLoader loader) throws ReflectiveOperationException {
-    var context = ClassUtils.forName("kotlin.coroutines.CoroutineContext", loader);
-    continuation = ClassUtils.forName("kotlin.coroutines.Continuation", loader);
-    getContext = continuation.getMethod("getContext");
-    plus = context.getMethod("plus", context);
-    asContextElement =
-        ClassUtils.forName(ELEMENTS, loader)
-            .getMethod("asContextElement", ThreadLocal.class, Object.class);
-  }
+  private Coroutines() {}
 
   /** Advises the transactional beans that exist, and those that are created later. */
   static void follow(ConfigurableListableBeanFactory beans) {
-    if (!ClassUtils.isPresent(ELEMENTS, beans.getBeanClassLoader())) {
+    if (!CoroutineBuilders.PRESENT) {
       return;
     }
-    try {
-      var advice = new Coroutines(beans.getBeanClassLoader());
-      beans.addBeanPostProcessor(advice);
-      for (var name : beans.getSingletonNames()) {
-        advice.advise(beans.getSingleton(name));
-      }
-    } catch (ReflectiveOperationException e) {
-      log.warn(
-          "Cluster events of a coroutine may not wait for its transaction; publish them from a"
-              + " Mono: {}",
-          e.toString());
+    var advice = new Coroutines();
+    beans.addBeanPostProcessor(advice);
+    for (var name : beans.getSingletonNames()) {
+      advice.advise(beans.getSingleton(name));
     }
   }
 
@@ -85,15 +66,12 @@ final class Coroutines implements MethodInterceptor, BeanPostProcessor {
   public @Nullable Object invoke(MethodInvocation call) throws Throwable {
     var arguments = call.getArguments();
     int last = arguments.length - 1;
-    var transaction = ReactorScope.current();
-    if (transaction == null
-        || last < 0
-        || call.getMethod().getParameterTypes()[last] != continuation) {
+    var scope = ScopedSubscriber.CURRENT.get();
+    if (scope == null || last < 0 || call.getMethod().getParameterTypes()[last] != continuation) {
       return call.proceed();
     }
     var caller = Objects.requireNonNull(arguments[last]);
-    var element = asContextElement.invoke(null, ReactorScope.variable(), transaction);
-    var context = plus.invoke(getContext.invoke(caller), element);
+    var context = CoroutineBuilders.withScope(getContext.invoke(caller), scope);
     arguments[last] =
         Proxy.newProxyInstance(
             continuation.getClassLoader(),

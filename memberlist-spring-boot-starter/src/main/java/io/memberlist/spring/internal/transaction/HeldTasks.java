@@ -28,9 +28,17 @@ final class HeldTasks {
 
   private volatile boolean committing;
   private volatile boolean ended;
+  private volatile int status;
 
-  synchronized void add(Task task) {
-    tasks.add(task);
+  /** A task that comes after the end shares the outcome of the others. */
+  void add(Task task) {
+    synchronized (this) {
+      if (!ended) {
+        tasks.add(task);
+        return;
+      }
+    }
+    run(task);
   }
 
   boolean hasEnded() {
@@ -53,24 +61,26 @@ final class HeldTasks {
 
   /** Takes a status of {@link TransactionSynchronization}, which its reactive twin shares. */
   void complete(int status) {
-    ended = true;
-    if (status == TransactionSynchronization.STATUS_ROLLED_BACK && !committing) {
-      return;
-    }
-    for (var task : snapshot()) {
-      try {
-        switch (status) {
-          case TransactionSynchronization.STATUS_COMMITTED -> task.committed.run();
-          case TransactionSynchronization.STATUS_ROLLED_BACK -> task.commitFailed.run();
-          default -> task.inDoubt.run();
-        }
-      } catch (RuntimeException e) {
-        log.error("Could not tell the other members of a finished transaction", e);
-      }
-    }
+    end(status).forEach(this::run);
   }
 
-  private synchronized List<Task> snapshot() {
+  private synchronized List<Task> end(int status) {
+    this.status = status;
+    ended = true;
     return List.copyOf(tasks);
+  }
+
+  private void run(Task task) {
+    try {
+      if (status == TransactionSynchronization.STATUS_COMMITTED) {
+        task.committed.run();
+      } else if (status != TransactionSynchronization.STATUS_ROLLED_BACK) {
+        task.inDoubt.run();
+      } else if (committing) {
+        task.commitFailed.run();
+      }
+    } catch (RuntimeException e) {
+      log.error("Could not tell the other members of a finished transaction", e);
+    }
   }
 }

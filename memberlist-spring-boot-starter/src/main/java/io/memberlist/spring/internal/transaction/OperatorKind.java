@@ -1,13 +1,34 @@
 package io.memberlist.spring.internal.transaction;
 
 import java.util.Set;
+import java.util.concurrent.Callable;
 import org.reactivestreams.Publisher;
+import reactor.core.Fuseable;
+import reactor.core.publisher.ConnectableFlux;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.GroupedFlux;
+import reactor.core.publisher.ParallelFlux;
+import reactor.core.publisher.Sinks;
 
 /**
  * How closely an operator of Reactor has to be followed. Its classes are not public, so they are
  * known by name; an unknown one is followed in full.
  */
 enum OperatorKind {
+  /** A constant, whose type Reactor relies on. */
+  SCALAR,
+
+  /**
+   * A sink, a group or a connectable publisher, which somebody else's signals drive. Reactor relies
+   * on its type, or calls no hook when it is made.
+   */
+  HOT,
+
+  /** Kotlin's {@code Flow} as a {@code Flux}, for which no hook is called when it is made. */
+  FLOW,
+
+  PARALLEL,
+
   /**
    * Reactor merges a chain of these into one operator, but only if nothing stands between them. A
    * loop such as {@code all = all.then(save(row))} would otherwise overflow the stack.
@@ -17,14 +38,27 @@ enum OperatorKind {
   /** It only reacts to the signals of its neighbours, and runs no code when it is subscribed. */
   PASSING,
 
+  /** It runs a function when it is subscribed. Reactor calls a series of these in a loop. */
+  CALLABLE,
+
   /** It may run code when it is subscribed, or be resumed by a thread or by another pipeline. */
   ENTRY;
 
   private static final String PACKAGE = "reactor.core.publisher.";
 
+  private static final Set<Class<?>> HOT_TYPES =
+      Set.of(Sinks.Empty.class, Sinks.Many.class, GroupedFlux.class, ConnectableFlux.class);
+
   private static final Set<String> FLATTENED_NAMES =
       Set.of(
-          "IgnoreThen", "ConcatArray", "Merge", "When", "Zip", "FirstWithSignal", "FirstWithValue");
+          "IgnoreThen",
+          "DelayUntil",
+          "ConcatArray",
+          "Merge",
+          "When",
+          "Zip",
+          "FirstWithSignal",
+          "FirstWithValue");
 
   private static final Set<String> PASSING_NAMES =
       Set.of(
@@ -68,8 +102,22 @@ enum OperatorKind {
       new ClassValue<>() {
         @Override
         protected OperatorKind computeValue(Class<?> type) {
+          if (Fuseable.ScalarCallable.class.isAssignableFrom(type)) {
+            return SCALAR;
+          }
+          if (HOT_TYPES.stream().anyMatch(hot -> hot.isAssignableFrom(type))) {
+            return HOT;
+          }
+          if (ParallelFlux.class.isAssignableFrom(type)) {
+            return PARALLEL;
+          }
           if (!type.getName().startsWith(PACKAGE)) {
-            return ENTRY;
+            return CoroutineBuilders.declares(type) && Flux.class.isAssignableFrom(type)
+                ? FLOW
+                : ENTRY;
+          }
+          if (Callable.class.isAssignableFrom(type)) {
+            return CALLABLE;
           }
           var name =
               type.getName().substring(PACKAGE.length()).replaceAll("^(Mono|Flux)|Fuseable$", "");
@@ -82,5 +130,16 @@ enum OperatorKind {
 
   static OperatorKind of(Publisher<?> operator) {
     return KINDS.get(operator.getClass());
+  }
+
+  /** Returns the kind of an operator's source, and {@link #ENTRY} if it has none. */
+  static OperatorKind ofParent(Publisher<?> operator) {
+    var parent = ReactorInternals.parent(operator);
+    return parent == null ? ENTRY : of(parent);
+  }
+
+  /** Returns whether a signal can leave such a source before a transaction has been bound. */
+  boolean isUnwrapped() {
+    return this == HOT || this == FLOW || this == FLATTENED;
   }
 }

@@ -1,12 +1,15 @@
 package io.memberlist.spring.internal.transaction;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.Ordered;
 import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.reactive.TransactionContext;
 import org.springframework.transaction.reactive.TransactionSynchronization;
-import org.springframework.transaction.reactive.TransactionSynchronizationManager;
+import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Mono;
 
 /** Finds the reactive transaction whose operator is running on the calling thread. */
@@ -17,37 +20,51 @@ final class ReactiveTransactions {
   private ReactiveTransactions() {}
 
   static @Nullable HeldTasks current() {
-    var context = ReactorScope.current();
-    if (context == null) {
-      return null;
-    }
+    var scope = ScopedSubscriber.CURRENT.get();
+    return scope == null || CallStack.isWithinSink() ? null : scope.tasks();
+  }
+
+  static @Nullable HeldTasks tasks(TransactionContext context) {
     // The operators of one transaction may run on several threads, and Spring's set has no lock.
     synchronized (context) {
-      var manager = new TransactionSynchronizationManager(context);
-      if (!manager.isActualTransactionActive() || !manager.isSynchronizationActive()) {
+      // Spring's synchronization manager would copy and sort the set for each row of an import.
+      var all = context.getSynchronizations();
+      if (all == null || !context.isActualTransactionActive()) {
         return null;
       }
-      for (var each : manager.getSynchronizations()) {
+      for (var each : all) {
         if (each instanceof Synchronization own) {
           return own.tasks;
         }
       }
       var tasks = new HeldTasks();
-      manager.registerSynchronization(new Synchronization(tasks));
+      all.add(new Synchronization(tasks));
       return tasks;
     }
   }
 
   /** Notes the start of a nested transaction, for which Spring calls no listener. */
-  static void begun(TransactionExecution transaction) {
-    var tasks = transaction.isNested() ? current() : null;
+  static void begun(TransactionContext context, TransactionExecution transaction) {
+    var tasks = transaction.isNested() ? tasks(context) : null;
     if (tasks != null) {
       tasks.savepoint(transaction);
     }
   }
 
-  static void watch(ConfigurableTransactionManager manager) {
-    if (!manager.getTransactionExecutionListeners().contains(LISTENER)) {
+  /** Listens to the managers that are beans, or belong to an operator that is one. */
+  static void watch(ListableBeanFactory beans) {
+    beans
+        .getBeansOfType(ReactiveTransactionManager.class, false, false)
+        .values()
+        .forEach(ReactiveTransactions::listen);
+    for (var operator : beans.getBeansOfType(TransactionalOperator.class, false, false).values()) {
+      listen(Fields.read(operator, ReactiveTransactionManager.class));
+    }
+  }
+
+  private static void listen(@Nullable ReactiveTransactionManager candidate) {
+    if (candidate instanceof ConfigurableTransactionManager manager
+        && !manager.getTransactionExecutionListeners().contains(LISTENER)) {
       manager.addListener(LISTENER);
     }
   }

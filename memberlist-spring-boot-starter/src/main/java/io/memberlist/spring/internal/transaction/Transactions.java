@@ -1,11 +1,13 @@
 package io.memberlist.spring.internal.transaction;
 
 import io.memberlist.spring.internal.transaction.HeldTasks.Task;
+import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.ReactiveTransactionManager;
-import org.springframework.transaction.TransactionManager;
+import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.util.ClassUtils;
 
@@ -13,13 +15,12 @@ import org.springframework.util.ClassUtils;
 public final class Transactions implements AutoCloseable {
 
   private static final boolean PRESENT =
-      ClassUtils.isPresent(
-          "org.springframework.transaction.TransactionManager",
-          Transactions.class.getClassLoader());
+      isPresent("org.springframework.transaction.TransactionManager");
 
   /** Whether Reactor has been hooked in this JVM, and so is on the class path. */
   private static volatile boolean reactive;
 
+  private boolean watching;
   private boolean hooked;
 
   /**
@@ -37,8 +38,9 @@ public final class Transactions implements AutoCloseable {
 
   private static void hold(Task task) {
     var tasks = PRESENT ? BlockingTransactions.current() : null;
-    if (tasks == null && reactive) {
-      tasks = ReactiveTransactions.current();
+    if (reactive && (tasks == null || CallStack.isReactiveWithinBlocking())) {
+      var inner = ReactiveTransactions.current();
+      tasks = inner == null ? tasks : inner;
     }
     if (tasks == null) {
       task.committed().run();
@@ -50,12 +52,28 @@ public final class Transactions implements AutoCloseable {
   /**
    * Follows the transactions of those managers that bind nothing to the thread.
    *
-   * @param needed whether the application sends anything; asked only if it has a reactive manager,
-   *     because following one needs a hook in Reactor
+   * @param needed whether the application sends anything; asked only if it may have reactive
+   *     transactions, because following them needs hooks in Reactor
    */
   public synchronized void watch(ConfigurableListableBeanFactory beans, BooleanSupplier needed) {
-    if (PRESENT) {
-      hooked = Managers.watch(beans, needed, hooked);
+    if (!PRESENT) {
+      return;
+    }
+    if (!watching) {
+      watching = true;
+      Managers.watchBlocking(beans);
+    }
+    if (!hooked
+        && isPresent("reactor.core.publisher.Mono")
+        && Managers.mayBeReactive(beans)
+        && needed.getAsBoolean()) {
+      hooked = true;
+      ReactorScope.install();
+      reactive = true;
+      Coroutines.follow(beans);
+    }
+    if (hooked) {
+      ReactiveTransactions.watch(beans);
     }
   }
 
@@ -67,34 +85,43 @@ public final class Transactions implements AutoCloseable {
     }
   }
 
-  /** Loaded only if spring-tx is present. */
-  private static final class Managers {
+  private static boolean isPresent(String type) {
+    return ClassUtils.isPresent(type, Transactions.class.getClassLoader());
+  }
 
-    static boolean watch(
-        ConfigurableListableBeanFactory beans, BooleanSupplier needed, boolean hookedBefore) {
-      boolean hooked = hookedBefore;
-      for (var name : beans.getBeanNamesForType(TransactionManager.class, false, false)) {
-        if (beans.isTypeMatch(name, ReactiveTransactionManager.class)) {
-          hooked = hooked || hookIf(needed, beans);
-          if (hooked && beans.getBean(name) instanceof ConfigurableTransactionManager manager) {
-            ReactiveTransactions.watch(manager);
-          }
-        } else if (beans.containsSingleton(name)
-            && beans.getBean(name) instanceof AbstractPlatformTransactionManager manager) {
-          BlockingTransactions.watch(manager);
-        }
-      }
-      return hooked;
+  /** Loaded only if spring-tx is present. */
+  private static final class Managers implements BeanPostProcessor {
+
+    /** With these libraries, an application may make a reactive manager that is no bean. */
+    private static final List<String> REACTIVE_LIBRARIES =
+        List.of(
+            "org.springframework.r2dbc.connection.R2dbcTransactionManager",
+            "com.mongodb.reactivestreams.client.MongoClient");
+
+    static boolean mayBeReactive(ConfigurableListableBeanFactory beans) {
+      return beans.getBeanNamesForType(ReactiveTransactionManager.class, true, false).length > 0
+          || beans.getBeanNamesForType(TransactionalOperator.class, true, false).length > 0
+          || REACTIVE_LIBRARIES.stream().anyMatch(Transactions::isPresent);
     }
 
-    private static boolean hookIf(BooleanSupplier needed, ConfigurableListableBeanFactory beans) {
-      if (!needed.getAsBoolean()) {
-        return false;
+    /** Watches the managers that exist, and the lazy ones when they are created. */
+    static void watchBlocking(ConfigurableListableBeanFactory beans) {
+      var managers = new Managers();
+      for (var name : beans.getBeanNamesForType(PlatformTransactionManager.class, true, false)) {
+        if (beans.containsSingleton(name)) {
+          managers.postProcessAfterInitialization(beans.getBean(name), name);
+        } else {
+          beans.addBeanPostProcessor(managers);
+        }
       }
-      ReactorScope.install();
-      reactive = true;
-      Coroutines.follow(beans);
-      return true;
+    }
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+      if (bean instanceof AbstractPlatformTransactionManager manager) {
+        BlockingTransactions.watch(manager);
+      }
+      return bean;
     }
   }
 }

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.transaction.SavepointManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -125,6 +126,20 @@ class BlockingTransactionsTest {
     assertThat(sent).containsExactly("eviction");
   }
 
+  @Test
+  void aLazyManagerIsWatchedWhenItIsCreated() {
+    manager.setTransactionSynchronization(SYNCHRONIZATION_NEVER);
+    var beans = new DefaultListableBeanFactory();
+    beans.registerBeanDefinition("manager", new RootBeanDefinition(Manager.class, () -> manager));
+    new Transactions().watch(beans, () -> true);
+    assertThat(beans.containsSingleton("manager")).isFalse();
+    beans.getBean("manager");
+
+    transaction(PROPAGATION_REQUIRED, false, () -> send("undone"));
+
+    assertThat(sent).isEmpty();
+  }
+
   /** A transaction-aware cache and a transactional listener register one for each row. */
   @Test
   void anImportDoesNotSortAllSynchronizationsForEachRow() {
@@ -158,7 +173,7 @@ class BlockingTransactionsTest {
     assertThat(comparisons).hasValueLessThan(50 * rows);
   }
 
-  private static final class Manager extends AbstractPlatformTransactionManager
+  static final class Manager extends AbstractPlatformTransactionManager
       implements SavepointManager {
     private static final long serialVersionUID = 1L;
 

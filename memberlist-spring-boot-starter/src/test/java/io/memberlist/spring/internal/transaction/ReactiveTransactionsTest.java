@@ -7,17 +7,28 @@ import static org.springframework.transaction.TransactionDefinition.PROPAGATION_
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRES_NEW;
 
 import io.memberlist.spring.test.ReactiveDatabase;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.reactivestreams.Publisher;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
+import org.springframework.transaction.support.TransactionTemplate;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -90,28 +101,216 @@ class ReactiveTransactionsTest {
     assertThat(sent).containsExactly("own", "before", "kept");
   }
 
-  @Test
-  void aStrangerThatIsResumedByATransactionIsNoPartOfIt() {
-    var connection = Sinks.<String>one();
-    connection.asMono().hide().subscribe(this::send);
+  private <T> T seen(T value) {
+    send("it");
+    return value;
+  }
 
-    transaction(
-            PROPAGATION_REQUIRED, false, Mono.fromRunnable(() -> connection.tryEmitValue("other")))
-        .block();
+  /** Each pipeline waits for a reply, and then publishes once. */
+  private Map<String, Function<Mono<Integer>, Publisher<?>>> waiters() {
+    var one = Mono.just(1);
+    var all = new LinkedHashMap<String, Function<Mono<Integer>, Publisher<?>>>();
+    all.put("map", reply -> reply.map(this::seen));
+    all.put("second operator", reply -> reply.hide().map(this::seen));
+    all.put("doOnNext", reply -> reply.doOnNext(this::seen));
+    all.put("doOnSuccess", reply -> reply.doOnSuccess(this::seen));
+    all.put("flatMap", reply -> reply.flatMap(n -> Mono.just(seen(n))));
+    all.put("flatMapMany", reply -> reply.flatMapMany(n -> Flux.just(seen(n))));
+    all.put("delayUntil", reply -> reply.delayUntil(n -> Mono.just(seen(n))));
+    all.put("zipWhen", reply -> reply.zipWhen(n -> Mono.just(seen(n))));
+    all.put("flux", reply -> reply.flux().map(this::seen));
+    all.put("before then", reply -> reply.then(one.flatMap(n -> Mono.just(seen(n)))));
+    all.put("before a callable", reply -> reply.then(sending("it")));
+    all.put("after then", reply -> one.then(reply).map(this::seen));
+    all.put("after two thens", reply -> one.then(one).then(reply).map(this::seen));
+    all.put("thenMany", reply -> one.thenMany(reply).map(this::seen));
+    all.put("concat", reply -> Flux.concat(reply, Mono.empty()).map(this::seen));
+    all.put("merge", reply -> Flux.merge(reply, Mono.empty()).map(this::seen));
+    all.put("when", reply -> Mono.when(reply, one).doOnSuccess(this::seen));
+    all.put("first", reply -> reply.or(Mono.never()).map(this::seen));
+    all.put("zip", reply -> Mono.zip(reply, one).map(this::seen));
+    all.put("zip's function", reply -> reply.zipWith(one, (a, b) -> seen(a)));
+    all.put("zip of three", reply -> one.zipWith(one).zipWith(reply, (a, b) -> seen(a)));
+    all.put("zip of a list", reply -> Mono.zip(List.of(reply, one), this::seen));
+    all.put("zip of fluxes", reply -> Flux.zip(reply, one, (a, b) -> seen(a)));
+    all.put("from flatMap", reply -> one.hide().flatMap(n -> reply).map(this::seen));
+    all.put("from a constant's flatMap", reply -> one.flatMap(n -> reply).map(this::seen));
+    all.put(
+        "from concatMap",
+        reply -> Flux.range(0, 2).concatMap(n -> n == 0 ? reply : Mono.just(seen(n)), 8));
+    all.put("fallback", reply -> Mono.empty().switchIfEmpty(reply).map(this::seen));
+    return all;
+  }
+
+  /** The waiter and the emitter each have a transaction that commits, rolls back, or is absent. */
+  @ParameterizedTest
+  @CsvSource({"true,", "false,", "true,false", "false,true", ",false"})
+  void aSinkNeitherEndsTheWaitersTransactionNorLendsItTheEmitters(Boolean waiter, Boolean emitter) {
+    var wrong = new ArrayList<String>();
+    waiters()
+        .forEach(
+            (name, pipeline) -> {
+              var reply = Sinks.<Integer>one();
+              var done = start(waiter, pipeline.apply(reply.asMono()));
+              assertThat(reply.currentSubscriberCount()).as(name).isOne();
+              start(emitter, Mono.fromRunnable(() -> reply.tryEmitValue(1)));
+              assertThat(done).as(name).isCompleted();
+              if (sent.size() != (Boolean.FALSE.equals(waiter) ? 0 : 1)) {
+                wrong.add(name);
+              }
+              sent.clear();
+            });
+
+    assertThat(wrong).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true,", "false,", "true,false", "false,true", ",false"})
+  void soDoesEverySinkOfManyValues(Boolean waiter, Boolean emitter) {
+    for (var sink :
+        List.<Sinks.Many<Integer>>of(
+            Sinks.many().unicast().onBackpressureBuffer(),
+            Sinks.many().multicast().onBackpressureBuffer(),
+            Sinks.many().multicast().directBestEffort(),
+            Sinks.unsafe().many().replay().all())) {
+      var done = start(waiter, sink.asFlux().map(this::seen).next());
+      start(emitter, Mono.fromRunnable(() -> sink.tryEmitNext(1)));
+      assertThat(done).isCompleted();
+    }
+
+    assertThat(sent).hasSize(Boolean.FALSE.equals(waiter) ? 0 : 4);
+  }
+
+  @Test
+  void aSubscriberOfASinkIsNoPartOfTheEmittersTransaction() {
+    var reply = Sinks.<String>one();
+    reply.asMono().subscribe(this::send);
+
+    start(false, Mono.fromRunnable(() -> reply.tryEmitValue("other")).then(sending("own")));
 
     assertThat(sent).containsExactly("other");
   }
 
+  /** Subscribes on this thread, and so returns when the body has ended or waits. */
+  private CompletableFuture<Void> start(Boolean commit, Publisher<?> body) {
+    if (commit == null) {
+      return Flux.from(body).then().toFuture();
+    }
+    return TransactionalOperator.create(ReactiveDatabase.immediate())
+        .execute(
+            status -> {
+              if (!commit) {
+                status.setRollbackOnly();
+              }
+              return body;
+            })
+        .then()
+        .toFuture();
+  }
+
   @Test
-  void aStrangerIsRecognisedAfterTheFirstOperatorOfASink() {
-    var connection = Sinks.<String>one();
-    connection.asMono().map(String::strip).subscribe(this::send);
+  void aConstantThatIsSubscribedOnAWorkerStaysInTheTransaction() {
+    var body =
+        Flux.just(
+                Mono.just(1).flatMap(n -> Mono.just(seen(n))),
+                Mono.empty().doOnSuccess(this::seen),
+                Mono.error(new IllegalStateException()).onErrorResume(e -> Mono.just(seen(e))))
+            .concatMap(each -> each.subscribeOn(Schedulers.single()))
+            .then();
 
-    transaction(
-            PROPAGATION_REQUIRED, false, Mono.fromRunnable(() -> connection.tryEmitValue("other")))
-        .block();
+    transaction(PROPAGATION_REQUIRED, false, body).block();
+    assertThat(sent).isEmpty();
+    transaction(PROPAGATION_REQUIRED, true, body).block();
 
-    assertThat(sent).containsExactly("other");
+    assertThat(sent).hasSize(3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void codeThatOutlivesATimeOutSharesTheOutcome(boolean commit) {
+    var timeOut = Sinks.empty();
+    var slow =
+        Mono.fromRunnable(
+            () -> {
+              timeOut.tryEmitEmpty();
+              send("late");
+            });
+    var query = Sinks.empty();
+    var body = query.asMono().then(slow).timeout(timeOut.asMono(), Mono.empty());
+
+    var done = start(commit, body);
+    query.tryEmitEmpty();
+
+    assertThat(done).isCompleted();
+    assertThat(sent).hasSize(commit ? 1 : 0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void ofABlockingAndAReactiveTransactionTheInnerDecides(boolean inner) {
+    var blocking = new TransactionTemplate(new BlockingTransactionsTest.Manager());
+    BiConsumer<Boolean, Runnable> inBlocking =
+        (commit, body) ->
+            blocking.executeWithoutResult(
+                status -> {
+                  body.run();
+                  if (!commit) {
+                    status.setRollbackOnly();
+                  }
+                });
+
+    inBlocking.accept(!inner, () -> start(inner, sending("reactive")));
+    start(!inner, Mono.fromRunnable(() -> inBlocking.accept(inner, () -> send("blocking"))));
+
+    assertThat(sent).isEqualTo(inner ? List.of("reactive", "blocking") : List.of());
+  }
+
+  @Test
+  void theManagerOfAnOperatorNeedNotBeABean() {
+    transactions.close();
+    var manager = new ReactiveDatabase();
+    var nested =
+        TransactionalOperator.create(manager, new DefaultTransactionDefinition(PROPAGATION_NESTED));
+    var beans = new DefaultListableBeanFactory();
+    beans.registerSingleton("operator", nested);
+    transactions.watch(beans, () -> true);
+
+    var failed = nested.transactional(sending("undone").then(Mono.error(new IOException())));
+    nested.transactional(failed.onErrorComplete().then(sending("kept"))).block();
+
+    assertThat(sent).containsExactly("kept");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aChainOfCallablesMayHaveAnyLength(boolean transactional) {
+    int rows = 3000;
+    var chain = Mono.empty();
+    for (int row = 0; row < rows; row++) {
+      chain = chain.then(sending("row")).then(Mono.just(1)).then(Mono.fromCallable(() -> 1));
+    }
+
+    (transactional ? transaction(PROPAGATION_REQUIRED, true, chain) : chain).block();
+
+    assertThat(sent).hasSize(rows);
+  }
+
+  @Test
+  void theStepsOfAChainRunInReactorsOwnOrder() {
+    Supplier<List<String>> order =
+        () -> {
+          var steps = new ArrayList<String>();
+          Mono.fromRunnable(() -> steps.add("first"))
+              .then(Mono.just(1).doFinally(signal -> steps.add("finally")))
+              .then(Mono.fromRunnable(() -> steps.add("second")))
+              .then(Mono.fromRunnable(() -> steps.add("third")))
+              .block();
+          return steps;
+        };
+    var hooked = order.get();
+    transactions.close();
+
+    assertThat(hooked).isEqualTo(order.get());
   }
 
   @Test
@@ -120,19 +319,21 @@ class ReactiveTransactionsTest {
     var save = sending("row").subscribeOn(Schedulers.single());
     var saves = Mono.<Void>empty();
     var both = Mono.<Void>empty();
+    var delayed = Mono.just(1);
     var concatenated = Flux.<Void>empty();
     var merged = Flux.<Void>empty();
     for (int row = 0; row < rows; row++) {
       saves = saves.then(save);
       both = both.and(sending("row"));
+      delayed = delayed.delayUntil(one -> save);
       concatenated = concatenated.concatWith(sending("row"));
       merged = merged.mergeWith(sending("row"));
     }
 
-    transaction(PROPAGATION_REQUIRED, true, Mono.when(saves, both, concatenated, merged))
+    transaction(PROPAGATION_REQUIRED, true, Mono.when(saves, both, delayed, concatenated, merged))
         .block(Duration.ofMinutes(1));
 
-    assertThat(sent).hasSize(4 * rows);
+    assertThat(sent).hasSize(5 * rows);
   }
 
   @Test

@@ -1,0 +1,115 @@
+package io.memberlist.spring.internal.transaction;
+
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
+import reactor.core.CorePublisher;
+import reactor.core.CoreSubscriber;
+import reactor.core.Scannable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.FluxOperator;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.MonoOperator;
+
+/**
+ * Wraps an operator at which a signal can enter a pipeline. Unlike Reactor's lifted operators, the
+ * wrappers also bind the transaction while they subscribe.
+ */
+final class Entries {
+
+  private Entries() {}
+
+  static Publisher<Object> wrap(Publisher<Object> source, OperatorKind kind) {
+    if (source instanceof Mono<Object> mono) {
+      return new MonoEntry(mono, kind);
+    }
+    return source instanceof Flux<Object> flux ? new FluxEntry(flux, kind) : source;
+  }
+
+  /** Returns whether a publisher is the wrapper of a callable. */
+  static boolean isCallable(Publisher<?> source) {
+    return (source instanceof MonoEntry mono && mono.kind == OperatorKind.CALLABLE)
+        || (source instanceof FluxEntry flux && flux.kind == OperatorKind.CALLABLE);
+  }
+
+  private static void subscribe(
+      CorePublisher<Object> source, OperatorKind kind, CoreSubscriber<Object> actual) {
+    if (kind == OperatorKind.CALLABLE && CallableSteps.isChain(actual)) {
+      CallableSteps.subscribe(source, actual);
+      return;
+    }
+    var parent = OperatorKind.ofParent(source);
+    boolean driven = parent == OperatorKind.HOT || parent == OperatorKind.FLOW;
+    if (kind == OperatorKind.PASSING && !driven && !ScopedSubscriber.isNeededBy(actual)) {
+      source.subscribe(actual);
+      return;
+    }
+    var scoped = new ScopedSubscriber(actual);
+    scoped.subscribeTo(
+        source, parent == OperatorKind.FLOW || (parent.isUnwrapped() && scoped.scope() != null));
+  }
+
+  /**
+   * Answers for the operator, so that automatic context propagation does not take a wrapper for a
+   * foreign publisher and wrap it again.
+   */
+  @SuppressWarnings("rawtypes")
+  private static @Nullable Object scan(Publisher<?> source, Scannable.Attr key) {
+    return Scannable.from(source).scanUnsafe(key);
+  }
+
+  @SuppressWarnings("rawtypes")
+  private static final class MonoEntry extends MonoOperator<Object, Object> {
+    final OperatorKind kind;
+    private final Mono<Object> mono;
+
+    MonoEntry(Mono<Object> mono, OperatorKind kind) {
+      super(mono);
+      this.mono = mono;
+      this.kind = kind;
+    }
+
+    @Override
+    public void subscribe(CoreSubscriber<Object> actual) {
+      Entries.subscribe(mono, kind, actual);
+    }
+
+    /** Some sources need not wait, and so allow this call on a thread that must not block. */
+    @Override
+    public @Nullable Object block() {
+      return mono.block();
+    }
+
+    @Override
+    public @Nullable Object block(Duration timeout) {
+      return mono.block(timeout);
+    }
+
+    @Override
+    public @Nullable Object scanUnsafe(Attr key) {
+      return Entries.scan(mono, key);
+    }
+  }
+
+  @SuppressWarnings("rawtypes")
+  private static final class FluxEntry extends FluxOperator<Object, Object> {
+    final OperatorKind kind;
+    private final Flux<Object> flux;
+
+    FluxEntry(Flux<Object> flux, OperatorKind kind) {
+      super(flux);
+      this.flux = flux;
+      this.kind = kind;
+    }
+
+    @Override
+    public void subscribe(CoreSubscriber<Object> actual) {
+      Entries.subscribe(flux, kind, actual);
+    }
+
+    @Override
+    public @Nullable Object scanUnsafe(Attr key) {
+      return Entries.scan(flux, key);
+    }
+  }
+}

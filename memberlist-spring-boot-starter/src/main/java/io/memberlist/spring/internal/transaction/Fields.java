@@ -1,0 +1,35 @@
+package io.memberlist.spring.internal.transaction;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.ReflectionUtils;
+
+/** Reads what a library's object was made from. Fields are found by type, since names change. */
+final class Fields {
+
+  private static final ClassValue<Field[]> READABLE =
+      new ClassValue<>() {
+        @Override
+        protected Field[] computeValue(Class<?> type) {
+          return Arrays.stream(type.getDeclaredFields())
+              .filter(field -> !Modifier.isStatic(field.getModifiers()) && field.trySetAccessible())
+              .toArray(Field[]::new);
+        }
+      };
+
+  private Fields() {}
+
+  /** Returns the value of the first field that is declared with a type, or null. */
+  static <T> @Nullable T read(Object owner, Class<T> type) {
+    for (var field : READABLE.get(owner.getClass())) {
+      if (field.getType() == type) {
+        @SuppressWarnings("unchecked")
+        var value = (T) ReflectionUtils.getField(field, owner);
+        return value;
+      }
+    }
+    return null;
+  }
+}

@@ -1,0 +1,128 @@
+package io.memberlist.spring.internal.transaction;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
+import org.reactivestreams.Subscriber;
+import org.slf4j.LoggerFactory;
+import org.springframework.util.ClassUtils;
+import reactor.core.CoreSubscriber;
+import reactor.core.Scannable;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Operators;
+
+/** Gets between an operator and a source that is not wrapped, for which Reactor has no API. */
+final class ReactorInternals {
+
+  private static final @Nullable Method SUBSCRIBE_OR_RETURN =
+      operatorMethod("subscribeOrReturn", CoreSubscriber.class);
+
+  private ReactorInternals() {}
+
+  private static @Nullable Method operatorMethod(String name, Class<?>... parameters) {
+    try {
+      var method =
+          ClassUtils.forName(
+                  "reactor.core.publisher.OptimizableOperator", Mono.class.getClassLoader())
+              .getMethod(name, parameters);
+      method.setAccessible(true);
+      return method;
+    } catch (ReflectiveOperationException | RuntimeException e) {
+      LoggerFactory.getLogger("io.memberlist.spring.cluster")
+          .warn(
+              "With this version of Reactor, a cluster event that is published in the first"
+                  + " operator after a sink or a Flow may not wait for its transaction; put hide()"
+                  + " before that operator: {}",
+              e.toString());
+      return null;
+    }
+  }
+
+  @SuppressWarnings("unchecked")
+  static @Nullable Publisher<Object> parent(Publisher<?> operator) {
+    if (operator.getClass().getName().equals("reactor.core.publisher.MonoDelayUntil")) {
+      return Fields.read(operator, Mono.class);
+    }
+    return operator instanceof Scannable scannable
+            && scannable.scanUnsafe(Scannable.Attr.PARENT) instanceof Publisher<?> parent
+        ? (Publisher<Object>) parent
+        : null;
+  }
+
+  /**
+   * Subscribes to an operator as Reactor does, but to its source with the method that calls the
+   * hook for last operators. Returns false, and does nothing, if the operator does not allow that.
+   */
+  @SuppressWarnings("unchecked")
+  static boolean subscribeThroughHook(Publisher<Object> operator, CoreSubscriber<Object> actual) {
+    if (SUBSCRIBE_OR_RETURN == null
+        || !SUBSCRIBE_OR_RETURN.getDeclaringClass().isInstance(operator)) {
+      return false;
+    }
+    try {
+      var subscriber = (Subscriber<Object>) SUBSCRIBE_OR_RETURN.invoke(operator, actual);
+      if (subscriber != null) {
+        Objects.requireNonNull(parent(operator)).subscribe(subscriber);
+      } else if (ScopedSubscriber.isNeededBy(actual)
+          && OperatorKind.ofParent(operator) == OperatorKind.FLOW) {
+        CoroutineBuilders.bypassedBy(operator);
+      }
+    } catch (InvocationTargetException e) {
+      Operators.reportThrowInSubscribe(actual, Objects.requireNonNullElse(e.getCause(), e));
+    } catch (IllegalAccessException e) {
+      return false;
+    }
+    return true;
+  }
+
+  /** {@code Mono.zip} calls no hook for its sources, and runs a function on their signals. */
+  @SuppressWarnings("unchecked")
+  static Publisher<Object> withWrappedSources(Publisher<Object> operator) {
+    if (!operator.getClass().getName().endsWith(".MonoZip")) {
+      return operator;
+    }
+    Function<Object[], Object> zipper = Fields.read(operator, Function.class);
+    var delayError = Fields.read(operator, boolean.class);
+    Mono<?>[] array = Fields.read(operator, Mono[].class);
+    Iterable<Mono<?>> iterable = Fields.read(operator, Iterable.class);
+    if (zipper == null || delayError == null) {
+      return operator;
+    }
+    if (array != null && Arrays.stream(array).anyMatch(ReactorInternals::isUnwrapped)) {
+      var sources = Arrays.stream(array).map(ReactorInternals::wrapped).toArray(Mono<?>[]::new);
+      return delayError ? Mono.zipDelayError(zipper, sources) : Mono.zip(zipper, sources);
+    }
+    if (iterable != null && !(iterable instanceof Wrapped)) {
+      var sources = new Wrapped(iterable);
+      return delayError ? Mono.zipDelayError(sources, zipper) : Mono.zip(sources, zipper);
+    }
+    return operator;
+  }
+
+  private static boolean isUnwrapped(@Nullable Mono<?> source) {
+    return source != null && OperatorKind.of(source).isUnwrapped();
+  }
+
+  @SuppressWarnings("unchecked")
+  private static Mono<?> wrapped(Mono<?> source) {
+    return isUnwrapped(source)
+        ? (Mono<?>) Entries.wrap((Mono<Object>) source, OperatorKind.ENTRY)
+        : source;
+  }
+
+  private record Wrapped(Iterable<Mono<?>> sources) implements Iterable<Mono<?>> {
+
+    @Override
+    public Iterator<Mono<?>> iterator() {
+      return StreamSupport.stream(sources.spliterator(), false)
+          .<Mono<?>>map(ReactorInternals::wrapped)
+          .iterator();
+    }
+  }
+}
