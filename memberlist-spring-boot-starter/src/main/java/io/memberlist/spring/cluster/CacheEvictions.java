@@ -9,6 +9,7 @@ import io.memberlist.spring.internal.cache.CacheAnnotations;
 import io.memberlist.spring.internal.cache.CacheNames;
 import io.memberlist.spring.internal.cache.Eviction;
 import io.memberlist.spring.internal.cache.EvictionChannel;
+import io.memberlist.spring.internal.cache.Intercepted;
 import io.memberlist.spring.internal.cache.Outbox;
 import io.memberlist.spring.internal.cache.SharedCaches;
 import io.memberlist.spring.internal.lifecycle.BackgroundTasks;
@@ -103,7 +104,16 @@ public final class CacheEvictions
     if (beans == null || events != null) {
       return;
     }
-    managers.get().forEach(caches::add);
+    for (var manager : managers.get()) {
+      caches.add(manager);
+      if (!(manager instanceof Intercepted)) {
+        log.warn(
+            "The cache manager {} was created too early or in a parent context, so evictions made"
+                + " through its Cache API are not sent to other members; those of annotations are."
+                + " If a BeanPostProcessor depends on it, inject it there with @Lazy",
+            manager.getClass().getName());
+      }
+    }
     var aspects = beans.getBeanProvider(AbstractCacheInvoker.class).stream().toList();
     if (aspects.isEmpty() && !managers.get().iterator().hasNext()) {
       log.warn(
@@ -186,6 +196,11 @@ public final class CacheEvictions
   /** Returns how often a cache was cleared here because evictions may have been missing. */
   public long clears(String cache, Gap.Cause cause) {
     return clears.getOrDefault(new Clear(cache, cause), 0L);
+  }
+
+  /** Returns how often a key could not be sent or read here, so that a clear took its place. */
+  public long keyClears(String cache) {
+    return caches.keyClears(cache);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.memberlist.spring.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.memberlist.spring.internal.cache.SharedCaches;
 import java.time.DayOfWeek;
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.Cache;
@@ -46,6 +49,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionSynchronizationUtils;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.ReflectionUtils;
+import org.springframework.web.context.annotation.RequestScope;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -71,7 +75,7 @@ class CacheChangesTest {
     static CacheEvictions evictions(ObjectProvider<CacheManager> managers) {
       ClusterEventPublisher recorder = event -> String.valueOf(sent.add(event));
       return new CacheEvictions(
-          Set.of(" prices ", "stock, stokc,"), () -> recorder, () -> managers);
+          Set.of(" prices ", "stock, stokc,taxes,"), () -> recorder, () -> managers);
     }
 
     @Bean
@@ -100,6 +104,24 @@ class CacheChangesTest {
     @Bean
     CacheManager closed() {
       return new FinalManager(new FinalCache());
+    }
+
+    @Bean
+    static CacheManager early() {
+      return new ConcurrentMapCacheManager();
+    }
+
+    /** Makes Spring create a manager before the post-processor that would give it a proxy. */
+    @Bean
+    static BeanPostProcessor security(@Qualifier("early") CacheManager early) {
+      return new BeanPostProcessor() {};
+    }
+
+    /** Cannot be asked for its caches outside a request. */
+    @Bean
+    @RequestScope
+    CacheManager perRequest() {
+      return new ConcurrentMapCacheManager();
     }
 
     @Bean
@@ -139,6 +161,9 @@ class CacheChangesTest {
   static class Prices {
     @Cacheable("stock")
     public void namesTheStock() {}
+
+    @CacheRemoveAll(cacheName = "taxes")
+    public void namesTheTaxes() {}
 
     @Cacheable("prices")
     public String read(String sku) {
@@ -202,6 +227,23 @@ class CacheChangesTest {
       return "price";
     }
 
+    @CacheResult(cacheName = "prices", skipGet = true)
+    public String jcacheRefresh(String sku) {
+      return "price";
+    }
+
+    @CacheEvict(cacheNames = "prices", cacheManager = "early", condition = "#sku == 'tea'")
+    public void evictInEarlyManager(String sku) {}
+
+    @CacheEvict(
+        cacheNames = "prices",
+        cacheManager = "early",
+        allEntries = true,
+        beforeInvocation = true)
+    public void clearEarlyManagerAndFail() {
+      throw new IllegalStateException();
+    }
+
     @javax.cache.annotation.CachePut(cacheName = "prices")
     public void jcachePut(String sku, @CacheValue String price) {}
 
@@ -214,7 +256,12 @@ class CacheChangesTest {
 
   @BeforeAll
   static void start(CapturedOutput output) {
-    context = new AnnotationConfigApplicationContext(Caches.class);
+    context = new AnnotationConfigApplicationContext();
+    context
+        .getBeanFactory()
+        .registerScope("request", new org.springframework.web.context.request.RequestScope());
+    context.register(Caches.class);
+    context.refresh();
     prices = context.getBean(Prices.class);
     startLog = output.getAll();
     assertThat(manager("caffeine").getCacheNames()).as("created by the check").isEmpty();
@@ -237,7 +284,9 @@ class CacheChangesTest {
 
   private static List<Cache> everyCache() {
     var all = new ArrayList<Cache>(List.of(context.getBean(Cache.class)));
-    context.getBeanProvider(CacheManager.class).forEach(each -> all.add(each.getCache("prices")));
+    for (var name : List.of("caffeine", "transactional", "maps", "composite", "closed")) {
+      all.add(manager(name).getCache("prices"));
+    }
     return all;
   }
 
@@ -264,6 +313,8 @@ class CacheChangesTest {
             prices::putResolved,
             sku -> prices.putFlux(sku).blockLast(),
             sku -> prices.jcachePut(sku, "price"),
+            prices::jcacheRefresh,
+            prices::evictInEarlyManager,
             prices::jcacheRemove);
 
     for (var change : changes) {
@@ -274,6 +325,16 @@ class CacheChangesTest {
     assertThat(sentBy(prices::evictAll)).containsExactly(ALL);
     assertThat(sentBy(prices::jcacheRemoveAll)).containsExactly(ALL);
     assertThat(manager("maps").getCache("prices").get("tea").get()).isEqualTo("put in manager");
+  }
+
+  @Test
+  void aManagerWithoutAProxyIsReportedAndItsAnnotationsKeepTheirSettings() {
+    assertThat(startLog).containsOnlyOnce("was created too early");
+
+    prices.evictInEarlyManager("rum");
+    assertThatIllegalStateException().isThrownBy(prices::clearEarlyManagerAndFail);
+
+    assertThat(sent).containsExactly(ALL);
   }
 
   @Test
@@ -400,7 +461,7 @@ class CacheChangesTest {
     assertThat(cache.getName()).isEqualTo("prices");
     assertThat(cache.getAsyncCache().asMap()).containsKey("tea");
     assertThat(caffeine.getCache("prices")).isSameAs(cache).isEqualTo(cache);
-    assertThat(context.getBean(ConcurrentMapCacheManager.class).getCache("prices"))
+    assertThat(context.getBean("maps", ConcurrentMapCacheManager.class).getCache("prices"))
         .isInstanceOf(ConcurrentMapCache.class);
     assertThat(manager("closed").getCache("prices")).isInstanceOf(ConcurrentMapCache.class);
   }
@@ -409,6 +470,6 @@ class CacheChangesTest {
   void onlyANameThatNothingUsesIsReportedAlthoughAManagerWouldCreateIt() {
     assertThat(startLog)
         .containsOnlyOnce("Unknown cache")
-        .contains("Unknown cache 'stokc'", "[prices, stock]");
+        .contains("Unknown cache 'stokc'", "[prices, stock, taxes]");
   }
 }

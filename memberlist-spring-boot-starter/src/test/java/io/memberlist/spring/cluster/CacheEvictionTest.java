@@ -347,6 +347,9 @@ class CacheEvictionTest {
     await().until(() -> !has(b, "other"));
     assertThat(has(a, key)).isFalse();
     assertThat(has(a, "other")).isTrue();
+    var registry = a.context().getBean(MeterRegistry.class);
+    var counter = registry.get("memberlist.cache.key.clears").tag("cache", "prices");
+    assertThat(counter.functionCounter().count()).isOne();
   }
 
   private record Sku(String name, LocalDate day) {}

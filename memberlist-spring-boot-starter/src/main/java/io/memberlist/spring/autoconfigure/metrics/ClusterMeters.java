@@ -53,6 +53,12 @@ final class ClusterMeters implements MeterBinder, AutoCloseable {
     var evictions = beans.getBeanProvider(CacheEvictions.class).getIfUnique();
     if (evictions != null) {
       for (var cache : evictions.names()) {
+        var keys =
+            FunctionCounter.builder(
+                    "memberlist.cache.key.clears", evictions, bean -> bean.keyClears(cache))
+                .description("Clears in place of a key that could not be sent or read")
+                .tags(tags.and("cache", cache));
+        clusterMeters.put(keys.register(registry), registry);
         for (var cause : Gap.Cause.values()) {
           var counter =
               FunctionCounter.builder(

@@ -24,6 +24,7 @@ final class LookupRuntimeHints implements RuntimeHintsRegistrar {
           "org.springframework.boot.actuate.endpoint.web.WebEndpointResponse",
           "org.springframework.boot.actuate.health.HealthEndpoint",
           "org.springframework.boot.health.actuate.endpoint.HealthEndpoint",
+          "org.springframework.cache.caffeine.CaffeineCache",
           "org.springframework.cache.transaction.TransactionAwareCacheDecorator",
           "org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier",
           "org.springframework.cloud.task.listener.TaskLifecycleListener",

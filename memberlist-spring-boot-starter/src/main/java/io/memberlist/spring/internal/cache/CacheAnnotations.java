@@ -16,6 +16,7 @@ import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.AbstractCacheInvoker;
 import org.springframework.cache.interceptor.AbstractCacheResolver;
 import org.springframework.cache.interceptor.CacheAspectSupport;
+import org.springframework.cache.interceptor.CacheEvictOperation;
 import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.cache.interceptor.CacheOperationSource;
@@ -76,8 +77,20 @@ public final class CacheAnnotations {
   }
 
   private static boolean isPut(Object operation) {
+    var type = operation.getClass().getName();
     return operation instanceof CachePutOperation
-        || operation.getClass().getName().startsWith(JCACHE + "CachePutOperation");
+        || type.startsWith(JCACHE + "CachePutOperation")
+        || (type.startsWith(JCACHE + "CacheResultOperation") && skipsGet(operation));
+  }
+
+  /** With {@code skipGet = true}, JCache's {@code @CacheResult} replaces the value. */
+  private static boolean skipsGet(Object operation) {
+    var method = ReflectionUtils.findMethod(operation.getClass(), "isAlwaysInvoked");
+    if (method == null) {
+      return false; // A native image may not know the method.
+    }
+    ReflectionUtils.makeAccessible(method);
+    return Boolean.TRUE.equals(ReflectionUtils.invokeMethod(method, operation));
   }
 
   /** Intercepts the resolvers of an aspect. Call it once all beans exist. */
@@ -150,13 +163,13 @@ public final class CacheAnnotations {
   }
 
   /**
-   * Hides the manager that a {@code @CachePut} names from the aspect, which would otherwise create
-   * a resolver for it that nothing can intercept.
+   * Hides the manager that a {@code @CachePut} or {@code @CacheEvict} names from the aspect, which
+   * would otherwise create a resolver for it that nothing can intercept.
    */
   private static final class Operations implements CacheOperationSource {
 
     private final CacheOperationSource source;
-    private final Map<CacheOperation, CacheOperation> puts = new ConcurrentHashMap<>();
+    private final Map<CacheOperation, CacheOperation> copies = new ConcurrentHashMap<>();
     private final Map<Object, String> hiddenManagers = new ConcurrentHashMap<>();
 
     Operations(CacheOperationSource source) {
@@ -176,28 +189,40 @@ public final class CacheAnnotations {
           ? operations
           : operations.stream()
               .map(
-                  each -> namesManager(each) ? puts.computeIfAbsent(each, this::hideManager) : each)
+                  each ->
+                      namesManager(each) ? copies.computeIfAbsent(each, this::hideManager) : each)
               .toList();
     }
 
     private static boolean namesManager(CacheOperation operation) {
-      return operation instanceof CachePutOperation
+      return (operation instanceof CachePutOperation || operation instanceof CacheEvictOperation)
           && StringUtils.hasText(operation.getCacheManager())
           && !StringUtils.hasText(operation.getCacheResolver());
     }
 
-    private CacheOperation hideManager(CacheOperation put) {
-      var builder = new CachePutOperation.Builder();
-      // Operations are compared by their text, and a method may put into two managers.
-      builder.setName(put.getName() + " in " + put.getCacheManager());
-      builder.setCacheNames(put.getCacheNames().toArray(String[]::new));
-      builder.setKey(put.getKey());
-      builder.setKeyGenerator(put.getKeyGenerator());
-      builder.setCondition(put.getCondition());
-      builder.setUnless(Objects.requireNonNullElse(((CachePutOperation) put).getUnless(), ""));
+    private CacheOperation hideManager(CacheOperation original) {
+      var builder = builderOf(original);
+      // Operations are compared by their text, and a method may change two managers.
+      builder.setName(original.getName() + " in " + original.getCacheManager());
+      builder.setCacheNames(original.getCacheNames().toArray(String[]::new));
+      builder.setKey(original.getKey());
+      builder.setKeyGenerator(original.getKeyGenerator());
+      builder.setCondition(original.getCondition());
       var copy = builder.build();
-      hiddenManagers.put(copy, put.getCacheManager());
+      hiddenManagers.put(copy, original.getCacheManager());
       return copy;
+    }
+
+    private static CacheOperation.Builder builderOf(CacheOperation original) {
+      if (original instanceof CacheEvictOperation evict) {
+        var builder = new CacheEvictOperation.Builder();
+        builder.setCacheWide(evict.isCacheWide());
+        builder.setBeforeInvocation(evict.isBeforeInvocation());
+        return builder;
+      }
+      var builder = new CachePutOperation.Builder();
+      builder.setUnless(Objects.requireNonNullElse(((CachePutOperation) original).getUnless(), ""));
+      return builder;
     }
   }
 }

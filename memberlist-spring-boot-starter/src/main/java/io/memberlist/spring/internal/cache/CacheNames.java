@@ -1,5 +1,6 @@
 package io.memberlist.spring.internal.cache;
 
+import java.lang.reflect.AnnotatedElement;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.cache.interceptor.CacheOperationSource;
+import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** Reads and checks the names in {@code memberlist.cache-eviction.caches}. */
@@ -58,6 +60,16 @@ public final class CacheNames {
     }
   }
 
+  private static void addJCacheNames(Set<String> names, AnnotatedElement element) {
+    for (var annotation : element.getAnnotations()) {
+      if (annotation.annotationType().getPackageName().equals("javax.cache.annotation")
+          && AnnotationUtils.getValue(annotation, "cacheName") instanceof String name
+          && !name.isEmpty()) {
+        names.add(name);
+      }
+    }
+  }
+
   private static void addAnnotated(
       Set<String> names,
       CacheOperationSource source,
@@ -68,7 +80,9 @@ public final class CacheNames {
       if (type == null || !source.isCandidateClass(type)) {
         return;
       }
+      addJCacheNames(names, type);
       for (var method : ReflectionUtils.getAllDeclaredMethods(type)) {
+        addJCacheNames(names, method);
         var operations = source.getCacheOperations(method, type);
         if (operations != null) {
           operations.forEach(operation -> names.addAll(operation.getCacheNames()));

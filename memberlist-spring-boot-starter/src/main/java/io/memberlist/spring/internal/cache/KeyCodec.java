@@ -14,19 +14,21 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.core.convert.TypeDescriptor;
+import org.springframework.core.convert.support.DefaultConversionService;
 import org.springframework.util.ReflectionUtils;
 
 /**
  * Writes and reads the keys of one cache.
  *
- * <p>An enum or a record travels with a hash of its class name without the package. The reader
- * looks that up among the classes that it has {@linkplain #learn learnt} from local keys, so a peer
- * can neither load a class nor create an object of a class that is not already a key here.
+ * <p>An enum or a record travels with a hash of its class name without the package, and one of the
+ * full name, which counts only if two classes have the same name. The reader looks that up among
+ * the classes that it has {@linkplain #learn learnt} from local keys, so a peer can neither load a
+ * class nor create an object of a class that is not already a key here.
  */
 final class KeyCodec {
 
@@ -40,7 +42,7 @@ final class KeyCodec {
   }
 
   /** At three bytes a character, a key of this length still fits {@code writeUTF}. */
-  private static final int LONGEST_TEXT = 16 * 1024;
+  static final int LONGEST_TEXT = 16 * 1024;
 
   private static final int DEEPEST = 16;
 
@@ -68,8 +70,7 @@ final class KeyCodec {
         }
       };
 
-  private final Set<Class<?>> learnt = ConcurrentHashMap.newKeySet();
-  private final Map<String, Set<Class<?>>> types = new ConcurrentHashMap<>();
+  private final KeyTypes types = new KeyTypes();
 
   /** Returns null unless a reader would arrive at an equal key. */
   @Nullable KeyText write(Object key) {
@@ -93,9 +94,10 @@ final class KeyCodec {
     }
     var parts = new ArrayList<KeyText>();
     if (key instanceof Enum<?> constant) {
-      parts.add(new KeyText(hash(constant.getDeclaringClass()), constant.name()));
+      parts.add(new KeyText(KeyTypes.hash(constant.getDeclaringClass()), constant.name()));
+      parts.add(new KeyText("", KeyTypes.fullHash(constant.getDeclaringClass())));
     } else if (key instanceof Record) {
-      parts.add(new KeyText(hash(key.getClass()), ""));
+      parts.add(new KeyText(KeyTypes.hash(key.getClass()), KeyTypes.fullHash(key.getClass())));
     }
     for (var part : parts(key)) {
       parts.add(write(part, depth + 1));
@@ -159,9 +161,8 @@ final class KeyCodec {
     }
     checkDepth(depth);
     var type = key instanceof Enum<?> constant ? constant.getDeclaringClass() : key.getClass();
-    if ((key instanceof Enum || key instanceof Record) && !learnt.contains(type)) {
-      types.computeIfAbsent(hash(type), hash -> ConcurrentHashMap.newKeySet()).add(type);
-      learnt.add(type);
+    if (key instanceof Enum || key instanceof Record) {
+      types.add(type);
     }
     for (var part : parts(key)) {
       learn(part, depth + 1);
@@ -189,7 +190,7 @@ final class KeyCodec {
       case "set" -> new HashSet<>(Arrays.asList(values(key.parts(), depth)));
       case "optional" -> Arrays.stream(values(key.parts(), depth)).findFirst();
       case "map" -> map(values(key.parts(), depth));
-      case "enum" -> constant(key.parts().get(0));
+      case "enum" -> constant(key.parts());
       case "record" -> record(key.parts(), depth);
       default -> {
         var element = PRIMITIVE_ARRAYS.get(key.kind());
@@ -219,8 +220,10 @@ final class KeyCodec {
     return map;
   }
 
-  private Object constant(KeyText name) {
-    for (var constant : type(name).getEnumConstants()) {
+  private Object constant(List<KeyText> parts) {
+    var name = parts.get(0);
+    var fullHash = parts.size() > 1 ? parts.get(1).text() : "";
+    for (var constant : types.find(name.kind(), fullHash).getEnumConstants()) {
       if (((Enum<?>) constant).name().equals(name.text())) {
         return constant;
       }
@@ -229,7 +232,7 @@ final class KeyCodec {
   }
 
   private Object record(List<KeyText> parts, int depth) {
-    var type = type(parts.get(0));
+    var type = types.find(parts.get(0).kind(), parts.get(0).text());
     var parameters =
         Arrays.stream(type.getRecordComponents())
             .map(RecordComponent::getType)
@@ -237,6 +240,9 @@ final class KeyCodec {
     var values = values(parts.subList(1, parts.size()), depth);
     if (values.length != parameters.length) {
       throw new IllegalArgumentException(type.getName() + " has other components on the sender");
+    }
+    for (int i = 0; i < values.length; i++) {
+      values[i] = asDeclared(values[i], COMPONENTS.get(type).get(i));
     }
     try {
       Constructor<?> canonical = ReflectionUtils.accessibleConstructor(type, parameters);
@@ -246,21 +252,13 @@ final class KeyCodec {
     }
   }
 
-  private Class<?> type(KeyText name) {
-    var known = List.copyOf(types.getOrDefault(name.kind(), Set.of()));
-    if (known.isEmpty()) {
-      throw new UnknownTypeException();
-    }
-    if (known.size() > 1) {
-      throw new IllegalArgumentException("keys of one cache have the same class name: " + known);
-    }
-    return known.get(0);
-  }
-
-  /** Leaves out the package, so that a class can move between versions of an application. */
-  private static String hash(Class<?> type) {
-    var name = type.getName();
-    return Integer.toHexString(name.substring(name.lastIndexOf('.') + 1).hashCode());
+  /** Copies a collection into the kind that a record declares, such as an {@code EnumSet}. */
+  private static @Nullable Object asDeclared(@Nullable Object value, Field component) {
+    return (value instanceof Collection || value instanceof Map)
+            && !component.getType().isInstance(value)
+        ? DefaultConversionService.getSharedInstance()
+            .convert(value, TypeDescriptor.forObject(value), new TypeDescriptor(component))
+        : value;
   }
 
   private static void checkDepth(int depth) {

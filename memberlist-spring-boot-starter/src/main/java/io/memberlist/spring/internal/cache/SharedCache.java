@@ -3,29 +3,26 @@ package io.memberlist.spring.internal.cache;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
-import org.springframework.util.ClassUtils;
 
 /** Everything that this instance caches under one shared name, in whichever manager. */
 final class SharedCache {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
-  private static final boolean CAFFEINE =
-      ClassUtils.isPresent(
-          "com.github.benmanes.caffeine.cache.Cache", SharedCache.class.getClassLoader());
-
   private final String name;
   private final Iterable<CacheManager> managers;
   private final KeyCodec keys = new KeyCodec();
+  private final Loads loads = new Loads();
+  private final AtomicLong keyClears = new AtomicLong();
 
   /** The caches that were in use, since not every cache has a manager that lists it. */
   private final Set<Cache> seen =
@@ -47,6 +44,10 @@ final class SharedCache {
     return !seen.isEmpty();
   }
 
+  Loads loads() {
+    return loads;
+  }
+
   void stored(Object key) {
     keys.learn(key);
   }
@@ -54,47 +55,69 @@ final class SharedCache {
   /** Returns what makes the others remove the key, or everything if it is null. */
   Eviction evictionOf(@Nullable Object key) {
     var text = key == null ? null : keys.write(key);
-    if (key != null && text == null && logged.add(key.getClass())) {
-      log.warn(
-          "A key of type {} cannot be sent, so its eviction clears the whole cache '{}' on the other"
-              + " members. Build keys from strings, numbers, dates, enums, lists and records",
-          key.getClass().getName(),
-          name);
+    if (key != null && text == null) {
+      keyClears.incrementAndGet();
+      if (logged.add(key.getClass())) {
+        log.warn(
+            "A key of type {} cannot be sent, so its eviction clears the whole cache '{}' on the"
+                + " other members. Build keys from strings, numbers, dates, enums, lists and"
+                + " records, with at most {} characters",
+            key.getClass().getName(),
+            name,
+            KeyCodec.LONGEST_TEXT);
+      }
     }
     return new Eviction(name, text);
   }
 
-  /** Returns false if the key has an enum or record that no local key is known to have. */
+  long keyClears() {
+    return keyClears.get();
+  }
+
+  /** Returns false if the key could not be read or removed. */
   boolean evict(KeyText text) {
     try {
-      var key = keys.read(text);
-      instances().forEach(cache -> cache.evict(key));
-    } catch (KeyCodec.UnknownTypeException e) {
+      remove(text);
+      return true;
+    } catch (RuntimeException e) {
       return false;
+    }
+  }
+
+  /** Removes keys that may have been stored behind Spring's back, or else everything. */
+  void search(List<KeyText> texts) {
+    try {
+      for (var cache : instances()) {
+        var entries = Stores.entries(cache);
+        if (entries != null) {
+          entries.keySet().forEach(keys::learn);
+        }
+      }
+      for (var text : texts) {
+        try {
+          remove(text);
+        } catch (KeyCodec.UnknownTypeException e) {
+          // A key whose type is still unknown is not in the cache.
+        }
+      }
     } catch (RuntimeException e) {
       if (logged.add(e.getClass())) {
         log.warn("Clearing cache '{}', because an eviction from another member failed", name, e);
       }
+      keyClears.incrementAndGet();
       clear();
     }
-    return true;
   }
 
-  /** Learns the keys that were stored behind Spring's back, in the native cache. */
-  void learnStoredKeys() {
-    for (var cache : instances()) {
-      var store = cache.getNativeCache();
-      var entries = store instanceof Map<?, ?> map ? map : CAFFEINE ? Caffeine.asMap(store) : null;
-      if (entries != null) {
-        entries.keySet().forEach(keys::learn);
-      }
-    }
+  private void remove(KeyText text) {
+    var key = keys.read(text);
+    instances().forEach(cache -> loads.evict(cache, key));
   }
 
   void clear() {
     for (var cache : instances()) {
       try {
-        cache.clear();
+        loads.clear(cache);
       } catch (RuntimeException e) {
         if (logged.add(cache.getClass())) {
           log.error("Could not clear cache '{}', which may now hold stale entries", name, e);
@@ -120,14 +143,5 @@ final class SharedCache {
     }
     listed.addAll(seen);
     return listed.stream().distinct().toList();
-  }
-
-  /** Loaded only if Caffeine is present. */
-  private static final class Caffeine {
-    static @Nullable Map<?, ?> asMap(Object store) {
-      return store instanceof com.github.benmanes.caffeine.cache.Cache<?, ?> cache
-          ? cache.asMap()
-          : null;
-    }
   }
 }

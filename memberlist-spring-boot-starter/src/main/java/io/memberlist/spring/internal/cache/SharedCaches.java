@@ -9,12 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.scope.ScopedObject;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 
@@ -30,8 +32,11 @@ public final class SharedCaches implements LocalCaches {
   private record Proxied(Cache target, Cache proxy) {}
 
   private final Map<String, SharedCache> caches = new LinkedHashMap<>();
-  private final Set<CacheManager> managers = new CopyOnWriteArraySet<>();
   private final Consumer<Eviction> others;
+
+  /** Weak, because a scoped manager ends with its request or session. */
+  private final Set<CacheManager> managers =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
   /** What the thread is changing, so that a cache in front of another sends a change once. */
   @SuppressWarnings("ThreadLocalUsage") // Applications in one JVM have separate caches.
@@ -42,7 +47,8 @@ public final class SharedCaches implements LocalCaches {
 
   /** Shares the named caches, and passes their changes to {@code others}. */
   public SharedCaches(Set<String> names, Consumer<Eviction> others) {
-    names.forEach(name -> caches.put(name, new SharedCache(name, managers)));
+    names.forEach(
+        name -> caches.put(name, new SharedCache(name, () -> List.copyOf(managers).iterator())));
     this.others = others;
   }
 
@@ -51,21 +57,31 @@ public final class SharedCaches implements LocalCaches {
     if (bean instanceof CacheManager manager && !(bean instanceof Intercepted)) {
       add(manager);
       var proxies = proxies();
-      return Proxies.of(CacheManager.class, manager, call -> onManager(call, proxies));
+      Set<String> resetBefore = ConcurrentHashMap.newKeySet();
+      return Proxies.of(CacheManager.class, manager, call -> onManager(call, proxies, resetBefore));
     }
     return bean instanceof Cache cache ? proxies().apply(cache) : bean;
   }
 
   /** Makes received evictions reach the caches of a manager. */
   public void add(CacheManager manager) {
-    managers.add(
-        manager instanceof Intercepted proxy ? (CacheManager) proxy.getWrappedObject() : manager);
+    // A scoped proxy works only within its scope, and each manager behind it is added by itself.
+    if (!(manager instanceof ScopedObject)) {
+      managers.add(
+          manager instanceof Intercepted proxy ? (CacheManager) proxy.getWrappedObject() : manager);
+    }
   }
 
   /** Returns the names that managers list, and the shared names that have been in use. */
   List<String> existing() {
     var names = new ArrayList<String>();
-    managers.forEach(manager -> names.addAll(manager.getCacheNames()));
+    for (var manager : List.copyOf(managers)) {
+      try {
+        names.addAll(manager.getCacheNames());
+      } catch (RuntimeException e) {
+        // The manager is reported when an eviction cannot reach it.
+      }
+    }
     caches.keySet().stream().filter(name -> cache(name).wasSeen()).forEach(names::add);
     return names;
   }
@@ -103,13 +119,17 @@ public final class SharedCaches implements LocalCaches {
                     : call.proceed());
   }
 
-  private @Nullable Object onManager(Call call, UnaryOperator<Cache> proxies) throws Throwable {
+  private @Nullable Object onManager(
+      Call call, UnaryOperator<Cache> proxies, Set<String> resetBefore) throws Throwable {
     if (call.name().equals("resetCaches")) {
       // A cache that no manager has created yet may exist on other members.
       var own = ((CacheManager) call.target()).getCacheNames();
       var existing = existing();
-      return clearing(
-          call, names().stream().filter(n -> own.contains(n) || !existing.contains(n)).toList());
+      names().stream()
+          .filter(name -> own.contains(name) || !existing.contains(name))
+          .forEach(resetBefore::add);
+      // A manager no longer lists the caches that an earlier reset has removed.
+      return clearing(call, names().stream().filter(resetBefore::contains).toList());
     }
     if (call.name().equals("removeCache") && call.arguments().length == 1) {
       return clearing(call, names().stream().filter(n -> n.equals(call.arguments()[0])).toList());
@@ -135,6 +155,10 @@ public final class SharedCaches implements LocalCaches {
       case "put", "putIfAbsent", "get", "retrieve" -> {
         if (key != null && arguments.length == 2 && !(arguments[1] instanceof Class)) {
           cache(name).stored(key);
+          if (call.name().equals("get") && arguments[1] instanceof Callable<?> loader) {
+            var cache = Decorators.unwrap((Cache) call.target());
+            return cache(name).loads().get(call, cache, key, loader);
+          }
         }
       }
       default -> {}
@@ -167,6 +191,11 @@ public final class SharedCaches implements LocalCaches {
     }
   }
 
+  /** Returns how often a key could not be sent or read here, so that a clear took its place. */
+  public long keyClears(String cache) {
+    return cache(cache).keyClears();
+  }
+
   @Override
   public Set<String> names() {
     return Collections.unmodifiableSet(caches.keySet());
@@ -186,16 +215,13 @@ public final class SharedCaches implements LocalCaches {
     return quietly(() -> cache(cache).evict(key));
   }
 
-  /** A key whose type is still unknown after the search is not in the cache. */
   @Override
   public void search(String cache, List<KeyText> keys) {
-    try {
-      cache(cache).learnStoredKeys();
-    } catch (RuntimeException e) {
-      clear(cache); // A map that cannot be listed while it changes may hold the keys.
-      return;
-    }
-    keys.forEach(key -> evict(cache, key));
+    quietly(
+        () -> {
+          cache(cache).search(keys);
+          return true;
+        });
   }
 
   private boolean quietly(BooleanSupplier action) {

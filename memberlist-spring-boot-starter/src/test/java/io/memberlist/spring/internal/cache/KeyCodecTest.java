@@ -18,17 +18,22 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Currency;
 import java.util.Date;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.http.HttpStatus;
 
 class KeyCodecTest {
 
@@ -48,6 +53,8 @@ class KeyCodecTest {
   }
 
   private record Bytes(byte[] value) {}
+
+  private record Filter(EnumSet<Size> sizes, SortedSet<String> tags, TreeMap<String, Long> most) {}
 
   static Stream<Object> usualKeys() {
     var item = new Item("a:1:b", 2, Size.LARGE);
@@ -81,6 +88,10 @@ class KeyCodecTest {
         Size.LARGE,
         DayOfWeek.MONDAY,
         item,
+        new Filter(
+            EnumSet.of(Size.LARGE), new TreeSet<>(Set.of("a")), new TreeMap<>(Map.of("a", 1L))),
+        // These are two enums of the same name.
+        new SimpleKey(HttpStatus.OK, io.memberlist.spring.internal.cache.HttpStatus.OK),
         List.of(),
         Arrays.asList(1, null, 1L),
         Set.of("a", "b"),
