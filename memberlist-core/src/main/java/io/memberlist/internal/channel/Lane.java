@@ -59,7 +59,12 @@ final class Lane {
 
   private void deliver(String sender, Messages messages) {
     int count = 0;
-    for (var each = messages.iterator(); each.hasNext() && !closed; count++) {
+    for (var each = messages.iterator(); each.hasNext(); count++) {
+      if (closed) {
+        var text = " stopped before it had handled all messages from " + sender;
+        host.log().log(Level.INFO, "Channel " + name + text);
+        break;
+      }
       byte[] message;
       try {
         message = each.next();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.memberlist.channel.Channel;
 import io.memberlist.channel.NodeWatcher;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,6 +44,20 @@ class OpenChannelTest {
     network.runSeconds(1);
 
     assertThat(calls).isEmpty();
+  }
+
+  @Test
+  void aHandlerThatIsCutOffWithinABatchIsLogged() {
+    var slow = new Channel[1];
+    slow[0] = b.channels.open("slow", (sender, message) -> slow[0].close());
+    var channel = a.channels.open("slow", (sender, message) -> {});
+
+    channel.send(new byte[1]);
+    channel.send(new byte[1]);
+    network.runSeconds(1);
+
+    assertThat(b.logged)
+        .contains("INFO Channel slow stopped before it had handled all messages from a");
   }
 
   @Test
