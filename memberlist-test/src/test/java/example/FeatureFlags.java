@@ -26,8 +26,8 @@ final class FeatureFlags implements Delegate {
     }
 
     static Flag of(String text) {
-      int on = text.indexOf('=');
-      int version = text.indexOf('@');
+      int on = text.lastIndexOf('=');
+      int version = text.lastIndexOf('@');
       return new Flag(
           text.substring(0, on),
           Boolean.parseBoolean(text.substring(on + 1, version)),
