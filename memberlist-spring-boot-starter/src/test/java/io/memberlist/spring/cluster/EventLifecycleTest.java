@@ -37,7 +37,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Cluster events while an application starts and stops. */
-@Tag("boot")
+@Tag("long")
 @ExtendWith(OutputCaptureExtension.class)
 class EventLifecycleTest {
 
