@@ -62,6 +62,9 @@ public interface ChannelHost {
   CompletableFuture<byte[]> sendStream(
       Node to, int seqNo, Supplier<byte[]> frame, long connectTimeoutNanos);
 
+  /** Pings a node over a stream, from a worker, and returns whether its ack was compressed. */
+  CompletableFuture<Boolean> compressesAck(Node to, int seqNo);
+
   void count(Metric metric, long delta);
 
   void gauge(Metric metric, long value);

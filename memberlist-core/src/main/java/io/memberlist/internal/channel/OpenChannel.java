@@ -9,6 +9,7 @@ import io.memberlist.channel.NodeWatcher;
 import io.memberlist.internal.channel.Recipients.Matching;
 import io.memberlist.internal.channel.Recipients.Named;
 import io.memberlist.internal.log.LogEvent.Level;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -271,6 +272,17 @@ final class OpenChannel implements Channel {
   @Override
   public RandomGenerator random() {
     return requireRunning().host.random();
+  }
+
+  /** Implements {@link Fingerprint}. */
+  boolean isGoProgram(Node member) throws IOException {
+    var session = requireRunning();
+    var answer = session.pings().compressesAck(member);
+    var compressed = session.await(answer, Backlog.MAX_AGE_NANOS) ? answer.join() : null;
+    if (compressed == null) {
+      throw new IOException("it does not answer a ping over TCP");
+    }
+    return compressed;
   }
 
   @Override

@@ -70,6 +70,17 @@ final class Pings {
         .handle((answer, failure) -> failure == null ? receipt(answer) : null);
   }
 
+  /** Returns whether a node compresses its ack on a stream, or null if it does not answer. */
+  CompletableFuture<@Nullable Boolean> compressesAck(Node to) {
+    var answer = new CompletableFuture<@Nullable Boolean>();
+    Runnable ask =
+        () -> host.compressesAck(to, nextSeqNo()).whenComplete((yes, e) -> answer.complete(yes));
+    if (!host.execute(ask)) {
+      answer.complete(null);
+    }
+    return answer;
+  }
+
   private @Nullable Receipt receipt(byte[] frame) {
     if (frame.length == 0) {
       return Receipt.NO_CHANNELS;

@@ -195,8 +195,8 @@ public final class StreamCodec {
       var opened = StreamFrame.open(keys, in, LabelLayer.bytes(current.label()), frameSizeListener);
       Buf plain = opened.plain();
       boolean compressed = plain.u8(0) == MessageType.COMPRESS;
-      return InboundFrame.of(compressed ? decompress(plain.skip(1).reader()) : plain)
-          .decryptedWith(keys.key(opened.keyIndex()));
+      var frame = compressed ? decompress(plain.skip(1).reader()) : InboundFrame.of(plain);
+      return frame.decryptedWith(keys.key(opened.keyIndex()));
     }
     if (keys != null && current.verifyIncoming()) {
       throw Refusal.PLAINTEXT_BUT_KEY.with(
@@ -204,13 +204,13 @@ public final class StreamCodec {
     }
     if (type == MessageType.COMPRESS) {
       var bounded = new BoundedInputStream(in, MAX_COMPRESSED);
-      return InboundFrame.of(decompress(new MsgpackReader(bounded)));
+      return decompress(new MsgpackReader(bounded));
     }
     return plainFrame(type, in);
   }
 
   /** Decompresses a message. A truncated wrapper only means that the peer has closed the stream. */
-  private static Buf decompress(MsgpackReader source) throws IOException {
+  private static InboundFrame decompress(MsgpackReader source) throws IOException {
     Buf message;
     try {
       var wrapper = new CompressBody(source.read(CompressBody.SCHEMA));
@@ -231,7 +231,7 @@ public final class StreamCodec {
     if (message.isEmpty()) {
       throw Refusal.STREAM_REFUSED.with("the decompressed message is empty");
     }
-    return message;
+    return InboundFrame.of(message).decompressed();
   }
 
   private static void checkLimit(String what, long value, long limit) {

@@ -154,6 +154,12 @@ final class NodeChannelHost implements ChannelHost {
                 runtime.nanoTime() + connectTimeoutNanos));
   }
 
+  @Override
+  public CompletableFuture<Boolean> compressesAck(Node to, int seqNo) {
+    var target = Addresses.target(address(to), to.name());
+    return Async.call(() -> localNode.client.compressesAck(target, ping(to, seqNo, null)));
+  }
+
   private Ping ping(Node to, int seqNo, byte @Nullable [] frame) {
     var local = runtime.advertisedAddress();
     var source = new NodeAddress(local.ip(), local.port());

@@ -179,6 +179,11 @@ final class Member implements ChannelHost, ChannelHandler, RateLimitedLog.Sink {
   }
 
   @Override
+  public CompletableFuture<Boolean> compressesAck(Node to, int seqNo) {
+    throw new UnsupportedOperationException("only real streams are compressed");
+  }
+
+  @Override
   public long uptime() {
     return network.now - startedAt;
   }

@@ -38,6 +38,7 @@ final class RawMember implements Closeable {
   volatile boolean acks = true;
   volatile boolean nacks = true;
   volatile boolean streamAcks;
+  volatile boolean compressesStreamAcks;
 
   /** Holds its own acks back from the first indirect ping on, until {@link #release}. */
   volatile boolean holdsAcksAfterRequest;
@@ -142,7 +143,11 @@ final class RawMember implements Closeable {
   private void answer(Socket stream) throws IOException {
     if (streamAcks) {
       var ping = codec.accept(stream.getInputStream()).readPing();
-      stream.getOutputStream().write(codec.encodeAck(new Ack(ping.seqNo(), null)));
+      var settings = new CodecSettings("", false, null, true, true, compressesStreamAcks, 1);
+      var ack = new Ack(ping.seqNo(), compressesStreamAcks ? new byte[200] : null);
+      stream
+          .getOutputStream()
+          .write(new StreamCodec(() -> settings, nonce -> {}, size -> {}).encodeAck(ack));
     }
   }
 

@@ -8,8 +8,10 @@ import io.memberlist.channel.ChannelHandler;
 import io.memberlist.channel.Gap;
 import io.memberlist.channel.NodeWatcher;
 import io.memberlist.channel.Refusal;
+import io.memberlist.internal.channel.Fingerprint;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
 import io.memberlist.spring.discovery.ServiceTags;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -61,7 +63,7 @@ final class EventChannel {
     this.node = node;
     this.name = node.config().name();
     this.parts = parts;
-    this.oldQueues = new OldMemberQueues(node, parts.losses);
+    this.oldQueues = new OldMemberQueues(node, this::isGoProgram, parts.losses);
     synchronized (this) {
       this.channel = Objects.requireNonNull(node.channel(NAME, new Handler()), "channel");
     }
@@ -126,6 +128,10 @@ final class EventChannel {
     watch();
     oldQueues.add(member.name(), size, () -> parts.old.encode(message.toEnvelope(name)));
     flushIfStopping();
+  }
+
+  private boolean isGoProgram(Node member) throws IOException {
+    return parts.old.isGoProgram(member, node, Fingerprint.of(channel));
   }
 
   /** A stopping node waits for its handlers, but knows nothing of the threads for old members. */
@@ -241,19 +247,25 @@ final class EventChannel {
     }
 
     private void refusedTarget(Node member, Refusal reason, EventMessage message, boolean old) {
-      if (old
-          || message.target().equals(EventMessage.ONE_MEMBER)
-          || announces(member, message.target())) {
-        parts.losses.lost(
-            Outcome.UNSENT,
-            1,
-            "Member {} did not get cluster event '{}', which has a target: {}",
-            member.name(),
-            message.name(),
-            reason == Refusal.NO_CHANNELS
-                ? "it is a Go program, or runs an older version that would pass it on to everybody"
-                : "it has no cluster events; see memberlist.cluster-events.enabled");
+      var event = message.name();
+      if (message.target().equals(EventMessage.ONE_MEMBER) || announces(member, message.target())) {
+        missedTarget(member, reason, event);
+      } else if (old) {
+        oldQueues.unlessGoProgram(
+            member.name(), event.length(), application -> missedTarget(application, reason, event));
       }
+    }
+
+    private void missedTarget(Node member, Refusal reason, String event) {
+      parts.losses.lost(
+          Outcome.UNSENT,
+          1,
+          "Member {} did not get cluster event '{}', which has a target: {}",
+          member.name(),
+          event,
+          reason == Refusal.NO_CHANNELS
+              ? "it is a Go program, or runs an older version that would pass it on to everybody"
+              : "it has no cluster events; see memberlist.cluster-events.enabled");
     }
   }
 

@@ -3,7 +3,9 @@ package io.memberlist.spring.cluster;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
+import io.memberlist.internal.channel.Fingerprint;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -12,13 +14,15 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sends messages to members without channels, one stream for each message. Every member with
  * waiting messages has a thread, so that a silent one holds up nobody else. A failed send is
- * repeated, which is safe because those members recognise a duplicate.
+ * repeated, which is safe because those members recognise a duplicate. A member that turns out to
+ * be a Go program gets nothing.
  */
 final class OldMemberQueues {
 
@@ -27,20 +31,27 @@ final class OldMemberQueues {
   private static final long OLDEST_NANOS = TimeUnit.SECONDS.toNanos(60);
   private static final long RETRY_MILLIS = 200;
 
-  /** The message is built when its turn comes, because it is padded and would take more room. */
-  private record Entry(Supplier<byte[]> message, int bytes, long since) {}
+  private record Entry(Consumer<Node> action, int bytes, long since) {}
 
   private final Memberlist node;
+  private final Fingerprint goPrograms;
   private final EventLosses losses;
   private final Map<String, Sender> senders = new HashMap<>();
   private long bytes;
 
-  OldMemberQueues(Memberlist node, EventLosses losses) {
+  OldMemberQueues(Memberlist node, Fingerprint goPrograms, EventLosses losses) {
     this.node = node;
+    this.goPrograms = goPrograms;
     this.losses = losses;
   }
 
-  synchronized void add(String member, int size, Supplier<byte[]> message) {
+  /** The message is built when its turn comes, because it is padded and would take more room. */
+  void add(String member, int size, Supplier<byte[]> message) {
+    unlessGoProgram(member, size, to -> node.sendReliable(to, message.get()));
+  }
+
+  /** Queues an action that holds on to {@code size} bytes, and is repeated if it throws. */
+  synchronized void unlessGoProgram(String member, int size, Consumer<Node> action) {
     var sender = senders.get(member);
     if (sender == null) {
       sender = new Sender(member);
@@ -49,7 +60,7 @@ final class OldMemberQueues {
       thread.start();
       senders.put(member, sender);
     }
-    sender.add(new Entry(message, size + OVERHEAD_BYTES, System.nanoTime()));
+    sender.add(new Entry(action, size + OVERHEAD_BYTES, System.nanoTime()));
     while (bytes > MOST_BYTES) {
       var slowest = Collections.max(senders.values(), Comparator.comparing(each -> each.behind));
       if (slowest.waiting.size() <= 1) {
@@ -151,11 +162,11 @@ final class OldMemberQueues {
     private boolean send(Entry entry) {
       try {
         var member = member();
-        if (member != null) {
-          node.sendReliable(member, entry.message.get());
+        if (member != null && !goPrograms.isGoProgram(member)) {
+          entry.action.accept(member);
         }
         return member != null;
-      } catch (RuntimeException e) {
+      } catch (IOException | RuntimeException e) {
         problem = e.toString();
         pause();
         return false;

@@ -4,8 +4,11 @@ import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.broadcast.ClusterBroadcast;
 import io.memberlist.broadcast.ClusterBroadcastOptions;
+import io.memberlist.internal.channel.Fingerprint;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
 import io.memberlist.spring.discovery.ServiceTags;
+import java.io.IOException;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -27,6 +30,13 @@ final class OldMembers {
   /** A larger envelope does not fit into a packet, whatever a member is willing to gossip. */
   private static final int LARGEST_GOSSIP_BYTES = 1500;
 
+  /** What a member has answered. Another address or incarnation may be another program. */
+  private record Identity(String address, long incarnation, boolean go) {
+    static Identity of(Node member, boolean go) {
+      return new Identity(member.addressText(), member.incarnation(), go);
+    }
+  }
+
   private final EventReader reader;
   private final ClusterEventCounts counts;
   private final int gossipBytes;
@@ -35,6 +45,7 @@ final class OldMembers {
   private final ClusterBroadcast known;
 
   private final Set<String> publishers = ConcurrentHashMap.newKeySet();
+  private final Map<String, Identity> identities = new ConcurrentHashMap<>();
   private final AtomicBoolean namedStranger = new AtomicBoolean();
 
   OldMembers(ClusterBroadcastOptions options, EventReader reader, ClusterEventCounts counts) {
@@ -75,10 +86,14 @@ final class OldMembers {
   }
 
   /**
-   * Returns whether a member without channels is an application, not a Go program. An application
-   * that does not announce its name is known by its events, or by looking like the local one.
+   * Returns whether a member without channels looks like an application, and has not turned out to
+   * be a Go program. An application that does not announce its name is known by its events, or by
+   * looking like the local one.
    */
   boolean isApplication(Node member, Memberlist node) {
+    if (Identity.of(member, true).equals(identities.get(member.name()))) {
+      return false;
+    }
     var tags = member.tags().keySet();
     if (tags.contains(ServiceTags.APP) || publishers.contains(member.name())) {
       return true;
@@ -91,12 +106,26 @@ final class OldMembers {
             .isPresent();
     if (!alike && !namedStranger.getAndSet(true)) {
       log.info(
-          "Members without channels and without the tag {}, such as {}, are taken for Go programs"
-              + " and get no cluster events",
+          "Members without channels and without the tag {}, such as {}, get no cluster events."
+              + " If one is a Spring application that listens for them, upgrade it first",
           ServiceTags.APP,
           EventLosses.printable(member.name()));
     }
     return alike;
+  }
+
+  /**
+   * Returns whether a member that looks like an application is a Go program after all. It waits for
+   * the member's answer, unless that is known.
+   */
+  boolean isGoProgram(Node member, Memberlist node, Fingerprint fingerprint) throws IOException {
+    var known = identities.get(member.name());
+    if (known == null || !known.equals(Identity.of(member, known.go))) {
+      known = Identity.of(member, fingerprint.isGoProgram(member));
+      identities.keySet().removeIf(name -> node.node(name).isEmpty());
+      identities.put(member.name(), known);
+    }
+    return known.go;
   }
 
   /** Encodes a local event, padded so that the member does not gossip it on. */

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.memberlist.Node;
 import io.memberlist.channel.ChannelHandler;
 import io.memberlist.channel.Refusal;
+import io.memberlist.internal.channel.Fingerprint;
 import io.memberlist.interop.ClusterNode.Side;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -49,11 +51,18 @@ class ChannelTest {
     assertThat(refusals).containsOnly(Refusal.NO_CHANNELS);
   }
 
-  private void assertUntouched(ClusterNode other) {
+  private static boolean isGoProgram(JavaNode node, String member) throws IOException {
+    try (var channel = node.memberlist().channel("c", (sender, message) -> {})) {
+      return Fingerprint.of(channel).isGoProgram(node.memberlist().node(member).orElseThrow());
+    }
+  }
+
+  private void assertUntouched(ClusterNode other, boolean go) throws IOException {
     for (var blocked : List.of(Side.TCP_OUT, Side.UDP_OUT)) {
       var node = cluster.startJava(NodeSpec.named("ours-" + blocked));
       node.join(other);
       assertRefused(node, blocked);
+      assertThat(isGoProgram(node, other.name())).isEqualTo(go);
       node.send(true, other.name(), new byte[] {(byte) blocked.ordinal()});
       Await.until(
           "the marker", () -> other.hasMessage(Blob.of(new byte[] {(byte) blocked.ordinal()})));
@@ -66,14 +75,24 @@ class ChannelTest {
 
   @ParameterizedTest
   @EnumSource(names = {"GO_0_5_0", "GO_0_5_4", "GO_0_7_0"})
-  void aGoProgram(Kind kind) {
-    assertUntouched(cluster.start(kind, NodeSpec.named("go")));
+  void aGoProgram(Kind kind) throws IOException {
+    assertUntouched(cluster.start(kind, NodeSpec.named("go")), true);
   }
 
   @ParameterizedTest
   @MethodSource("io.memberlist.interop.ReleasedVersion#all")
-  void anOlderRelease(String version) {
-    assertUntouched(cluster.startReleased(version, NodeSpec.named("old")));
+  void anOlderRelease(String version) throws IOException {
+    assertUntouched(cluster.startReleased(version, NodeSpec.named("old")), false);
+  }
+
+  @Test
+  void aGoProgramIsRecognisedWithAKeyAndALabel() throws IOException {
+    var key = "00".repeat(16);
+    var go = cluster.start(Kind.GO_0_7_0, NodeSpec.named("go").key(key).label("shop"));
+    var node = cluster.startJava(NodeSpec.named("ours").key(key).label("shop"));
+    node.join(go);
+
+    assertThat(isGoProgram(node, "go")).isTrue();
   }
 
   @Test

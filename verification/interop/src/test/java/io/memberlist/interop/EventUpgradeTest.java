@@ -4,6 +4,7 @@ import static io.memberlist.interop.TwoVersions.awaitLines;
 import static io.memberlist.interop.TwoVersions.lines;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.memberlist.Tags;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -12,6 +13,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Cluster events between real applications, half way through an upgrade. */
@@ -27,6 +30,8 @@ class EventUpgradeTest {
 
   private static final List<String> NAMES = List.of("old-1", "old-2", "new-1", "new-2");
   private static final HttpClient HTTP = HttpClient.newHttpClient();
+
+  @RegisterExtension final Cluster cluster = new Cluster();
 
   private TwoVersions versions;
 
@@ -75,6 +80,37 @@ class EventUpgradeTest {
           .isEqualTo(Stream.concat(Stream.of("heard target"), fromNew.stream()).toList());
     }
     assertThat(stopping.log()).contains("Member old-1 did not get cluster event 'note'");
+  }
+
+  @Test
+  void goProgramsThatLookLikeAnOldApplicationGetNothing() {
+    var untagged = "--memberlist.discovery.enabled=false";
+    var old = versions.start("old", untagged);
+    var current = versions.start("new", untagged);
+    var service = NodeSpec.named("service").meta(Tags.encode(Map.of("boot.app", "search")));
+    var programs =
+        List.of(
+            cluster.start(Kind.GO_0_5_4, NodeSpec.named("plain")),
+            cluster.start(Kind.GO_0_7_0, service));
+    programs.forEach(each -> each.tryJoin(versions.seed()));
+    try (var manager = new Alertmanager(versions.seed())) {
+      List.of(old, current).forEach(each -> awaitLines(each, "ready ", 1));
+      awaitLines(current, "joined ", 5);
+      int before = manager.log().length();
+
+      get(current, "publish-to-application").join();
+      get(current, "publish?text=new&count=100").join();
+      awaitLines(old, "heard new", 100);
+      current.terminate(); // A stopping instance first sends what is waiting.
+      Await.until("the end of the publisher", () -> !current.isAlive());
+
+      assertThat(programs).allSatisfy(each -> assertThat(each.messages()).isEmpty());
+      assertThat(manager.log().substring(before)).doesNotContainPattern("level=(warn|error)");
+      assertThat(current.log().lines().filter(line -> line.contains("did not get cluster event")))
+          .singleElement()
+          .asString()
+          .contains("Member old ");
+    }
   }
 
   private static Stream<String> notes(String text, int count) {

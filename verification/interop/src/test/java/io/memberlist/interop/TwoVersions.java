@@ -44,6 +44,10 @@ final class TwoVersions implements AutoCloseable {
     seed = Applications.seed();
   }
 
+  String seed() {
+    return seed.localNode().addressText();
+  }
+
   ExternalProcess start(String name, String... arguments) {
     var command = new ArrayList<String>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -60,7 +64,7 @@ final class TwoVersions implements AutoCloseable {
             "--memberlist.name=" + name,
             "--memberlist.bind-addr=127.0.0.1",
             "--memberlist.bind-port=0",
-            "--memberlist.join.seeds=" + seed.localNode().addressText()));
+            "--memberlist.join.seeds=" + seed()));
     command.addAll(List.of(arguments));
     var process = new ExternalProcess(name, command);
     all.add(process);
