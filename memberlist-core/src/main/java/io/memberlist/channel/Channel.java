@@ -15,8 +15,8 @@ import java.util.random.RandomGenerator;
  * told of a {@link Gap}.</b> So is one that was declared dead and returns. There is no order
  * between senders, channels or the starts of one sender. Nothing is stored on disk, and a member
  * gets nothing that was sent before it started. A sender that crashes loses what it had not yet
- * sent. If it had never reached a member on the channel, that member is told only if it was
- * suspected at the time and another one had heard from the sender.
+ * sent. A member that it had never reached on the channel is told by the others, unless it crashed
+ * before it could reach them either.
  *
  * <p>Sending never blocks, and copies the message. The message waits in the node's backlog until
  * its receivers have confirmed it. If the backlog is full, or the message too old, the oldest

@@ -2,11 +2,11 @@ package io.memberlist.internal.channel;
 
 import io.memberlist.Node;
 import io.memberlist.NodeState;
-import io.memberlist.channel.ChannelHandler;
 import io.memberlist.internal.channel.Frame.Data;
 import io.memberlist.internal.channel.Frame.Forward;
 import io.memberlist.internal.channel.Frame.Receipt;
 import io.memberlist.internal.log.LogEvent.Level;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -81,14 +81,20 @@ public final class ChannelSession {
 
   private synchronized Receiver receiver() {
     if (receiver == null) {
-      var created = new Receiver(host, id(), lanes, witness()::linkEnded);
-      ChannelHandler reports = (from, report) -> witness().reported(from, report, created::knows);
-      var lane = new Lane(Witness.CHANNEL, reports, host);
-      lane.start();
-      lanes.put(lane.name, lane);
-      receiver = created;
+      for (var name : List.of(Witness.REPORTS, Witness.INTRODUCTIONS)) {
+        var lane = new Lane(name, witness()::reported, host);
+        lane.start();
+        lanes.put(name, lane);
+      }
+      receiver = new Receiver(host, id(), lanes, witness()::linkEnded);
     }
     return receiver;
+  }
+
+  /** Returns whether this node has a link of its own from that sender on that channel. */
+  boolean knows(LinkReport link) {
+    var current = receiver;
+    return current != null && current.knows(link);
   }
 
   private Witness witness() {

@@ -25,7 +25,7 @@ public final class Channels {
       throw new IllegalArgumentException(
           "the name of a channel must be 1 to 128 bytes of UTF-8, which \"" + name + "\" is not");
     }
-    if (name.equals(Witness.CHANNEL)) {
+    if (Witness.owns(name)) {
       throw new IllegalArgumentException(
           "the node itself uses the channel \"" + name + "\"; choose another name");
     }

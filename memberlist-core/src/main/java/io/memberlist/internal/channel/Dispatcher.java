@@ -39,6 +39,7 @@ final class Dispatcher implements Transmitter.Context {
   private final Map<String, Lane> lanes;
   private final Peers peers;
   private final Transmitter transmitter;
+  private final Introducer introducer;
   private final Consumer<Runnable> afterUnlock;
   private final BiConsumer<Runnable, BooleanSupplier> submit;
   private final Set<Link> changed = new LinkedHashSet<>();
@@ -60,6 +61,7 @@ final class Dispatcher implements Transmitter.Context {
     this.afterUnlock = afterUnlock;
     this.submit = submit;
     transmitter = new Transmitter(host, session.pings(), session.id(), this);
+    introducer = new Introducer(session, this);
   }
 
   /** Notes whether the local node has left the cluster. */
@@ -92,6 +94,9 @@ final class Dispatcher implements Transmitter.Context {
     while (!changed.isEmpty()) {
       var link = changed.iterator().next();
       link.dueAt = serve(link, now);
+      if (link.peer != peers.local) {
+        link.dueAt = Math.min(link.dueAt, introducer.serve(link, now));
+      }
       changed.remove(link);
       nextDue = Math.min(nextDue, link.dueAt);
       if (link.dueAt == NOT_DUE) {

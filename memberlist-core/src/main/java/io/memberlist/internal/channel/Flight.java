@@ -29,7 +29,7 @@ final class Flight {
   long unsent;
 
   /** When the latest receipt came. */
-  long answeredAt;
+  long answeredAt = Link.NEVER;
 
   /** Whether bytes wait for a receipt to make way. The threads that take receipts read this. */
   volatile boolean holdsBack;

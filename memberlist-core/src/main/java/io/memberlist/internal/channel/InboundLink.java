@@ -108,8 +108,8 @@ final class InboundLink {
     return activity != Activity.CLOSED && !failureReported;
   }
 
-  EndedLink asEnded() {
-    return new EndedLink(senderSession, sender, channel, lastMessageAt);
+  LinkReport asReport() {
+    return new LinkReport(senderSession, sender, channel, lastMessageAt, LinkReport.ANYBODY);
   }
 
   /** Returns whether the sender has to be heard again soon, if only to say that it rests. */

@@ -85,6 +85,9 @@ final class Lane {
 
   /** Queues a gap, which is logged and counted when the handler is told. */
   void addGap(Gap gap, Level level, String reason) {
+    if (name.equals(Witness.INTRODUCTIONS)) {
+      return; // Those that an absence has outlasted are repeated when it ends.
+    }
     add(
         () -> {
           report(gap, level, reason);

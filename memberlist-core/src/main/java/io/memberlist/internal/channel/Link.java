@@ -49,6 +49,11 @@ final class Link {
 
   Flight flight = new Flight();
 
+  /** How many members have been asked to tell the peer of this link, and when the last was. */
+  int introductions;
+
+  long introducedAt = NEVER;
+
   /** When the link has to be looked at again. */
   long dueAt = Long.MAX_VALUE;
 

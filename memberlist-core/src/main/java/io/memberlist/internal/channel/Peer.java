@@ -47,6 +47,9 @@ final class Peer {
   long listedAt = Link.NEVER;
   volatile long heardAt = Link.NEVER;
 
+  /** When the peer last announced that it is alive, as a new process does. */
+  long aliveAt = Link.NEVER;
+
   /** The latest time that the peer was listed, heard or addressed by name. */
   long usedAt;
 
@@ -89,6 +92,9 @@ final class Peer {
     node = current;
     listed = current.state() == NodeState.ALIVE || current.state() == NodeState.SUSPECT;
     usedAt = now;
+    if (current.state() == NodeState.ALIVE) {
+      aliveAt = now;
+    }
     sessionLeft |= current.state() == NodeState.LEFT;
     if (listed && !wasListed) {
       listedAt = now;

@@ -51,12 +51,12 @@ final class Receiver {
   private final Map<InboundLink, Boolean> awaited = new LinkedHashMap<>();
 
   private final Set<Lane> lanesToWake = new LinkedHashSet<>();
-  private final List<EndedLink> justEnded = new ArrayList<>();
-  private final Consumer<EndedLink> onEnded;
+  private final List<LinkReport> justEnded = new ArrayList<>();
+  private final Consumer<LinkReport> onEnded;
   private boolean ticking;
   private long forgotAt;
 
-  Receiver(ChannelHost host, long session, Map<String, Lane> lanes, Consumer<EndedLink> onEnded) {
+  Receiver(ChannelHost host, long session, Map<String, Lane> lanes, Consumer<LinkReport> onEnded) {
     this.host = host;
     this.session = session;
     this.lanes = lanes;
@@ -98,8 +98,8 @@ final class Receiver {
     lanesToWake.add(lane);
     boolean wasOpenEnded = link.isOpenEnded();
     var status = link.receive(data, lane, now);
-    if (wasOpenEnded && !link.isOpenEnded() && !link.channel.equals(Witness.CHANNEL)) {
-      justEnded.add(link.asEnded());
+    if (wasOpenEnded && !link.isOpenEnded() && !Witness.owns(link.channel)) {
+      justEnded.add(link.asReport());
     }
     if (!wasOpenEnded || !awaited.containsKey(link)) {
       awaited.put(link, hasLeft(link.sender));
@@ -174,10 +174,10 @@ final class Receiver {
   }
 
   /** Returns whether this node has a link of its own from that sender on that channel. */
-  synchronized boolean knows(EndedLink ended) {
-    return bySender.getOrDefault(ended.sender(), Set.of()).stream()
+  synchronized boolean knows(LinkReport other) {
+    return bySender.getOrDefault(other.sender(), Set.of()).stream()
         .anyMatch(
-            link -> link.senderSession == ended.session() && link.channel.equals(ended.channel()));
+            link -> link.senderSession == other.session() && link.channel.equals(other.channel()));
   }
 
   /** Notes which session answered for a name, to a ping that was sent at the given time. */
@@ -194,11 +194,11 @@ final class Receiver {
 
   private void fail(InboundLink link, String reason) {
     var lane = lanes.get(link.channel);
-    if (lane == null || link.channel.equals(Witness.CHANNEL)) {
+    if (lane == null || Witness.owns(link.channel)) {
       link.abandon();
     } else if (link.isOpenEnded()) {
       link.reportFailure(lane, reason);
-      justEnded.add(link.asEnded());
+      justEnded.add(link.asReport());
       lanesToWake.add(lane);
     }
   }
@@ -225,7 +225,7 @@ final class Receiver {
   /** Starts the lanes and the timer, which must not happen under the lock. */
   private void afterChange() {
     Lane[] toWake;
-    List<EndedLink> ended;
+    List<LinkReport> ended;
     boolean startTicking;
     synchronized (this) {
       toWake = lanesToWake.toArray(new Lane[0]);

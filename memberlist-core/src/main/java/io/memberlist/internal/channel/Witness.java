@@ -3,6 +3,7 @@ package io.memberlist.internal.channel;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
 import io.memberlist.channel.Gap;
+import io.memberlist.internal.channel.LinkReport.Key;
 import io.memberlist.internal.channel.Recipients.Named;
 import io.memberlist.internal.log.LogEvent.Level;
 import java.util.ArrayList;
@@ -10,15 +11,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 
 /**
- * Tells members that return of the senders that ended while they were away. A member that was out
- * of a sender's reach from its first message to its end has no link that could end in a gap.
+ * Tells members of senders that they may never have heard. A member that was out of a sender's
+ * reach from its first message to its end has no link that could end in a gap.
+ *
+ * <p>A witness passes on the introductions of senders that cannot reach a member. To a member that
+ * returns, it repeats those, and reports its own links that have ended meanwhile.
  */
 final class Witness {
 
-  static final String CHANNEL = "memberlist.witness";
+  static final String REPORTS = "memberlist.witness";
+  static final String INTRODUCTIONS = "memberlist.introductions";
 
   /** How many absences, and how many links, are remembered. The oldest are forgotten first. */
   private static final int MOST_REMEMBERED = 1024;
@@ -32,27 +36,33 @@ final class Witness {
 
   private record Absence(long from, long until) {
 
-    boolean mayHaveMissed(EndedLink link) {
+    boolean mayHaveMissed(LinkReport link) {
       return link.lastMessageAt() >= from - MARGIN_NANOS
           && link.lastMessageAt() - MARGIN_NANOS <= until;
     }
   }
 
-  private record Key(long session, String channel) {}
-
   private final ChannelSession session;
   private final ChannelHost host;
   private final Map<String, Absence> absences = new LinkedHashMap<>();
-  private final Map<Key, EndedLink> ended = new LinkedHashMap<>();
+  private final Map<Key, LinkReport> links = new LinkedHashMap<>();
+  private final ExpectedLinks expected;
 
   Witness(ChannelSession session) {
     this.session = session;
     host = session.host;
+    var reason = "it had messages for this node, but has never reached it";
+    expected = new ExpectedLinks(host, session::knows, link -> missed(link, reason));
+  }
+
+  /** Returns whether a channel carries reports. The end of its senders means nothing. */
+  static boolean owns(String channel) {
+    return channel.equals(REPORTS) || channel.equals(INTRODUCTIONS);
   }
 
   /** Notes that a member is suspected or dead, or reports to one that no longer is. */
   void memberChanged(Node node) {
-    var missed = new ArrayList<EndedLink>();
+    var missed = new ArrayList<LinkReport>();
     long now = host.uptime();
     synchronized (this) {
       var absence = absences.get(node.name());
@@ -63,7 +73,7 @@ final class Witness {
         remember(absences, node.name(), new Absence(now, STILL_AWAY));
       } else if (node.state() == NodeState.ALIVE && absence != null && wasAway) {
         absences.put(node.name(), new Absence(absence.from, now));
-        ended.values().stream().filter(absence::mayHaveMissed).forEach(missed::add);
+        links.values().stream().filter(absence::mayHaveMissed).forEach(missed::add);
       }
     }
     if (!missed.isEmpty()) { // The caller is the protocol thread, which takes no sender's lock.
@@ -72,10 +82,10 @@ final class Witness {
   }
 
   /** Notes the end of a link, and reports it to the members that have just returned. */
-  void linkEnded(EndedLink link) {
+  void linkEnded(LinkReport link) {
     var returned = new ArrayList<String>();
     synchronized (this) {
-      remember(ended, new Key(link.session(), link.channel()), link);
+      remember(links, link.key(), link);
       absences.forEach(
           (name, absence) -> {
             if (absence.until != STILL_AWAY && absence.mayHaveMissed(link)) {
@@ -88,34 +98,61 @@ final class Witness {
     }
   }
 
-  private void report(EndedLink link, String member) {
-    if (!member.equals(link.sender()) && !member.equals(host.localName())) {
-      session.sender().send(CHANNEL, new Named(List.of(member)), link.encode(host.uptime()));
+  private void report(LinkReport link, String member) {
+    boolean ended = link.receiver().equals(LinkReport.ANYBODY);
+    if ((ended || link.receiver().equals(member))
+        && !member.equals(link.sender())
+        && !member.equals(host.localName())) {
+      var to = new Named(List.of(member));
+      session.sender().send(ended ? REPORTS : INTRODUCTIONS, to, link.encode(host.uptime()));
     }
   }
 
-  /** Takes another member's report, and turns it into a gap if the link is news here. */
-  void reported(String witness, byte[] report, Predicate<EndedLink> known) {
-    EndedLink link;
+  /** Takes a witness's report, or a sender's request to pass an introduction on. */
+  void reported(String from, byte[] report) {
+    LinkReport link;
     try {
-      link = EndedLink.decode(report, host.uptime());
+      link = LinkReport.decode(report, host.uptime());
     } catch (IllegalArgumentException e) {
       Pings.malformed("report", e, host);
       return;
     }
+    if (link.receiver().equals(LinkReport.ANYBODY)) {
+      missed(link, "it ended while this node was out of its reach, as " + from + " has seen");
+    } else if (link.receiver().equals(host.localName())) {
+      expected.add(link);
+    } else if (from.equals(link.sender())) {
+      passOn(link);
+    }
+  }
+
+  /** The receiver may have been away since before this node started. */
+  private void passOn(LinkReport link) {
+    boolean unknown = host.node(link.receiver()).isEmpty();
+    var absence = new Absence(host.uptime(), STILL_AWAY);
+    synchronized (this) {
+      remember(links, link.key(), link);
+      if (unknown && !absences.containsKey(link.receiver())) {
+        remember(absences, link.receiver(), absence);
+      }
+    }
+    report(link, link.receiver());
+  }
+
+  /** Reports a gap, if the link is news here and has had a message since this node started. */
+  private void missed(LinkReport link, String reason) {
     var lane = session.lanes.get(link.channel());
-    if (lane != null && link.lastMessageAt() >= 0 && !known.test(link) && isNew(link)) {
-      var reason = "it ended while this node was out of its reach, as " + witness + " has seen";
+    if (lane != null && link.lastMessageAt() >= 0 && !session.knows(link) && isNew(link)) {
       lane.addGap(new Gap(link.sender(), Gap.Cause.SENDER_FAILED), Level.WARN, reason);
       lane.wake();
     }
   }
 
-  private synchronized boolean isNew(EndedLink link) {
-    var key = new Key(link.session(), link.channel());
-    boolean isNew = !ended.containsKey(key);
+  private synchronized boolean isNew(LinkReport link) {
+    var key = new Key(link.session(), link.channel(), LinkReport.ANYBODY);
+    boolean isNew = !links.containsKey(key);
     if (isNew) {
-      remember(ended, key, link);
+      remember(links, key, link);
     }
     return isNew;
   }

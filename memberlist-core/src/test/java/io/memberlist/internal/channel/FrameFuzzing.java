@@ -33,16 +33,21 @@ public final class FrameFuzzing {
                       Activity.RESTING, 1, session, 3, 0, 0, 17, offset, "b", "c", List.of(part));
                 })
             .toList();
-    var ended = new EndedLink(5, "s", "c", 0).encode(0);
-    var report = ByteBuffer.allocate(4 + ended.length).putInt(ended.length).put(ended).flip();
-    long end = report.limit();
-    var witness =
-        new Data(
-            Activity.ACTIVE, 1, session, 4, 0, 0, end, 0, "b", Witness.CHANNEL, List.of(report));
     return Stream.of(
-        join(List.of(witness)),
+        report(session, Witness.REPORTS, LinkReport.ANYBODY),
+        report(session, Witness.INTRODUCTIONS, "a"),
+        report(session, Witness.INTRODUCTIONS, "other"),
         join(parts),
         join(List.of(new Forward("a", parts.get(1)), new Receipt(Status.ACCEPTED, 1, 2, 3, 4))));
+  }
+
+  private static byte[] report(long session, String channel, String receiver) {
+    var bytes = new LinkReport(5, "b", "c", 0, receiver).encode(0);
+    var message = ByteBuffer.allocate(4 + bytes.length).putInt(bytes.length).put(bytes).flip();
+    long end = message.limit();
+    var payload = List.of(message);
+    return join(
+        List.of(new Data(Activity.ACTIVE, 1, session, 4, 0, 0, end, 0, "b", channel, payload)));
   }
 
   private static byte[] join(List<? extends Frame> frames) {

@@ -11,6 +11,8 @@ import io.memberlist.NodeState;
 import io.memberlist.internal.channel.Recipients.Named;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A member that was away from a sender's first message to its end hears of it from the others. */
 class WitnessTest {
@@ -124,9 +126,83 @@ class WitnessTest {
     assertThat(away.logged).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"DEAD, 1.5", "LEFT, 1.5", "ALIVE, 11"})
+  void aMemberThatNobodySuspectedIsToldOfAMessageForItAlone(NodeState verdict, double seconds) {
+    network.isolate("away");
+    sender.channel.send("away", new byte[1]);
+    network.runSeconds(1);
+    sender.kill();
+    network.heal();
+    network.runSeconds(1);
+    assertThat(away.heard).isEmpty();
+
+    away.learn("s", verdict);
+    network.runSeconds(seconds);
+
+    assertThat(away.heard).containsExactly("s!SENDER_FAILED");
+    assertThat(witnesses).allSatisfy(witness -> assertThat(witness.heard).isEmpty());
+  }
+
+  @Test
+  void anIntroductionOutlastsACutThatBeganBeforeTheWitnessStarted() {
+    network.isolate("away");
+    witnesses.forEach(Member::kill);
+    List.of("away", "v", "w").forEach(name -> sender.learn(name, DEAD));
+    var newcomer = network.start("n");
+    sender.learn("n", ALIVE);
+    sender.channel.send("away", new byte[1]);
+    network.runSeconds(1);
+    sender.kill();
+    away.learn("s", DEAD);
+    network.runSeconds(3600);
+
+    network.heal();
+    newcomer.learn("away", ALIVE);
+    network.runSeconds(2);
+
+    assertThat(away.heard).containsExactly("s!SENDER_FAILED");
+    assertThat(away.logged).singleElement().asString().contains("has never reached it");
+  }
+
+  @Test
+  void anIntroductionOfASenderThatGetsThroughIsNoGap() {
+    network.isolate("away");
+    sender.send("x");
+    network.runSeconds(3);
+    network.heal();
+    network.runSeconds(120);
+
+    assertThat(away.heard).containsExactly("s:x");
+    assertThat(network.isIdle()).isTrue();
+  }
+
+  @Test
+  void aLinkThatItsReceiverKnowsIsNotIntroduced() {
+    sender.send("x");
+    network.runSeconds(1);
+    network.isolate("away");
+    sender.send("y");
+    network.runSeconds(5);
+
+    assertThat(witnesses)
+        .allSatisfy(witness -> assertThat(witness.session.senderIfUsed()).isNull());
+  }
+
+  @Test
+  void introductionsBeyondTheBoundAreGapsAtOnce() {
+    for (int session = 0; session < ExpectedLinks.MAX_LINKS + 2; session++) {
+      var report = new LinkReport(session, "v", "c", 0, "away").encode(0);
+      sender.session.sender().send(Witness.INTRODUCTIONS, new Named(List.of("away")), report);
+    }
+    network.runSeconds(1);
+
+    assertThat(away.heard).containsExactly("v!SENDER_FAILED", "v!SENDER_FAILED");
+  }
+
   @Test
   void aMalformedReportIsLogged() {
-    sender.session.sender().send(Witness.CHANNEL, new Named(List.of("away")), new byte[9]);
+    sender.session.sender().send(Witness.REPORTS, new Named(List.of("away")), new byte[9]);
     network.runSeconds(1);
 
     assertThat(away.heard).isEmpty();
@@ -135,7 +211,7 @@ class WitnessTest {
 
   @Test
   void theChannelOfReportsCannotBeOpened() {
-    assertThatThrownBy(() -> away.channels.open(Witness.CHANNEL, away))
+    assertThatThrownBy(() -> away.channels.open(Witness.REPORTS, away))
         .hasMessageContaining("choose another name");
   }
 }

@@ -221,6 +221,22 @@ class ChannelFaultsTest {
         .containsOnly(new Gap(cluster.sim.node(0).name(), Gap.Cause.SENDER_FAILED));
   }
 
+  @Test
+  void aCutTooShortForASuspicionHidesNoSenderThatCrashesInIt() {
+    var cluster = ChannelCluster.of(4);
+    cluster.sim.network().isolate(3);
+
+    cluster.deliver(1, 100, 2);
+    cluster.sim.run(ofMillis(400));
+    cluster.deployment.kill(cluster.deployment.instances().get(0));
+    cluster.sim.network().heal();
+    cluster.check();
+
+    assertThat(cluster.ledger.gaps())
+        .hasSize(3)
+        .containsOnly(new Gap(cluster.sim.node(0).name(), Gap.Cause.SENDER_FAILED));
+  }
+
   private static Delegate withMeta(String text) {
     return new Delegate() {
       @Override

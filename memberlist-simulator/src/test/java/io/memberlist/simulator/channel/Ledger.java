@@ -34,6 +34,9 @@ final class Ledger implements NodeObserver {
   /** A sender knows the start of a receiver only to within the travel time of a packet. */
   private static final Duration REPLAY_TOLERANCE = Duration.ofSeconds(3);
 
+  /** How long a sender takes to ask others for help with a member that does not answer. */
+  private static final Duration INTRODUCTION_TIME = Duration.ofSeconds(2);
+
   /** One run of a node, from a start to its end. */
   private static final class Life {
     final SimNode machine;
@@ -224,9 +227,10 @@ final class Ledger implements NodeObserver {
    * Checks that nothing is missing without a report, when the cluster has come to rest.
    *
    * <p>A sender that has ended takes with it what it had not delivered. A receiver can know of that
-   * only if it has heard from the sender, and if its member list has shown some change of that name
-   * since. It may have been told before its last messages, when it fell silent. Without faults, it
-   * must have reached all whom it listed.
+   * if it has heard from the sender, and its member list has shown some change of that name since.
+   * It may have been told before the last messages, when the sender fell silent. A receiver that
+   * has never heard from the sender depends on a witness. Without faults, the sender must have
+   * reached all whom it listed.
    */
   void checkAtEnd(boolean faultless) {
     skipped.forEach(each -> fail("silent loss: " + describe(each.receiver, each.sent)));
@@ -241,12 +245,30 @@ final class Ledger implements NodeObserver {
             receiver.progress.containsKey(sender)
                 && receiver.lastEventByName.getOrDefault(sender.machine.name(), 0L)
                     >= sender.endedAt;
-        if (!sender.ended || known || noticed) {
+        if (!sender.ended || known || noticed || hasWitness(receiver, sender)) {
           fail("silent loss at the end: " + describe(receiver, missing));
         }
       }
     }
     cluster.run(Duration.ofSeconds(1)); // The clock throws a failure after its next event.
+  }
+
+  /**
+   * Returns whether a sender that never reached a receiver was in touch with a lasting member, well
+   * after it had sent a message to that receiver and listed it.
+   */
+  private boolean hasWitness(Life receiver, Life sender) {
+    long lastContact =
+        lives.stream()
+            .filter(life -> !life.ended && life.progress.containsKey(sender))
+            .mapToLong(life -> sender.sent.get(life.progress.get(sender).index).at.nanos)
+            .max()
+            .orElse(0);
+    return !receiver.progress.containsKey(sender)
+        && sender.sent.stream()
+            .filter(sent -> sent.at.nanos > receiver.startedAt && sent.to.test(receiver.machine))
+            .filter(sent -> sent.listed.get(receiver.machine.number()))
+            .anyMatch(sent -> sent.at.nanos + INTRODUCTION_TIME.toNanos() < lastContact);
   }
 
   long deliveries() {

@@ -1,0 +1,63 @@
+package io.memberlist.internal.channel;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+
+/**
+ * Says that a sender has had messages on a channel, to a member that may know nothing of them.
+ *
+ * @param session identifies the start of the sender
+ * @param lastMessageAt the uptime of the local node at the last message
+ * @param receiver the member that the messages are for, or {@link #ANYBODY}
+ */
+record LinkReport(
+    long session, String sender, String channel, long lastMessageAt, String receiver) {
+
+  /** A witness does not know who else the messages that it got were for. */
+  static final String ANYBODY = "";
+
+  /** Identifies a report, whenever it was made. */
+  record Key(long session, String channel, String receiver) {}
+
+  Key key() {
+    return new Key(session, channel, receiver);
+  }
+
+  /** Writes the time as an age, since each node has its own clock. */
+  byte[] encode(long now) {
+    var names = new byte[][] {bytes(sender), bytes(channel), bytes(receiver)};
+    int length = 2 * Long.BYTES + 3 * Short.BYTES;
+    var out = ByteBuffer.allocate(length + names[0].length + names[1].length + names[2].length);
+    out.putLong(session).putLong(now - lastMessageAt);
+    for (var name : names) {
+      out.putShort((short) name.length).put(name);
+    }
+    return out.array();
+  }
+
+  private static byte[] bytes(String name) {
+    return name.getBytes(UTF_8);
+  }
+
+  /**
+   * Reads a report, whose receiver may be left out, and ignores what later versions may append.
+   *
+   * @throws IllegalArgumentException if the bytes are not one
+   */
+  static LinkReport decode(byte[] bytes, long now) {
+    var in = ByteBuffer.wrap(bytes);
+    try {
+      long session = in.getLong();
+      long age = Fields.readOffset(in);
+      var sender = Fields.readName(in);
+      var channel = Fields.readName(in);
+      var receiver = in.hasRemaining() ? Fields.readName(in) : ANYBODY;
+      return new LinkReport(session, sender, channel, now - age, receiver);
+    } catch (BufferUnderflowException | CharacterCodingException e) {
+      throw new IllegalArgumentException("it is truncated, or a name is not UTF-8", e);
+    }
+  }
+}
