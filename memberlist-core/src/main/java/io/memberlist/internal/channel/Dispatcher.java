@@ -274,8 +274,8 @@ final class Dispatcher implements Transmitter.Context {
   }
 
   @Override
-  public int busyLinks() {
-    return unsettledLinks;
+  public int busyLinks(int max) {
+    return Math.min(Math.max(1, unsettledLinks), max);
   }
 
   @Override

@@ -3,17 +3,12 @@ package io.memberlist.internal.channel;
 import io.memberlist.Node;
 import io.memberlist.internal.channel.Peer.Support;
 import io.memberlist.internal.guard.Guard;
-import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.metrics.Metric;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Sender {
 
-  private static final long RETRY_NANOS = 100_000_000;
+  /** A peer that sends a flood of frames is noted only this often. */
+  private static final long NEWS_INTERVAL_NANOS = 100_000_000;
 
   /** Completes when no link of a member matches. */
   private record Waiter(Predicate<Link> pending, CompletableFuture<@Nullable Void> done) {}
@@ -37,27 +33,25 @@ final class Sender {
   private final Backlog backlog;
   private final Peers peers;
   private final Dispatcher dispatcher;
+  private final Rounds rounds;
+  private final Drops drops;
   private final Map<String, Outbox> outboxes = new LinkedHashMap<>();
   private final List<Waiter> waiters = new ArrayList<>();
-  private final Map<Link, Metric> drops = new LinkedHashMap<>();
   private List<Runnable> afterUnlock = new ArrayList<>();
   private boolean membersLoaded;
   private volatile boolean closing;
   private boolean closed;
 
-  private final Queue<Runnable> inputs = new ConcurrentLinkedQueue<>();
   private final Map<String, Node> changedMembers = new LinkedHashMap<>();
-  private final AtomicBoolean running = new AtomicBoolean();
-  private volatile boolean roundWanted;
   private volatile boolean hasWaiters;
-  private volatile long timerAt = Long.MAX_VALUE;
-  private @Nullable Future<?> timer;
 
   Sender(ChannelSession session) {
     host = session.host;
     backlog = new Backlog(host.backlogBytes(), this::dropped);
     peers = new Peers(host, backlog);
     dispatcher = new Dispatcher(session, peers, this::afterUnlock, this::submit);
+    rounds = new Rounds(host, this::runRound);
+    drops = new Drops(host, peers.local);
   }
 
   /** Accepts a message, or returns false if the links have been ended. */
@@ -76,7 +70,7 @@ final class Sender {
       }
       outbox.gather(to, message);
     }
-    wake();
+    rounds.wake();
     return true;
   }
 
@@ -90,15 +84,15 @@ final class Sender {
     synchronized (changedMembers) {
       var earlier = changedMembers.put(node.name(), node);
       if (earlier != null && earlier.state() != node.state()) {
-        inputs.add(() -> doubtSupport(node.name())); // it may have gone and returned
+        rounds.inputs.add(() -> doubtSupport(node.name())); // it may have gone and returned
       }
     }
-    wake();
+    rounds.wake();
   }
 
   /** Finds out which session is behind a member's name, by whatever way reaches it. */
   void askForSession(String name) {
-    submit(
+    rounds.submit(
         () -> {
           var peer = peers.find(name);
           if (peer != null) {
@@ -122,10 +116,10 @@ final class Sender {
     var peer = peers.find(name);
     if (peer != null && (!peer.listed || peer.support == Support.NONE)) {
       long now = host.uptime();
-      boolean news = peer.heardAt < now - RETRY_NANOS;
+      boolean news = peer.heardAt < now - NEWS_INTERVAL_NANOS;
       if (news) {
         peer.heardAt = now;
-        submit(() -> heardFrom(peer, now));
+        rounds.submit(() -> heardFrom(peer, now));
       }
     }
   }
@@ -165,33 +159,15 @@ final class Sender {
     return peer;
   }
 
-  /** A message for a node that is gone is no loss unless that node returns, and then it says so. */
   private void dropped(Link link, Chunk chunk, Metric reason) {
     dispatcher.changed(link);
-    if (link.peer.listed && chunk.sentAt >= link.peer.listedAt) {
-      host.count(reason, chunk.messages);
-      drops.put(link, reason);
-    }
-  }
-
-  private void logDrop(Link link, Metric reason) {
-    var why =
-        switch (reason) {
-          case CHANNEL_DROPPED_FULL ->
-              "the backlog is full; send less, or raise channels.backlogBytes from "
-                  + host.backlogBytes();
-          case CHANNEL_DROPPED_EXPIRED -> "they were not confirmed within 60 s";
-          default -> "this node stopped before they were confirmed";
-        };
-    var receiver = link.peer == peers.local ? "this node" : link.peer.name;
-    var text = "Channel " + link.channel + " dropped messages for " + receiver + ": " + why;
-    host.log().log(Level.WARN, text);
+    drops.add(link, chunk, reason);
   }
 
   /** Has waiting receipts taken, so that a caller who polls does not wait for the next timer. */
   long backlog(String channel) {
-    if (!inputs.isEmpty()) {
-      wake();
+    if (!rounds.inputs.isEmpty()) {
+      rounds.wake();
     }
     synchronized (this) {
       var outbox = outboxes.get(channel);
@@ -202,7 +178,7 @@ final class Sender {
   /** Returns a future for the confirmation of what was sent so far, on one channel or on all. */
   CompletableFuture<@Nullable Void> whenConfirmed(@Nullable String channel) {
     var done = new CompletableFuture<@Nullable Void>();
-    submit(
+    rounds.submit(
         () -> {
           long now = host.uptime();
           outboxes.values().forEach(outbox -> seal(outbox, now));
@@ -231,7 +207,7 @@ final class Sender {
   CompletableFuture<@Nullable Void> closeLinks() {
     closing = true;
     var done = new CompletableFuture<@Nullable Void>();
-    submit(
+    rounds.submit(
         () -> {
           dispatcher.closeLinks();
           waiters.add(new Waiter(link -> link.unsettled, done));
@@ -268,7 +244,7 @@ final class Sender {
       }
       unfinished = List.copyOf(waiters);
     }
-    lacking.forEach(link -> logDrop(link, Metric.CHANNEL_DROPPED_STOPPED));
+    lacking.forEach(link -> drops.log(link, Metric.CHANNEL_DROPPED_STOPPED));
     unfinished.forEach(waiter -> waiter.done.cancel(false));
   }
 
@@ -277,78 +253,30 @@ final class Sender {
     afterUnlock.add(action);
   }
 
-  private void submit(Runnable input) {
-    inputs.add(input);
-    wake();
-  }
-
-  /** A running round may be about to change what is urgent, so it is asked for another. */
   private void submit(Runnable input, BooleanSupplier urgent) {
-    inputs.add(input);
-    if (running.get() || hasWaiters || urgent.getAsBoolean()) {
-      wake();
-    }
+    rounds.submit(input, () -> hasWaiters || urgent.getAsBoolean());
   }
 
-  private void wake() {
-    if (!roundWanted) {
-      roundWanted = true;
-    }
-    if (!running.get() && running.compareAndSet(false, true)) {
-      startWorker();
-    }
-  }
-
-  private void startWorker() {
-    if (!host.execute(this::runRounds)) {
-      host.scheduleAt(host.uptime() + RETRY_NANOS, this::startWorker);
-    }
-  }
-
-  private void runRounds() {
-    do {
-      roundWanted = false;
-      Guard.run(this::runRound, this::roundFailed);
-      running.set(false);
-    } while (roundWanted && running.compareAndSet(false, true));
-  }
-
-  private void roundFailed(Throwable e) {
-    host.scheduleAt(host.uptime() + RETRY_NANOS, this::wake);
-    host.log().log(Level.ERROR, "Unexpected error while sending on channels; trying again", e);
-  }
-
-  private void runRound() {
+  private long runRound() {
     List<Runnable> actions;
     long due;
     synchronized (this) {
       if (closed) {
-        inputs.clear();
-        return;
+        rounds.inputs.clear();
+        return Long.MAX_VALUE;
       }
       due = decide();
       actions = afterUnlock;
       afterUnlock = new ArrayList<>();
     }
-    actions.forEach(action -> Guard.run(action, this::roundFailed));
-    if (due < timerAt) {
-      if (timer != null) {
-        timer.cancel(false);
-      }
-      timerAt = due;
-      timer = host.scheduleAt(due, this::onTimer);
-    }
-  }
-
-  private void onTimer() {
-    timerAt = Long.MAX_VALUE;
-    wake();
+    actions.forEach(action -> Guard.run(action, rounds::failed));
+    return due;
   }
 
   /** Returns when the next round is due. */
   private long decide() {
     updatePeers(host.uptime());
-    for (var input = inputs.poll(); input != null; input = inputs.poll()) {
+    for (var input = rounds.inputs.poll(); input != null; input = rounds.inputs.poll()) {
       input.run();
     }
     long now = host.uptime();
@@ -357,8 +285,7 @@ final class Sender {
     long peersDue = peers.expire(now);
     dispatcher.setLeft(host.hasLeft());
     long linksDue = dispatcher.dispatch(now);
-    drops.forEach((link, reason) -> afterUnlock.add(() -> logDrop(link, reason)));
-    drops.clear();
+    drops.logLater(afterUnlock);
     waiters.removeIf(this::isDone);
     hasWaiters = !waiters.isEmpty();
     host.gauge(Metric.CHANNEL_BACKLOG, backlog.unconfirmedBytes());

@@ -1,8 +1,8 @@
 package io.memberlist.internal.channel;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import io.memberlist.internal.channel.Attempts.Attempt;
 import io.memberlist.internal.channel.Flight.Segment;
 import io.memberlist.internal.channel.Frame.Activity;
 import io.memberlist.internal.channel.Frame.Data;
@@ -22,20 +22,6 @@ final class Transmitter {
 
   /** More unsent bytes than this are worth a stream. */
   private static final int BULK_BYTES = 8 * 1024;
-
-  /** Each stream leaves a closed connection behind in the system, so partial batches are paced. */
-  private static final long STREAM_INTERVAL_NANOS = MILLISECONDS.toNanos(10);
-
-  private static final long STREAM_RETRY_NANOS = MILLISECONDS.toNanos(250);
-  private static final long STREAM_HEAD_START_NANOS = MILLISECONDS.toNanos(200);
-
-  /** Leaves half of the node's outgoing streams to probes, push/pulls and relaying. */
-  private static final int MAX_STREAMS = 32;
-
-  /** Peers that may be gone get few streams, so that they cannot starve the others. */
-  private static final int MAX_DOUBTFUL_STREAMS = 12;
-
-  private static final int MAX_STREAM_BYTES = 8 * 1024 * 1024;
 
   /** Bounds the unconfirmed packets, so that they and their acks leave the sockets to probes. */
   private static final int MAX_PACKETS = 1024;
@@ -66,8 +52,8 @@ final class Transmitter {
     /** Says that a receipt has brought news of a peer's session or its support for channels. */
     void identified(Peer peer);
 
-    /** Returns how many links have something to send. */
-    int busyLinks();
+    /** Returns how many links have something to send, from 1 to {@code max}. */
+    int busyLinks(int max);
 
     /** Returns what a link says about the bytes after its end. */
     Activity activity(Link link, long now);
@@ -75,22 +61,18 @@ final class Transmitter {
     @Nullable Peer pickRelay(Peer target, long now);
   }
 
-  /** One frame on its way. It holds no payload, so that it may outlive the chunks. */
-  private record Attempt(
-      Link link, Flight flight, @Nullable Peer relay, Activity activity, long end, long sentAt) {}
-
   private final ChannelHost host;
   private final Pings pings;
-  private final long session;
   private final Context context;
-  private int streams;
-  private int doubtfulStreams;
+  private final Attempts attempts;
+  private final Batches batches;
 
   Transmitter(ChannelHost host, Pings pings, long session, Context context) {
     this.host = host;
     this.pings = pings;
-    this.session = session;
     this.context = context;
+    attempts = new Attempts(host, session, context);
+    batches = new Batches(host, pings, context, attempts);
   }
 
   /** Sends what is due on a link that has something to say, and returns when to call again. */
@@ -105,87 +87,12 @@ final class Transmitter {
     boolean bulk = end - flight.unsent > BULK_BYTES;
     long streamDue = Long.MAX_VALUE;
     if (!flight.streaming && (bulk || link.peer.route.isMute(now))) {
-      streamDue = offerStream(link, end, bulk, now);
+      streamDue = batches.offer(link, end, bulk, now);
     }
     if (now < flight.packetsHeldUntil) {
       return Math.min(streamDue, flight.packetsHeldUntil);
     }
     return Math.min(streamDue, sendPackets(link, end, now));
-  }
-
-  /** Opens a stream if the link may have one now, and otherwise returns when to ask again. */
-  private long offerStream(Link link, long end, boolean bulk, long now) {
-    var flight = link.flight;
-    var route = link.peer.route;
-    int batch = Math.min(route.batchBytes, MAX_STREAM_BYTES / busyLinks(MAX_STREAMS));
-    int length = (int) Math.min(batch, end - link.needed());
-    if (now < flight.nextStreamAt && (flight.lastStreamFailed || length < batch)) {
-      if (bulk && !flight.lastStreamFailed) {
-        flight.packetsHeldUntil = flight.nextStreamAt;
-      }
-      return flight.nextStreamAt;
-    }
-    boolean doubtful = route.isDoubtful(now);
-    if (streams >= MAX_STREAMS || (doubtful && doubtfulStreams >= MAX_DOUBTFUL_STREAMS)) {
-      return now + (doubtful ? STREAM_RETRY_NANOS : STREAM_INTERVAL_NANOS);
-    }
-    if (bulk && !flight.lastStreamFailed) {
-      flight.packetsHeldUntil = now + STREAM_HEAD_START_NANOS;
-    }
-    openStream(link, length, doubtful, now);
-    return Long.MAX_VALUE;
-  }
-
-  private int busyLinks(int max) {
-    return Math.min(Math.max(1, context.busyLinks()), max);
-  }
-
-  private void openStream(Link link, int length, boolean doubtful, long now) {
-    var route = link.peer.route;
-    var relay = route.streamRelay;
-    var data = data(link, link.needed(), length, now);
-    var attempt = new Attempt(link, link.flight, relay, data.activity(), data.end(), now);
-    var to = (relay == null ? link.peer : relay).knownNode();
-    var frame = relay == null ? data : new Forward(link.peer.name, data);
-    long timeout = route.connectTimeout();
-    link.flight.streaming = true;
-    link.flight.nextStreamAt = now + STREAM_INTERVAL_NANOS;
-    streams++;
-    doubtfulStreams += doubtful ? 1 : 0;
-    Runnable stream =
-        () ->
-            pings
-                .sendStream(to, frame, timeout)
-                .whenComplete(
-                    (receipt, e) -> context.submit(() -> streamEnded(attempt, doubtful, receipt)));
-    context.afterUnlock(
-        () -> {
-          if (!host.execute(stream)) {
-            context.submit(() -> streamEnded(attempt, doubtful, null));
-          }
-        });
-  }
-
-  private void streamEnded(Attempt attempt, boolean doubtful, @Nullable Receipt receipt) {
-    long now = host.uptime();
-    var peer = attempt.link.peer;
-    var flight = attempt.flight;
-    streams--;
-    doubtfulStreams -= doubtful ? 1 : 0;
-    flight.streaming = false;
-    flight.packetsHeldUntil = 0;
-    flight.lastStreamFailed = receipt == null || isPlainAckOfRelay(attempt, receipt, now);
-    if (receipt != null && !flight.lastStreamFailed) {
-      peer.route.streamSucceeded();
-      flight.segments.removeIf(segment -> segment.length == 0);
-      take(attempt, receipt, now);
-    } else {
-      flight.nextStreamAt = now + STREAM_RETRY_NANOS;
-      if (peer.route.streamFailed(now)) {
-        peer.route.streamRelay = context.pickRelay(peer, now);
-      }
-    }
-    context.changed(attempt.link);
   }
 
   /** Repeats overdue packets and sends new ones. A silent peer gets only the oldest. */
@@ -219,7 +126,7 @@ final class Transmitter {
   }
 
   private int packetsPerLink() {
-    int share = MAX_PACKETS / busyLinks(MAX_PACKETS / MIN_PACKETS_PER_LINK);
+    int share = MAX_PACKETS / context.busyLinks(MAX_PACKETS / MIN_PACKETS_PER_LINK);
     return Math.min(share, MAX_PACKETS_PER_LINK);
   }
 
@@ -241,7 +148,7 @@ final class Transmitter {
     var route = link.peer.route;
     long offset = Math.max(segment.offset, link.needed());
     int length = (int) Math.max(0, segment.offset + segment.length - offset);
-    var data = data(link, offset, length, now);
+    var data = attempts.data(link, offset, length, now);
     segment.sentAt = now;
     if (route.sendsDirectly(now)) {
       sendPacket(link, segment, data, null, now);
@@ -265,7 +172,7 @@ final class Transmitter {
           boolean routine = plain && confirms(receipt, peerSession, id, segment);
           context.submit(
               () -> packetAnswered(attempt, segment, receipt, at),
-              () -> !routine || attempt.flight.holdsBack);
+              () -> !routine || attempt.flight().holdsBack);
         };
     context.afterUnlock(() -> pings.sendPacket(to, frame, onReceipt));
   }
@@ -281,61 +188,12 @@ final class Transmitter {
         && receipt.next() == segment.offset + segment.length;
   }
 
-  private Data data(Link link, long offset, int length, long now) {
-    return new Data(
-        context.activity(link, now),
-        session,
-        link.peerSession,
-        link.id,
-        link.confirmed,
-        link.first,
-        link.end,
-        offset,
-        host.localName(),
-        link.channel,
-        link.slice(offset, length));
-  }
-
   private void packetAnswered(Attempt attempt, Segment segment, Receipt receipt, long now) {
-    if (!isPlainAckOfRelay(attempt, receipt, now)) {
-      attempt.link.peer.route.packetAnswered(attempt.relay, attempt.sentAt, now);
-      attempt.flight.segments.remove(segment);
-      take(attempt, receipt, now);
-      context.changed(attempt.link);
-    }
-  }
-
-  /** A relay that has been replaced by a program without channels answers for itself. */
-  private boolean isPlainAckOfRelay(Attempt attempt, Receipt receipt, long now) {
-    @SuppressWarnings("ReferenceEquality") // the same status in a frame is about the target
-    boolean plainAck = receipt == Receipt.NO_CHANNELS;
-    if (plainAck && attempt.relay != null && attempt.relay.identify(receipt, attempt.sentAt, now)) {
-      context.identified(attempt.relay);
-    }
-    return plainAck && attempt.relay != null;
-  }
-
-  private void take(Attempt attempt, Receipt receipt, long now) {
-    var link = attempt.link;
-    if (link.peer.identify(receipt, attempt.sentAt, now)) {
-      context.identified(link.peer);
-    }
-    if (link.id == 0 || receipt.link() != link.id || receipt.session() != link.peerSession) {
-      return;
-    }
-    if (receipt.next() > link.confirmed) {
-      link.flight.bytesConfirmed();
-    }
-    if (receipt.status() == Status.NOT_OPEN) {
-      link.refused = Math.max(link.refused, Math.min(receipt.next(), link.end));
-    } else if (link.refused <= link.confirmed) {
-      link.confirm(receipt.next());
-    }
-    boolean busy = receipt.status() == Status.BUSY;
-    link.flight.answered(busy, attempt.sentAt, now);
-    if (!busy && attempt.end == link.end && receipt.next() == link.end) {
-      link.announced =
-          attempt.activity.compareTo(link.announced) > 0 ? attempt.activity : link.announced;
+    if (!attempts.isPlainAckOfRelay(attempt, receipt, now)) {
+      attempt.link().peer.route.packetAnswered(attempt.relay(), attempt.sentAt(), now);
+      attempt.flight().segments.remove(segment);
+      attempts.take(attempt, receipt, now);
+      context.changed(attempt.link());
     }
   }
 }

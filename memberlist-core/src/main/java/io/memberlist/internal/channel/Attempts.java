@@ -1,0 +1,76 @@
+package io.memberlist.internal.channel;
+
+
+import io.memberlist.internal.channel.Frame.Activity;
+import io.memberlist.internal.channel.Frame.Data;
+import io.memberlist.internal.channel.Frame.Receipt;
+import io.memberlist.internal.channel.Frame.Status;
+import io.memberlist.internal.channel.Transmitter.Context;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the frames of links and takes their receipts, for packets and streams alike. */
+final class Attempts {
+
+  /** One frame on its way. It holds no payload, so that it may outlive the chunks. */
+  record Attempt(
+      Link link, Flight flight, @Nullable Peer relay, Activity activity, long end, long sentAt) {}
+
+  private final ChannelHost host;
+  private final long session;
+  private final Context context;
+
+  Attempts(ChannelHost host, long session, Context context) {
+    this.host = host;
+    this.session = session;
+    this.context = context;
+  }
+
+  Data data(Link link, long offset, int length, long now) {
+    return new Data(
+        context.activity(link, now),
+        session,
+        link.peerSession,
+        link.id,
+        link.confirmed,
+        link.first,
+        link.end,
+        offset,
+        host.localName(),
+        link.channel,
+        link.slice(offset, length));
+  }
+
+  /** A relay that has been replaced by a program without channels answers for itself. */
+  boolean isPlainAckOfRelay(Attempt attempt, Receipt receipt, long now) {
+    @SuppressWarnings("ReferenceEquality") // the same status in a frame is about the target
+    boolean plainAck = receipt == Receipt.NO_CHANNELS;
+    if (plainAck && attempt.relay != null && attempt.relay.identify(receipt, attempt.sentAt, now)) {
+      context.identified(attempt.relay);
+    }
+    return plainAck && attempt.relay != null;
+  }
+
+  void take(Attempt attempt, Receipt receipt, long now) {
+    var link = attempt.link;
+    if (link.peer.identify(receipt, attempt.sentAt, now)) {
+      context.identified(link.peer);
+    }
+    if (link.id == 0 || receipt.link() != link.id || receipt.session() != link.peerSession) {
+      return;
+    }
+    if (receipt.next() > link.confirmed) {
+      link.flight.bytesConfirmed();
+    }
+    if (receipt.status() == Status.NOT_OPEN) {
+      link.refused = Math.max(link.refused, Math.min(receipt.next(), link.end));
+    } else if (link.refused <= link.confirmed) {
+      link.confirm(receipt.next());
+    }
+    boolean busy = receipt.status() == Status.BUSY;
+    link.flight.answered(busy, attempt.sentAt, now);
+    if (!busy && attempt.end == link.end && receipt.next() == link.end) {
+      link.announced =
+          attempt.activity.compareTo(link.announced) > 0 ? attempt.activity : link.announced;
+    }
+  }
+}

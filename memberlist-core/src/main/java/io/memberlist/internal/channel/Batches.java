@@ -1,0 +1,112 @@
+package io.memberlist.internal.channel;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.memberlist.internal.channel.Attempts.Attempt;
+import io.memberlist.internal.channel.Frame.Forward;
+import io.memberlist.internal.channel.Frame.Receipt;
+import io.memberlist.internal.channel.Transmitter.Context;
+import org.jspecify.annotations.Nullable;
+
+/** Sends the bytes of links over streams, of which the node may use only a few at a time. */
+final class Batches {
+
+  /** Each stream leaves a closed connection behind in the system, so partial batches are paced. */
+  private static final long STREAM_INTERVAL_NANOS = MILLISECONDS.toNanos(10);
+
+  private static final long STREAM_RETRY_NANOS = MILLISECONDS.toNanos(250);
+  private static final long STREAM_HEAD_START_NANOS = MILLISECONDS.toNanos(200);
+
+  /** Leaves half of the node's outgoing streams to probes, push/pulls and relaying. */
+  private static final int MAX_STREAMS = 32;
+
+  /** Peers that may be gone get few streams, so that they cannot starve the others. */
+  private static final int MAX_DOUBTFUL_STREAMS = 12;
+
+  private static final int MAX_STREAM_BYTES = 8 * 1024 * 1024;
+
+  private final ChannelHost host;
+  private final Pings pings;
+  private final Context context;
+  private final Attempts attempts;
+  private int streams;
+  private int doubtfulStreams;
+
+  Batches(ChannelHost host, Pings pings, Context context, Attempts attempts) {
+    this.host = host;
+    this.pings = pings;
+    this.context = context;
+    this.attempts = attempts;
+  }
+
+  /** Opens a stream if the link may have one now, and otherwise returns when to ask again. */
+  long offer(Link link, long end, boolean bulk, long now) {
+    var flight = link.flight;
+    var route = link.peer.route;
+    int batch = Math.min(route.batchBytes, MAX_STREAM_BYTES / context.busyLinks(MAX_STREAMS));
+    int length = (int) Math.min(batch, end - link.needed());
+    if (now < flight.nextStreamAt && (flight.lastStreamFailed || length < batch)) {
+      if (bulk && !flight.lastStreamFailed) {
+        flight.packetsHeldUntil = flight.nextStreamAt;
+      }
+      return flight.nextStreamAt;
+    }
+    boolean doubtful = route.isDoubtful(now);
+    if (streams >= MAX_STREAMS || (doubtful && doubtfulStreams >= MAX_DOUBTFUL_STREAMS)) {
+      return now + (doubtful ? STREAM_RETRY_NANOS : STREAM_INTERVAL_NANOS);
+    }
+    if (bulk && !flight.lastStreamFailed) {
+      flight.packetsHeldUntil = now + STREAM_HEAD_START_NANOS;
+    }
+    openStream(link, length, doubtful, now);
+    return Long.MAX_VALUE;
+  }
+
+  private void openStream(Link link, int length, boolean doubtful, long now) {
+    var route = link.peer.route;
+    var relay = route.streamRelay;
+    var data = attempts.data(link, link.needed(), length, now);
+    var attempt = new Attempt(link, link.flight, relay, data.activity(), data.end(), now);
+    var to = (relay == null ? link.peer : relay).knownNode();
+    var frame = relay == null ? data : new Forward(link.peer.name, data);
+    long timeout = route.connectTimeout();
+    link.flight.streaming = true;
+    link.flight.nextStreamAt = now + STREAM_INTERVAL_NANOS;
+    streams++;
+    doubtfulStreams += doubtful ? 1 : 0;
+    Runnable stream =
+        () ->
+            pings
+                .sendStream(to, frame, timeout)
+                .whenComplete(
+                    (receipt, e) -> context.submit(() -> streamEnded(attempt, doubtful, receipt)));
+    context.afterUnlock(
+        () -> {
+          if (!host.execute(stream)) {
+            context.submit(() -> streamEnded(attempt, doubtful, null));
+          }
+        });
+  }
+
+  private void streamEnded(Attempt attempt, boolean doubtful, @Nullable Receipt receipt) {
+    long now = host.uptime();
+    var peer = attempt.link().peer;
+    var flight = attempt.flight();
+    streams--;
+    doubtfulStreams -= doubtful ? 1 : 0;
+    flight.streaming = false;
+    flight.packetsHeldUntil = 0;
+    flight.lastStreamFailed = receipt == null || attempts.isPlainAckOfRelay(attempt, receipt, now);
+    if (receipt != null && !flight.lastStreamFailed) {
+      peer.route.streamSucceeded();
+      flight.segments.removeIf(segment -> segment.length == 0);
+      attempts.take(attempt, receipt, now);
+    } else {
+      flight.nextStreamAt = now + STREAM_RETRY_NANOS;
+      if (peer.route.streamFailed(now)) {
+        peer.route.streamRelay = context.pickRelay(peer, now);
+      }
+    }
+    context.changed(attempt.link());
+  }
+}

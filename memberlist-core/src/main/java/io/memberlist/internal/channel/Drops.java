@@ -1,0 +1,48 @@
+package io.memberlist.internal.channel;
+
+import io.memberlist.internal.log.LogEvent.Level;
+import io.memberlist.metrics.Metric;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Counts and logs the messages that the backlog drops. The sender's lock guards it. */
+final class Drops {
+
+  private final ChannelHost host;
+  private final Peer local;
+  private final Map<Link, Metric> unlogged = new LinkedHashMap<>();
+
+  Drops(ChannelHost host, Peer local) {
+    this.host = host;
+    this.local = local;
+  }
+
+  /** A message for a node that is gone is no loss unless that node returns, and then it says so. */
+  void add(Link link, Chunk chunk, Metric reason) {
+    if (link.peer.listed && chunk.sentAt >= link.peer.listedAt) {
+      host.count(reason, chunk.messages);
+      unlogged.put(link, reason);
+    }
+  }
+
+  /** Adds a log line for each link to the actions that run once the lock has been released. */
+  void logLater(List<Runnable> afterUnlock) {
+    unlogged.forEach((link, reason) -> afterUnlock.add(() -> log(link, reason)));
+    unlogged.clear();
+  }
+
+  void log(Link link, Metric reason) {
+    var why =
+        switch (reason) {
+          case CHANNEL_DROPPED_FULL ->
+              "the backlog is full; send less, or raise channels.backlogBytes from "
+                  + host.backlogBytes();
+          case CHANNEL_DROPPED_EXPIRED -> "they were not confirmed within 60 s";
+          default -> "this node stopped before they were confirmed";
+        };
+    var receiver = link.peer == local ? "this node" : link.peer.name;
+    var text = "Channel " + link.channel + " dropped messages for " + receiver + ": " + why;
+    host.log().log(Level.WARN, text);
+  }
+}

@@ -1,0 +1,90 @@
+package io.memberlist.internal.channel;
+
+import io.memberlist.internal.guard.Guard;
+import io.memberlist.internal.log.LogEvent.Level;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Runs a sender's rounds on a worker, one at a time: when it is woken, and when one is due. */
+final class Rounds {
+
+  private static final long RETRY_NANOS = 100_000_000;
+
+  /** What other threads have for the next round. */
+  final Queue<Runnable> inputs = new ConcurrentLinkedQueue<>();
+
+  private final ChannelHost host;
+  private final LongSupplier round;
+  private final AtomicBoolean running = new AtomicBoolean();
+  private volatile boolean wanted;
+  private volatile long timerAt = Long.MAX_VALUE;
+  private @Nullable Future<?> timer;
+
+  /** Takes the round, which returns when the next one is due. */
+  Rounds(ChannelHost host, LongSupplier round) {
+    this.host = host;
+    this.round = round;
+  }
+
+  void submit(Runnable input) {
+    inputs.add(input);
+    wake();
+  }
+
+  /** A running round may be about to change what is urgent, so it is asked for another. */
+  void submit(Runnable input, BooleanSupplier urgent) {
+    inputs.add(input);
+    if (running.get() || urgent.getAsBoolean()) {
+      wake();
+    }
+  }
+
+  void wake() {
+    if (!wanted) {
+      wanted = true;
+    }
+    if (!running.get() && running.compareAndSet(false, true)) {
+      startWorker();
+    }
+  }
+
+  private void startWorker() {
+    if (!host.execute(this::runWhileWanted)) {
+      host.scheduleAt(host.uptime() + RETRY_NANOS, this::startWorker);
+    }
+  }
+
+  private void runWhileWanted() {
+    do {
+      wanted = false;
+      Guard.run(this::runOne, this::failed);
+      running.set(false);
+    } while (wanted && running.compareAndSet(false, true));
+  }
+
+  private void runOne() {
+    long due = round.getAsLong();
+    if (due < timerAt) {
+      if (timer != null) {
+        timer.cancel(false);
+      }
+      timerAt = due;
+      timer = host.scheduleAt(due, this::onTimer);
+    }
+  }
+
+  private void onTimer() {
+    timerAt = Long.MAX_VALUE;
+    wake();
+  }
+
+  void failed(Throwable e) {
+    host.scheduleAt(host.uptime() + RETRY_NANOS, this::wake);
+    host.log().log(Level.ERROR, "Unexpected error while sending on channels; trying again", e);
+  }
+}
