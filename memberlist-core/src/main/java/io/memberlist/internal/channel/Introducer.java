@@ -14,10 +14,10 @@ final class Introducer {
 
   private static final long CHECK_NANOS = MILLISECONDS.toNanos(100);
 
-  /** The member that was asked may fail too, so a few are asked, this long apart. */
-  private static final long REPEAT_NANOS = MILLISECONDS.toNanos(500);
+  /** The member that was asked may end too, so others are asked, at growing intervals. */
+  private static final long FIRST_PAUSE_NANOS = MILLISECONDS.toNanos(500);
 
-  private static final int MAX_INTRODUCTIONS = 3;
+  private static final long LONGEST_PAUSE_NANOS = MILLISECONDS.toNanos(8000);
 
   private final ChannelSession session;
   private final Transmitter.Context context;
@@ -38,24 +38,22 @@ final class Introducer {
       return Long.MAX_VALUE;
     }
     if (link.introducedAt < peer.aliveAt) {
-      link.introductions = 0;
+      link.introductionPause = 0;
     }
-    if (link.introductions == MAX_INTRODUCTIONS) {
-      return Long.MAX_VALUE;
-    }
-    if (link.introductions > 0 && now < link.introducedAt + REPEAT_NANOS) {
-      return link.introducedAt + REPEAT_NANOS;
+    if (now < link.introducedAt + link.introductionPause) {
+      return link.introducedAt + link.introductionPause;
     }
     var witness = !peer.listed || peer.route.isMute(now) ? context.pickRelay(peer, now) : null;
     if (witness == null) {
       return now + CHECK_NANOS;
     }
-    link.introductions++;
+    link.introductionPause =
+        Math.min(Math.max(FIRST_PAUSE_NANOS, 2 * link.introductionPause), LONGEST_PAUSE_NANOS);
     link.introducedAt = now;
     var sender = session.host.localName();
     var report = new LinkReport(session.id(), sender, link.channel, link.lastMessageAt, peer.name);
     var to = new Named(List.of(witness.name));
     context.afterUnlock(() -> session.sender().send(Witness.INTRODUCTIONS, to, report.encode(now)));
-    return now + REPEAT_NANOS;
+    return now + link.introductionPause;
   }
 }

@@ -49,10 +49,10 @@ final class Link {
 
   Flight flight = new Flight();
 
-  /** How many members have been asked to tell the peer of this link, and when the last was. */
-  int introductions;
-
+  /** When a member was last asked to tell the peer of this link, and the pause until the next. */
   long introducedAt = NEVER;
+
+  long introductionPause;
 
   /** When the link has to be looked at again. */
   long dueAt = Long.MAX_VALUE;

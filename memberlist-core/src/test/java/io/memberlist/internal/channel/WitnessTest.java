@@ -166,6 +166,22 @@ class WitnessTest {
   }
 
   @Test
+  void anIntroductionIsRepeatedWhenItsWitnessesHaveBeenReplaced() {
+    network.isolate("away");
+    sender.channel.send("away", new byte[1]);
+    network.runSeconds(5);
+    List.of("v", "w").forEach(network::join);
+    network.runSeconds(20);
+    sender.kill();
+    away.learn("s", DEAD);
+
+    network.heal();
+    network.runSeconds(3);
+
+    assertThat(away.heard).containsExactly("s!SENDER_FAILED");
+  }
+
+  @Test
   void anIntroductionOfASenderThatGetsThroughIsNoGap() {
     network.isolate("away");
     sender.send("x");

@@ -253,22 +253,23 @@ final class Ledger implements NodeObserver {
     cluster.run(Duration.ofSeconds(1)); // The clock throws a failure after its next event.
   }
 
-  /**
-   * Returns whether a sender that never reached a receiver was in touch with a lasting member, well
-   * after it had sent a message to that receiver and listed it.
-   */
+  /** Returns whether a sender that never reached a receiver could leave word with a member. */
   private boolean hasWitness(Life receiver, Life sender) {
-    long lastContact =
-        lives.stream()
-            .filter(life -> !life.ended && life.progress.containsKey(sender))
-            .mapToLong(life -> sender.sent.get(life.progress.get(sender).index).at.nanos)
-            .max()
-            .orElse(0);
     return !receiver.progress.containsKey(sender)
         && sender.sent.stream()
             .filter(sent -> sent.at.nanos > receiver.startedAt && sent.to.test(receiver.machine))
             .filter(sent -> sent.listed.get(receiver.machine.number()))
-            .anyMatch(sent -> sent.at.nanos + INTRODUCTION_TIME.toNanos() < lastContact);
+            .anyMatch(sent -> lives.stream().anyMatch(life -> isWitness(life, sent)));
+  }
+
+  /** A witness runs from before a message to the end, and hears its sender well after it. */
+  private static boolean isWitness(Life life, Sent sent) {
+    var progress = life.progress.get(sent.sender);
+    return !life.ended
+        && life.startedAt < sent.at.nanos
+        && progress != null
+        && sent.sender.sent.get(progress.index).at.nanos
+            > sent.at.nanos + INTRODUCTION_TIME.toNanos();
   }
 
   long deliveries() {
