@@ -96,6 +96,11 @@
       <artifactId>kotlinx-coroutines-reactor</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>context-propagation</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- last, because its jar contains copies of libraries and a logger of its own -->
     <dependency>
       <groupId>io.memberlist</groupId>

@@ -47,7 +47,9 @@ import org.springframework.transaction.reactive.TransactionalOperatorExtensionsK
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.util.ClassUtils;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Schedulers;
 
 /** The section on transactions, with a real reactive driver. */
@@ -182,6 +184,28 @@ class R2dbcTransactionsTest {
     transaction(PROPAGATION_REQUIRED, true, body).block();
 
     assertThat(sent).containsExactly("resumed");
+  }
+
+  /** Spring Boot calls this hook for {@code spring.reactor.context-propagation=auto}. */
+  @Test
+  void automaticContextPropagationChangesNothing() {
+    Hooks.enableAutomaticContextPropagation();
+    try {
+      everyBuilderOfKotlinStaysInItsTransaction();
+      sent.clear();
+      var sink = Sinks.many().replay().<String>all();
+      var body = sink.asFlux().doOnNext(this::send).then();
+      var undone = transaction(PROPAGATION_REQUIRED, false, body).toFuture();
+      var kept = transaction(PROPAGATION_REQUIRED, true, body).toFuture();
+
+      sink.tryEmitNext("reply");
+      sink.tryEmitComplete();
+      CompletableFuture.allOf(undone, kept).join();
+
+      assertThat(sent).containsExactly("reply");
+    } finally {
+      Hooks.disableAutomaticContextPropagation();
+    }
   }
 
   /** The body of a suspending function that publishes in {@code withContext(Dispatchers.IO)}. */

@@ -48,17 +48,22 @@ final class CoroutineBuilders {
     return type.getName().startsWith(PACKAGE);
   }
 
+  /** Returns whether an operator of Reactor is one of those that {@link #rebuild} looks into. */
+  static boolean mayStartOne(Class<?> type) {
+    return PRESENT
+        && type.getName()
+            .matches(
+                ".*\\.(MonoCreate|FluxSource|FluxDefer.*|FluxContextWriteRestoringThreadLocals)");
+  }
+
   /** Returns whether the operator being assembled replaces one that is wrapped already. */
   static boolean isRebuilding() {
-    return PRESENT && REBUILDING.get();
+    return REBUILDING.get();
   }
 
   /** Returns the source itself unless it starts a coroutine. */
   static CorePublisher<Object> rebuild(
       CorePublisher<Object> source, @Nullable ScopedSubscriber scope) {
-    if (!PRESENT) {
-      return source;
-    }
     REBUILDING.set(true);
     try {
       return build(source, scope);

@@ -33,20 +33,26 @@ final class Entries {
   }
 
   private static void subscribe(
-      CorePublisher<Object> source, OperatorKind kind, CoreSubscriber<Object> actual) {
+      CorePublisher<Object> source,
+      OperatorKind kind,
+      OperatorKind parent,
+      CoreSubscriber<Object> actual) {
     if (kind == OperatorKind.CALLABLE && CallableSteps.isChain(actual)) {
       CallableSteps.subscribe(source, actual);
       return;
     }
-    var parent = OperatorKind.ofParent(source);
     boolean driven = parent == OperatorKind.HOT || parent == OperatorKind.FLOW;
     if (kind == OperatorKind.PASSING && !driven && !ScopedSubscriber.isNeededBy(actual)) {
       source.subscribe(actual);
       return;
     }
     var scoped = new ScopedSubscriber(actual);
-    scoped.subscribeTo(
-        source, parent == OperatorKind.FLOW || (parent.isUnwrapped() && scoped.scope() != null));
+    if (kind == OperatorKind.BUILDER || kind == OperatorKind.FLOW) {
+      scoped.subscribeTo(CoroutineBuilders.rebuild(source, scoped.scope()), false);
+    } else {
+      scoped.subscribeTo(
+          source, parent == OperatorKind.FLOW || (parent.isUnwrapped() && scoped.scope() != null));
+    }
   }
 
   /**
@@ -61,17 +67,19 @@ final class Entries {
   @SuppressWarnings("rawtypes")
   private static final class MonoEntry extends MonoOperator<Object, Object> {
     final OperatorKind kind;
+    private final OperatorKind parent;
     private final Mono<Object> mono;
 
     MonoEntry(Mono<Object> mono, OperatorKind kind) {
       super(mono);
       this.mono = mono;
+      this.parent = OperatorKind.ofParent(mono);
       this.kind = kind;
     }
 
     @Override
     public void subscribe(CoreSubscriber<Object> actual) {
-      Entries.subscribe(mono, kind, actual);
+      Entries.subscribe(mono, kind, parent, actual);
     }
 
     /** Some sources need not wait, and so allow this call on a thread that must not block. */
@@ -94,17 +102,19 @@ final class Entries {
   @SuppressWarnings("rawtypes")
   private static final class FluxEntry extends FluxOperator<Object, Object> {
     final OperatorKind kind;
+    private final OperatorKind parent;
     private final Flux<Object> flux;
 
     FluxEntry(Flux<Object> flux, OperatorKind kind) {
       super(flux);
       this.flux = flux;
+      this.parent = OperatorKind.ofParent(flux);
       this.kind = kind;
     }
 
     @Override
     public void subscribe(CoreSubscriber<Object> actual) {
-      Entries.subscribe(flux, kind, actual);
+      Entries.subscribe(flux, kind, parent, actual);
     }
 
     @Override

@@ -27,6 +27,10 @@ enum OperatorKind {
   /** Kotlin's {@code Flow} as a {@code Flux}, for which no hook is called when it is made. */
   FLOW,
 
+  /** An entry that may start a coroutine, in an application that has Kotlin. */
+  BUILDER,
+
+  /** The rails of a {@code ParallelFlux}, which only Reactor can wrap. */
   PARALLEL,
 
   /**
@@ -115,6 +119,9 @@ enum OperatorKind {
             return CoroutineBuilders.declares(type) && Flux.class.isAssignableFrom(type)
                 ? FLOW
                 : ENTRY;
+          }
+          if (CoroutineBuilders.mayStartOne(type)) {
+            return BUILDER;
           }
           if (Callable.class.isAssignableFrom(type)) {
             return CALLABLE;

@@ -87,22 +87,25 @@ final class ReactorInternals {
     if (!operator.getClass().getName().endsWith(".MonoZip")) {
       return operator;
     }
+    Mono<?>[] array = Fields.read(operator, Mono[].class);
+    if (array != null && Arrays.stream(array).noneMatch(ReactorInternals::isUnwrapped)) {
+      return operator;
+    }
+    Iterable<Mono<?>> iterable = Fields.read(operator, Iterable.class);
     Function<Object[], Object> zipper = Fields.read(operator, Function.class);
     var delayError = Fields.read(operator, boolean.class);
-    Mono<?>[] array = Fields.read(operator, Mono[].class);
-    Iterable<Mono<?>> iterable = Fields.read(operator, Iterable.class);
     if (zipper == null || delayError == null) {
       return operator;
     }
-    if (array != null && Arrays.stream(array).anyMatch(ReactorInternals::isUnwrapped)) {
+    if (array != null) {
       var sources = Arrays.stream(array).map(ReactorInternals::wrapped).toArray(Mono<?>[]::new);
       return delayError ? Mono.zipDelayError(zipper, sources) : Mono.zip(zipper, sources);
     }
-    if (iterable != null && !(iterable instanceof Wrapped)) {
-      var sources = new Wrapped(iterable);
-      return delayError ? Mono.zipDelayError(sources, zipper) : Mono.zip(sources, zipper);
+    if (iterable == null || iterable instanceof Wrapped) {
+      return operator;
     }
-    return operator;
+    var sources = new Wrapped(iterable);
+    return delayError ? Mono.zipDelayError(sources, zipper) : Mono.zip(sources, zipper);
   }
 
   private static boolean isUnwrapped(@Nullable Mono<?> source) {

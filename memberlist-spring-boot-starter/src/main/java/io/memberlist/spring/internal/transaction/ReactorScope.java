@@ -51,17 +51,22 @@ final class ReactorScope {
       case SCALAR, HOT -> source;
       case PARALLEL -> ALWAYS.apply(source);
       case FLATTENED ->
-          OperatorKind.ofParent(source).isUnwrapped()
+          followsUnwrapped(source)
               ? Entries.wrap(source, kind)
               : ReactorInternals.withWrappedSources(source);
+      // With automatic context propagation, Reactor restores all thread-locals around each lift.
       case PASSING ->
-          switch (OperatorKind.ofParent(source)) {
-            case SCALAR, HOT, FLATTENED, FLOW -> Entries.wrap(source, kind);
-            default -> IN_TRANSACTION.apply(source);
-          };
-      case CALLABLE, FLOW, ENTRY ->
-          CoroutineBuilders.isRebuilding() ? source : Entries.wrap(source, kind);
+          followsUnwrapped(source) || Hooks.isAutomaticContextPropagationEnabled()
+              ? Entries.wrap(source, kind)
+              : IN_TRANSACTION.apply(source);
+      case BUILDER, FLOW -> CoroutineBuilders.isRebuilding() ? source : Entries.wrap(source, kind);
+      case CALLABLE, ENTRY -> Entries.wrap(source, kind);
     };
+  }
+
+  private static boolean followsUnwrapped(Publisher<Object> source) {
+    var parent = OperatorKind.ofParent(source);
+    return parent == OperatorKind.SCALAR || parent.isUnwrapped();
   }
 
   /** Catches up with the sources that were not wrapped when they were assembled. */
@@ -69,8 +74,9 @@ final class ReactorScope {
     CallableSteps.beforeSubscribing(source);
     var kind = OperatorKind.of(source);
     return switch (kind) {
-      case HOT -> IN_TRANSACTION.apply(source);
-      case FLATTENED -> IN_TRANSACTION.apply(ReactorInternals.withWrappedSources(source));
+      case HOT -> Entries.wrap(source, OperatorKind.PASSING);
+      case FLATTENED ->
+          Entries.wrap(ReactorInternals.withWrappedSources(source), OperatorKind.PASSING);
       case FLOW -> Entries.wrap(source, kind);
       default -> source;
     };

@@ -79,7 +79,7 @@ class ScopedSubscriber implements CoreSubscriber<Object>, Fuseable.QueueSubscrip
     var outer = bind();
     try {
       if (!alsoBefore || !ReactorInternals.subscribeThroughHook(operator, this)) {
-        CoroutineBuilders.rebuild(operator, scope()).subscribe(this);
+        operator.subscribe(this);
       }
     } finally {
       restore(outer);
