@@ -47,6 +47,7 @@ final class Ledger implements NodeObserver {
     final Map<String, Long> lastEventByName = new HashMap<>();
     boolean ended;
     long endedAt;
+    long stalledAt;
 
     Life(SimNode machine, long startedAt) {
       this.machine = machine;
@@ -104,6 +105,8 @@ final class Ledger implements NodeObserver {
     } else if (what.equals("kill") || what.equals("powerOff")) {
       current.get(node).ended = true;
       current.get(node).endedAt = now;
+    } else if (what.equals("resume") || what.equals("unblock")) {
+      current.get(node).stalledAt = now;
     }
   }
 
@@ -262,11 +265,11 @@ final class Ledger implements NodeObserver {
             .anyMatch(sent -> lives.stream().anyMatch(life -> isWitness(life, sent)));
   }
 
-  /** A witness runs from before a message to the end, and hears its sender well after it. */
+  /** A witness runs without a pause from a message to the end, and hears the sender well after. */
   private static boolean isWitness(Life life, Sent sent) {
     var progress = life.progress.get(sent.sender);
     return !life.ended
-        && life.startedAt < sent.at.nanos
+        && Math.max(life.startedAt, life.stalledAt) < sent.at.nanos
         && progress != null
         && sent.sender.sent.get(progress.index).at.nanos
             > sent.at.nanos + INTRODUCTION_TIME.toNanos();
