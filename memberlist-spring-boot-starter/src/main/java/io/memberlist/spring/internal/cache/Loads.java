@@ -15,12 +15,22 @@ import org.springframework.cache.Cache;
  */
 final class Loads {
 
-  private static final class Load {
+  private final class Load implements Callable<@Nullable Object> {
     final Object key;
+    final Callable<?> loader;
+    volatile boolean started;
     volatile boolean outdated;
 
-    Load(Object key) {
+    Load(Object key, Callable<?> loader) {
       this.key = key;
+      this.loader = loader;
+    }
+
+    @Override
+    public @Nullable Object call() throws Exception {
+      started = true;
+      running.add(this);
+      return loader.call();
     }
   }
 
@@ -28,17 +38,13 @@ final class Loads {
 
   /** Proceeds with a call of {@link Cache#get(Object, Callable)} that ends in the given cache. */
   @Nullable Object get(Call call, Cache cache, Object key, Callable<?> loader) throws Throwable {
-    var load = new Load(key);
-    call.arguments()[1] =
-        (Callable<?>)
-            () -> {
-              running.add(load);
-              return loader.call();
-            };
+    var load = new Load(key, loader);
+    call.arguments()[1] = load;
     try {
       return call.proceed();
     } finally {
-      if (running.remove(load) && load.outdated && Stores.isPlain(cache)) {
+      // A hit starts no load, and should not pay for a look into the set.
+      if (load.started && running.remove(load) && load.outdated && Stores.isPlain(cache)) {
         cache.evict(key);
       }
     }
