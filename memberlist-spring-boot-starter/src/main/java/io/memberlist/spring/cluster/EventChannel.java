@@ -173,8 +173,8 @@ final class EventChannel {
   }
 
   /** The lock waits for the constructor, during which a running node may already receive. */
-  private synchronized void later(Runnable task) {
-    channel.execute(task);
+  private synchronized Channel channel() {
+    return channel;
   }
 
   void stopReceiving() {
@@ -189,11 +189,14 @@ final class EventChannel {
 
   private final class Handler implements ChannelHandler {
 
-    private final UnreadEvents unread = new UnreadEvents(EventChannel.this::later, parts.listeners);
+    private final UnreadEvents unread =
+        new UnreadEvents(EventChannel.this::channel, parts.listeners);
 
     @Override
     public void received(String sender, byte[] bytes) {
       if (!receiving) {
+        var text = "{} is stopping, so its listeners no longer get the cluster events of others";
+        parts.losses.lost(Outcome.DROPPED, 1, text, name);
         return;
       }
       if (Envelope.isOne(bytes)) {
@@ -281,6 +284,9 @@ final class EventChannel {
     public void stopping() {
       long end = System.nanoTime() + FLUSH_TIMEOUT.toNanos();
       stopDeadline = end;
+      synchronized (EventChannel.this) {
+        applications.values().forEach(TargetApplication::warnUnlessFound);
+      }
       boolean more = true;
       while (more && end - System.nanoTime() > 0) {
         more = local.deliverNext();

@@ -5,24 +5,32 @@ import io.memberlist.channel.Audience;
 import io.memberlist.channel.Channel;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
 import io.memberlist.spring.discovery.ServiceTags;
+import java.time.Duration;
+import java.util.List;
 
 /**
  * Sends events to the other instances of one application, and reports those that find none. A
- * member that announces no name gets the events too, and decides for itself. Not thread-safe.
+ * member that announces no name gets the events too, and decides for itself. Thread-safe.
  */
 final class TargetApplication {
 
+  /** How long a node that is alone may take to join, before the name is called unknown. */
+  private static final Duration TIME_TO_JOIN = Duration.ofSeconds(10);
+
   private final String application;
   private final Memberlist node;
+  private final Channel channel;
   private final EventLosses losses;
   private final Audience audience;
   private long checkedVersion = -1;
   private boolean seen;
   private boolean absent;
+  private boolean warningDue;
 
   TargetApplication(String application, Memberlist node, Channel channel, EventLosses losses) {
     this.application = application;
     this.node = node;
+    this.channel = channel;
     this.losses = losses;
     var local = node.config().name();
     this.audience =
@@ -38,7 +46,7 @@ final class TargetApplication {
    *
    * @param own whether the publisher is itself an instance of the application
    */
-  void send(String event, byte[] bytes, boolean own) {
+  synchronized void send(String event, byte[] bytes, boolean own) {
     audience.send(bytes);
     if (!own && isAbsent()) {
       losses.lost(
@@ -59,21 +67,34 @@ final class TargetApplication {
     if (version == checkedVersion && version != 0) {
       return absent;
     }
-    var local = node.config().name();
-    var names =
-        node.members().stream()
-            .filter(each -> !each.name().equals(local))
-            .map(each -> each.tags().getOrDefault(ServiceTags.APP, ""))
-            .toList();
+    var names = namesOfOthers();
     boolean present = names.stream().anyMatch(application::equalsIgnoreCase);
     seen |= present;
     absent = !present && (seen || !(names.isEmpty() || names.contains("")));
     if (!present && !absent && checkedVersion < 0) {
+      warningDue = true;
+      channel.schedule(names.isEmpty() ? TIME_TO_JOIN : Duration.ZERO, this::warnUnlessFound);
+    }
+    checkedVersion = version;
+    return absent;
+  }
+
+  /** Warns once if the first event found no instance, and none has turned up since. */
+  synchronized void warnUnlessFound() {
+    if (warningDue && !seen && namesOfOthers().stream().noneMatch(application::equalsIgnoreCase)) {
       losses.warn(
           "A cluster event is addressed to application '{}', but no member announces that name",
           application);
     }
-    checkedVersion = version;
-    return absent;
+    warningDue = false;
+  }
+
+  /** Returns the application of each other member, or an empty name if it announces none. */
+  private List<String> namesOfOthers() {
+    var local = node.config().name();
+    return node.members().stream()
+        .filter(each -> !each.name().equals(local))
+        .map(each -> each.tags().getOrDefault(ServiceTags.APP, ""))
+        .toList();
   }
 }

@@ -1,48 +1,47 @@
 package io.memberlist.spring.cluster;
 
+import io.memberlist.channel.Channel;
 import io.memberlist.channel.Gap;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /**
  * Tells the listeners that a sender's events could not be read. A listener reloads at each such
- * gap, so a burst causes only two: one at its first event, and one after its last.
+ * gap, so the first is reported at once, and later ones at most once a second.
  */
 final class UnreadEvents {
 
-  private final Executor lane;
+  private static final Duration BETWEEN_GAPS = Duration.ofSeconds(1);
+
+  private final Supplier<Channel> channel;
   private final EventListeners listeners;
 
-  /** The senders that are in a burst, each with whether it has an event yet to be reported. */
-  private final Map<String, Boolean> bursts = new ConcurrentHashMap<>();
+  /** The senders that have just had a gap, each with whether another is yet to be reported. */
+  private final Map<String, Boolean> resting = new ConcurrentHashMap<>();
 
-  /**
-   * Creates an instance.
-   *
-   * @param lane runs a task after the events that have already arrived
-   */
-  UnreadEvents(Executor lane, EventListeners listeners) {
-    this.lane = lane;
+  UnreadEvents(Supplier<Channel> channel, EventListeners listeners) {
+    this.channel = channel;
     this.listeners = listeners;
   }
 
   void add(String sender) {
-    if (bursts.replace(sender, true) == null) {
-      bursts.put(sender, false);
+    if (resting.replace(sender, true) == null) {
+      resting.put(sender, false);
       listeners.missed(sender, Gap.Cause.DROPPED);
-      lane.execute(() -> endBurst(sender));
+      channel.get().schedule(BETWEEN_GAPS, () -> endRest(sender));
     }
   }
 
-  private void endBurst(String sender) {
-    if (Boolean.TRUE.equals(bursts.remove(sender))) {
-      listeners.missed(sender, Gap.Cause.DROPPED);
+  private void endRest(String sender) {
+    if (Boolean.TRUE.equals(resting.remove(sender))) {
+      add(sender);
     }
   }
 
-  /** Forgets the bursts, whose ends a node that stops has dropped with its other tasks. */
+  /** Forgets the senders, because a node that stops drops its timers. */
   void clear() {
-    bursts.clear();
+    resting.clear();
   }
 }

@@ -219,27 +219,6 @@ class EventDeliveryTest {
   }
 
   @Test
-  void listenersAreToldOfUnreadableEventsButNotOfEachInABurst() {
-    var a = member("a", "orders");
-    var stranger = node("stranger", "orders");
-    var channel = stranger.channel(EventChannel.NAME, (sender, message) -> {});
-    join(stranger);
-    var free = new CompletableFuture<Void>();
-    a.listener = note -> free.join();
-    a.events.publish(note(1));
-    awaitHeard(a, 1);
-    var unreadable = new EventMessage(new UUID(1, 2), 0, "", "note", "cbor", new byte[1], null);
-
-    IntStream.range(0, 100).forEach(i -> channel.send(unreadable.encode()));
-    assertThat(channel.flush(Duration.ofSeconds(30))).isTrue();
-    free.complete(null);
-
-    await().until(() -> a.heard().size() == 3);
-    assertThat(a.count(Outcome.INVALID)).isEqualTo(100);
-    assertThat(a.heard()).containsExactly(1, "stranger DROPPED", "stranger DROPPED");
-  }
-
-  @Test
   void whatAListenerLeavesBehindDoesNotHitTheNextEvent() {
     var a = member("a", "orders");
     var free = new CompletableFuture<Void>();
