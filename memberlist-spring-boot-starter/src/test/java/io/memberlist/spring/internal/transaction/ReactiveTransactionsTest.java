@@ -144,7 +144,8 @@ class ReactiveTransactionsTest extends HookedReactor {
       chain = chain.then(sending("row")).then(Mono.just(1)).then(Mono.fromCallable(() -> 1));
     }
 
-    (transactional ? transaction(PROPAGATION_REQUIRED, true, chain) : chain).block();
+    (transactional ? transaction(PROPAGATION_REQUIRED, true, chain) : chain)
+        .block(Duration.ofMinutes(1));
 
     assertThat(sent).hasSize(rows);
   }
