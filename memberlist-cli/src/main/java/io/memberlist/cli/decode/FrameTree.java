@@ -4,6 +4,7 @@ import io.memberlist.internal.channel.Frame;
 import io.memberlist.internal.channel.Frame.Data;
 import io.memberlist.internal.channel.Frame.Forward;
 import io.memberlist.internal.channel.Frame.Receipt;
+import io.memberlist.internal.channel.LinkReport;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -50,6 +51,7 @@ final class FrameTree {
   }
 
   private static void addLink(Data data, Map<String, Object> tree) {
+    var reports = LinkReport.in(data);
     var payload = new byte[data.length()];
     data.payload().get(0).get(payload);
     tree.put("channel", data.channel());
@@ -62,6 +64,22 @@ final class FrameTree {
     tree.put("offset", data.offset());
     tree.put("payload", Map.of("hex", HEX.formatHex(payload)));
     tree.put("payloadLength", (long) payload.length);
+    if (!reports.isEmpty()) {
+      tree.put("reports", reports.stream().map(FrameTree::of).toList());
+    }
+  }
+
+  private static Map<String, Object> of(LinkReport report) {
+    var tree = new LinkedHashMap<String, Object>();
+    tree.put("report", report.receiver().isEmpty() ? "ended-link" : "introduction");
+    tree.put("sender", report.sender());
+    tree.put("session", HEX.toHexDigits(report.session()));
+    tree.put("channel", report.channel());
+    tree.put("lastMessageAgeNanos", -report.lastMessageAt());
+    if (!report.receiver().isEmpty()) {
+      tree.put("receiver", report.receiver());
+    }
+    return tree;
   }
 
   private static String word(Enum<?> constant) {

@@ -63,6 +63,27 @@ class InspectionTest {
   }
 
   @Test
+  void theReportsThatAFrameHoldsWholeAreExplained() {
+    var header = "0100" + "%016x".repeat(7).formatted(1, 2, 3, 0, 0, 99, 0) + "000161 0012";
+    var channel = HexFormat.of().formatHex("memberlist.witness".getBytes(US_ASCII));
+    var report = "%016x%016x 000173 000163".formatted(7, 500);
+    var payload = "00000016" + report + "00000019" + report + "000172 00000019 0000";
+
+    assertThat(withFrame("00", header + channel + payload))
+        .containsSubsequence(
+            "reports 0",
+            "report  ended-link",
+            "sender  s",
+            "session  0000000000000007",
+            "channel  c",
+            "lastMessageAgeNanos  500",
+            "reports 1",
+            "report  introduction",
+            "receiver  r")
+        .doesNotContain("reports 2");
+  }
+
+  @Test
   void treeOfARefusal() {
     var inspection = Dissection.ofPacket("", PLAIN, hex("07 02 0002 0002 0808 6301"));
 

@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Says that a sender has had messages on a channel, to a member that may know nothing of them.
@@ -13,7 +15,7 @@ import java.nio.charset.CharacterCodingException;
  * @param lastMessageAt the uptime of the local node at the last message
  * @param receiver the member that the messages are for, or {@link #ANYBODY}
  */
-record LinkReport(
+public record LinkReport(
     long session, String sender, String channel, long lastMessageAt, String receiver) {
 
   /** A witness does not know who else the messages that it got were for. */
@@ -59,5 +61,31 @@ record LinkReport(
     } catch (BufferUnderflowException | CharacterCodingException e) {
       throw new IllegalArgumentException("it is truncated, or a name is not UTF-8", e);
     }
+  }
+
+  /**
+   * Returns the reports with which a frame's payload begins, as read at uptime 0. A frame does not
+   * say where a message begins, so this stops at the first bytes that are not a whole report.
+   */
+  public static List<LinkReport> in(Frame.Data frame) {
+    var reports = new ArrayList<LinkReport>();
+    if (!Witness.owns(frame.channel())) {
+      return reports;
+    }
+    var payload = frame.payload().get(0).duplicate();
+    while (payload.remaining() >= Messages.PREFIX_BYTES) {
+      int length = payload.getInt();
+      if (length < 0 || length > payload.remaining()) {
+        break;
+      }
+      var bytes = new byte[length];
+      payload.get(bytes);
+      try {
+        reports.add(decode(bytes, 0));
+      } catch (IllegalArgumentException e) {
+        break;
+      }
+    }
+    return reports;
   }
 }

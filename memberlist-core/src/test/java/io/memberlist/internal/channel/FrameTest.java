@@ -11,6 +11,7 @@ import io.memberlist.internal.channel.Frame.Receipt;
 import io.memberlist.internal.channel.Frame.Status;
 import io.memberlist.metrics.Metric;
 import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -151,5 +152,23 @@ class FrameTest {
     assertThat(a.packets).isZero();
     assertThat(a.streams).isEqualTo(Forwarder.MAX_STREAMS);
     assertThat(a.statistics.get(Metric.STREAMS_REFUSED_BUSY)).isEqualTo(12);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "memberlist.witness, '', 1",
+    "memberlist.introductions, 00000002ff, 1",
+    "memberlist.witness, ffffffff, 1",
+    "memberlist.witness, 00000001ff, 1",
+    "c, '', 0"
+  })
+  void onlyWholeReportsAreFoundInAFrame(String channel, String rest, int count) {
+    var report = new LinkReport(7, "s", "c", -500, "r");
+    var bytes = report.encode(0);
+    var payload = ByteBuffer.allocate(100).putInt(bytes.length).put(bytes);
+    payload.put(HexFormat.of().parseHex(rest)).flip();
+    var frame = new Data(Activity.ACTIVE, 1, 2, 3, 0, 0, 99, 0, "a", channel, List.of(payload));
+
+    assertThat(LinkReport.in(frame)).isEqualTo(Collections.nCopies(count, report));
   }
 }
