@@ -20,7 +20,10 @@ public record Gap(String sender, Cause cause) {
     SENDER_FAILED,
     /** Messages arrived while this node did not have the channel open. */
     NOT_OPEN,
-    /** This node was stopped for a while, and has been started again. */
+    /**
+     * This node was stopped for a while, and has been started again. It also stands for all further
+     * gaps while 4,096 wait for the handler.
+     */
     RESTARTED
   }
 }

@@ -130,7 +130,7 @@ final class Backlog {
     if (chunk.inHistory) {
       forgetOldest();
     }
-    for (var links = chunk.outbox.links().iterator(); chunk.links > 0; ) {
+    for (var links = chunk.possibleHolders().iterator(); chunk.links > 0; ) {
       var link = links.next();
       if (link.oldest() == chunk) {
         link.dropOldest();

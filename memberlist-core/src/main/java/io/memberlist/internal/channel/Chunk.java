@@ -1,6 +1,8 @@
 package io.memberlist.internal.channel;
 
 import io.memberlist.Node;
+import java.util.Collection;
+import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,9 @@ final class Chunk {
   /** Selects the receivers, or is null if they were named. */
   final @Nullable Predicate<Node> filter;
 
+  /** The links of the named receivers, or null if a filter selects them. */
+  @Nullable List<Link> named;
+
   /** The number of links that hold this chunk. */
   int links;
 
@@ -40,6 +45,11 @@ final class Chunk {
     this.bytes = bytes;
     this.messages = messages;
     this.filter = filter;
+  }
+
+  /** Returns the links that may hold this chunk. */
+  Collection<Link> possibleHolders() {
+    return named != null ? named : outbox.links();
   }
 
   long cost() {

@@ -162,20 +162,20 @@ final class Dispatcher implements Transmitter.Context {
       link.confirm(link.refused);
     }
     boolean unsettled = link.confirmed < link.end || owesActivity(link, now);
-    boolean keepAlive = left && link.end > 0 && link.announced != Activity.CLOSED;
+    boolean keepAlive = left && link.isInUse() && link.announced != Activity.CLOSED;
     long keepAliveAt = keepAlive ? link.flight.answeredAt + KEEP_ALIVE_NANOS : NOT_DUE;
     setUnsettled(link, unsettled);
     if (unsettled || keepAliveAt <= now) {
       return transmitter.transmit(link, now);
     }
     link.flight.segments.clear();
-    boolean willRest = link.end > 0 && link.announced == Activity.ACTIVE;
+    boolean willRest = link.isInUse() && link.announced == Activity.ACTIVE;
     return Math.min(keepAliveAt, willRest ? link.lastMessageAt + REST_AFTER_NANOS : NOT_DUE);
   }
 
   private boolean owesActivity(Link link, long now) {
     return link.peerSession != 0
-        && link.end > 0
+        && link.isInUse()
         && activity(link, now).compareTo(link.announced) > 0;
   }
 

@@ -18,9 +18,13 @@ final class Drops {
     this.local = local;
   }
 
-  /** A message for a node that is gone is no loss unless that node returns, and then it says so. */
+  /**
+   * A message for a node that is gone is no loss unless that node returns, and then it says so. One
+   * for a name that no member has had is, because the name may be a mistake.
+   */
   void add(Link link, Chunk chunk, Metric reason) {
-    if (link.peer.listed && chunk.sentAt >= link.peer.listedAt) {
+    var peer = link.peer;
+    if (peer.node == null || (peer.listed && chunk.sentAt >= peer.listedAt)) {
       host.count(reason, chunk.messages);
       unlogged.put(link, reason);
     }
@@ -38,7 +42,10 @@ final class Drops {
           case CHANNEL_DROPPED_FULL ->
               "the backlog is full; send less, or raise channels.backlogBytes from "
                   + host.backlogBytes();
-          case CHANNEL_DROPPED_EXPIRED -> "they were not confirmed within 60 s";
+          case CHANNEL_DROPPED_EXPIRED ->
+              link.peer.node == null
+                  ? "no member had that name within 60 s"
+                  : "they were not confirmed within 60 s";
           default -> "this node stopped before they were confirmed";
         };
     var receiver = link.peer == local ? "this node" : link.peer.name;

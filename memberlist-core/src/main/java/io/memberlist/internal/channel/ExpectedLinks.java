@@ -49,7 +49,7 @@ final class ExpectedLinks {
   void add(LinkReport link) {
     boolean room;
     synchronized (this) {
-      room = expected.size() < MAX_LINKS;
+      room = expected.size() < MAX_LINKS || expected.containsKey(link.key());
       if (room) {
         expected.putIfAbsent(link.key(), new Expected(link));
       }

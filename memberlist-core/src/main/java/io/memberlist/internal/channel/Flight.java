@@ -14,11 +14,13 @@ final class Flight {
   static final class Segment {
     final long offset;
     final int length;
+    final long firstSentAt;
     long sentAt;
 
-    Segment(long offset, int length) {
+    Segment(long offset, int length, long firstSentAt) {
       this.offset = offset;
       this.length = length;
+      this.firstSentAt = firstSentAt;
     }
   }
 
@@ -69,6 +71,11 @@ final class Flight {
       segments.clear();
       unsent = 0;
     }
+  }
+
+  /** Returns for how long the oldest unconfirmed packet has been repeated. */
+  long oldestPacketAge(long now) {
+    return segments.isEmpty() ? 0 : now - segments.get(0).firstSentAt;
   }
 
   void bytesConfirmed() {

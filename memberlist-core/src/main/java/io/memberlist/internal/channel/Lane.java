@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Lane {
 
+  /** Gaps cannot make their cause wait as messages do, so further ones are merged. */
+  static final int MAX_GAPS = 4096;
+
   /** The approximate memory of a queued call without its messages. */
   private static final int CALL_BYTES = 128;
 
@@ -34,8 +37,10 @@ final class Lane {
   private final ChannelHost host;
   private final long capacity;
   private final Consumer<Throwable> logFailure = this::logFailure;
+  private final Runnable gapForAll = this::tellGapForAll;
   private final ArrayDeque<Call> calls = new ArrayDeque<>();
   private long bytes;
+  private int gaps;
   private boolean started;
   private boolean draining;
   private volatile boolean closed;
@@ -70,8 +75,7 @@ final class Lane {
         message = each.next();
       } catch (OutOfMemoryError e) {
         var gap = new Gap(sender, Gap.Cause.DROPPED);
-        report(gap, Level.WARN, "this node ran out of memory");
-        handler.missed(gap);
+        tell(gap, Level.WARN, "this node ran out of memory");
         break;
       }
       Guard.callDelegate(() -> handler.received(sender, message), logFailure);
@@ -84,19 +88,30 @@ final class Lane {
   }
 
   /** Queues a gap, which is logged and counted when the handler is told. */
-  void addGap(Gap gap, Level level, String reason) {
+  synchronized void addGap(Gap gap, Level level, String reason) {
     if (name.equals(Witness.INTRODUCTIONS)) {
       return; // Those that an absence has outlasted are repeated when it ends.
     }
-    add(
-        () -> {
-          report(gap, level, reason);
-          handler.missed(gap);
-        },
-        0);
+    if (gaps < MAX_GAPS) {
+      gaps++;
+      addTask(
+          () -> {
+            synchronized (this) {
+              gaps--;
+            }
+            tell(gap, level, reason);
+          });
+    } else if (calls.isEmpty() || !calls.getLast().action.equals(gapForAll)) {
+      addTask(gapForAll);
+    }
   }
 
-  private void report(Gap gap, Level level, String reason) {
+  private void tellGapForAll() {
+    var gap = new Gap(host.localName(), Gap.Cause.RESTARTED);
+    tell(gap, Level.WARN, MAX_GAPS + " gaps were waiting for its handler, so more were merged");
+  }
+
+  private void tell(Gap gap, Level level, String reason) {
     host.count(
         switch (gap.cause()) {
           case DROPPED -> Metric.CHANNEL_GAPS_DROPPED;
@@ -107,6 +122,7 @@ final class Lane {
         1);
     var from = gap.cause() == Gap.Cause.RESTARTED ? "" : " from " + gap.sender();
     host.log().log(level, "Channel " + name + " may have missed messages" + from + ": " + reason);
+    handler.missed(gap);
   }
 
   void addTask(Runnable task) {

@@ -54,6 +54,9 @@ final class Link {
 
   long introductionPause;
 
+  /** Whether the peer may have been told to expect this link, even if it is owed no message. */
+  private boolean expected;
+
   /** When the link has to be looked at again. */
   long dueAt = Long.MAX_VALUE;
 
@@ -138,7 +141,13 @@ final class Link {
     id = newId;
     peerSession = peer.session;
     announced = Activity.ACTIVE;
+    expected = introducedAt > flight.answeredAt;
     flight = new Flight();
+  }
+
+  /** Returns whether the peer has to hear of this link, and so of its rest and its end. */
+  boolean isInUse() {
+    return end > 0 || expected;
   }
 
   /** Returns views of the bytes from the offset on, which stay valid without the lock. */

@@ -84,6 +84,8 @@ final class Outbox {
     }
     if (filter != null) {
       backlog.addToHistory(chunk);
+    } else {
+      chunk.named = List.copyOf(receivers);
     }
     backlog.trim(now);
     return count;

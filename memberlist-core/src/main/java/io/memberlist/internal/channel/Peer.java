@@ -39,7 +39,7 @@ final class Peer {
   final Link hello;
 
   /** Is null while the name has only been addressed, and has never been in the member table. */
-  @Nullable Node node;
+  volatile @Nullable Node node;
 
   volatile boolean listed;
   volatile Support support = Support.UNKNOWN;
@@ -52,6 +52,9 @@ final class Peer {
 
   /** The latest time that the peer was listed, heard or addressed by name. */
   long usedAt;
+
+  /** When the peer was last asked for its session in the search for a relay. */
+  long candidateAt = Link.NEVER;
 
   /** When to ask for the peer's session. */
   long helloAt = Long.MAX_VALUE;

@@ -23,6 +23,12 @@ final class Peers {
 
   private static final int RELAY_CANDIDATES = 3;
 
+  /** Others are asked only after this long. In a slow network, all would be asked otherwise. */
+  private static final long CANDIDATE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+  /** Removing peers means looking at all of them, so it is done for many at a time. */
+  private static final long EXPIRY_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   /** Stands for the local node, whatever its name. */
   final Peer local;
 
@@ -104,6 +110,7 @@ final class Peers {
           watchExpiry(peer);
         }
       }
+      nextExpiry = Math.max(nextExpiry, now + EXPIRY_INTERVAL_NANOS);
     }
     return nextExpiry;
   }
@@ -137,8 +144,11 @@ final class Peers {
   private void findRelays(Peer target, long now, Consumer<Peer> ask) {
     relays.clear();
     var unknown = new ArrayList<Peer>();
+    int asked = 0;
     for (var peer : inOrder.values()) {
-      if (peer.listed && (!peer.route.isSilent(now) || peer.route.lastStreamSucceeded)) {
+      if (peer.support == Support.UNKNOWN && peer.candidateAt > now - CANDIDATE_NANOS) {
+        asked++;
+      } else if (peer.listed && (!peer.route.isSilent(now) || peer.route.lastStreamSucceeded)) {
         if (peer.support == Support.CHANNELS) {
           relays.add(peer);
         } else if (peer.support == Support.UNKNOWN && peer != target) {
@@ -146,8 +156,10 @@ final class Peers {
         }
       }
     }
-    for (int i = relays.size(); i < RELAY_CANDIDATES && !unknown.isEmpty(); i++) {
-      ask.accept(unknown.remove(host.random().nextInt(unknown.size())));
+    for (int i = relays.size() + asked; i < RELAY_CANDIDATES && !unknown.isEmpty(); i++) {
+      var candidate = unknown.remove(host.random().nextInt(unknown.size()));
+      candidate.candidateAt = now;
+      ask.accept(candidate);
     }
   }
 }

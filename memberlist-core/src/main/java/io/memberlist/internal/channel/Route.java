@@ -61,7 +61,11 @@ final class Route {
 
   /** Returns whether packets have gone unanswered for so long that streams are tried. */
   boolean isMute(long now) {
-    return silence(now) > Math.max(MIN_MUTE_NANOS, 5 * timeout());
+    return silence(now) > muteAfter();
+  }
+
+  long muteAfter() {
+    return Math.max(MIN_MUTE_NANOS, 5 * timeout());
   }
 
   /** Returns whether the peer has not been reached lately by any means. */

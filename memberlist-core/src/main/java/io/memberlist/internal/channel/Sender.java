@@ -38,7 +38,7 @@ final class Sender {
   private final Map<String, Outbox> outboxes = new LinkedHashMap<>();
   private final List<Waiter> waiters = new ArrayList<>();
   private List<Runnable> afterUnlock = new ArrayList<>();
-  private boolean membersLoaded;
+  private @Nullable String localName;
   private volatile boolean closing;
   private boolean closed;
 
@@ -133,10 +133,13 @@ final class Sender {
   }
 
   private void updatePeers(long now) {
-    if (!membersLoaded) {
-      membersLoaded = true;
+    var name = host.localName();
+    if (localName == null) {
       host.allNodes().forEach(node -> updatePeer(node, now).listedAt = Link.NEVER);
+    } else if (!localName.equals(name)) { // The member table has had the new name first.
+      host.node(name).ifPresent(node -> updatePeer(node, now));
     }
+    localName = name;
     List<Node> nodes;
     synchronized (changedMembers) {
       if (changedMembers.isEmpty()) {

@@ -86,13 +86,19 @@ final class Transmitter {
     long end = flight.isReceiverBusy() ? link.needed() : link.end;
     boolean bulk = end - flight.unsent > BULK_BYTES;
     long streamDue = Long.MAX_VALUE;
-    if (!flight.streaming && (bulk || link.peer.route.isMute(now))) {
+    if (!flight.streaming && (bulk || packetsFail(link, now))) {
       streamDue = batches.offer(link, end, bulk, now);
     }
     if (now < flight.packetsHeldUntil) {
       return Math.min(streamDue, flight.packetsHeldUntil);
     }
     return Math.min(streamDue, sendPackets(link, end, now));
+  }
+
+  /** A path may drop one large packet for ever, while it lets the small ones through. */
+  private static boolean packetsFail(Link link, long now) {
+    var route = link.peer.route;
+    return route.isMute(now) || link.flight.oldestPacketAge(now) > route.muteAfter();
   }
 
   /** Repeats overdue packets and sends new ones. A silent peer gets only the oldest. */
@@ -138,7 +144,7 @@ final class Transmitter {
   }
 
   private void startSegment(Link link, int length, long now) {
-    var segment = new Segment(link.flight.unsent, length);
+    var segment = new Segment(link.flight.unsent, length, now);
     link.flight.unsent += length;
     link.flight.segments.add(segment);
     sendPacket(link, segment, now);

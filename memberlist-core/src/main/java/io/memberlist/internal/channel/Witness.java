@@ -126,17 +126,24 @@ final class Witness {
     }
   }
 
-  /** The receiver may have been away since before this node started. */
+  /**
+   * A receiver that is not in the member table may have been away since before this node started.
+   * It is told when it appears, because a message for each name that a peer makes up has no bound.
+   */
   private void passOn(LinkReport link) {
-    boolean unknown = host.node(link.receiver()).isEmpty();
-    var absence = new Absence(host.uptime(), STILL_AWAY);
+    var receiver = link.receiver();
+    boolean unknown = host.node(receiver).isEmpty();
     synchronized (this) {
       remember(links, link.key(), link);
-      if (unknown && !absences.containsKey(link.receiver())) {
-        remember(absences, link.receiver(), absence);
+      if (unknown) {
+        var earlier = absences.get(receiver);
+        long from = Math.min(link.lastMessageAt(), earlier == null ? STILL_AWAY : earlier.from);
+        remember(absences, receiver, new Absence(from, STILL_AWAY));
       }
     }
-    report(link, link.receiver());
+    if (!unknown || host.node(receiver).isPresent()) { // It may have appeared meanwhile.
+      report(link, receiver);
+    }
   }
 
   /** Reports a gap, if the link is news here and has had a message since this node started. */

@@ -1,5 +1,6 @@
 package io.memberlist.internal.channel;
 
+import static io.memberlist.NodeState.ALIVE;
 import static io.memberlist.NodeState.DEAD;
 import static io.memberlist.internal.channel.Member.numbers;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -8,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.metrics.Metric;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -304,5 +306,51 @@ class DeliveryTest {
 
     assertThat(small.heard).filteredOn(m -> m.startsWith("a")).isEqualTo(numbers("a", 0, 3));
     assertThat(small.heard).filteredOn(m -> m.startsWith("b")).isEqualTo(numbers("b", 0, 3));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"c", "other"})
+  void aPathThatDropsOnlyLargePacketsHoldsUpNoMessage(String channelOfSmallMessages) {
+    b.channels.open("other", (sender, message) -> {});
+    var other = a.channels.open("other", a);
+    var small = channelOfSmallMessages.equals("c") ? a.channel : other;
+    network.largestFrameInAPacket = 1_000;
+
+    a.sendNumbers(0, 1, 1_100);
+    for (int i = 0; i < 50; i++) {
+      network.runSeconds(0.01);
+      small.send("b", new byte[1]);
+    }
+
+    assertThat(b.heard).startsWith("a:0");
+  }
+
+  @Test
+  void aSenderAsksOnlyAFewMembersAtATimeToBeItsRelay() {
+    var others = IntStream.range(0, 100).mapToObj(i -> network.join("m" + i).name).toList();
+    var asked = new HashSet<String>();
+    network.isolate("a");
+    network.packetsBlocked = (from, to) -> asked.add(to) || true;
+
+    a.channel.send("b", new byte[1]);
+    network.runSeconds(1);
+
+    asked.retainAll(others);
+    assertThat(asked).hasSizeBetween(4, 12);
+  }
+
+  @Test
+  void aNodeThatTakesAnotherNameDoesNotBecomeItsOwnPeer() {
+    a.channel.send("b", new byte[1]);
+    network.members.put("a2", a);
+    a.learn("a2", ALIVE); // The member table has the name before the configuration.
+    network.runSeconds(1);
+    a.localName = "a2";
+
+    a.send("to the others");
+    a.channel.to(node -> node.name().equals("a2")).send("to itself".getBytes(UTF_8));
+    network.runSeconds(1);
+
+    assertThat(a.heard).containsExactly("a2:to itself");
   }
 }

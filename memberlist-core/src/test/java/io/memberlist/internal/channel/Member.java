@@ -47,6 +47,7 @@ final class Member implements ChannelHost, ChannelHandler, RateLimitedLog.Sink {
   private final RateLimitedLog log = new Logs(() -> 0, area -> this).channel();
   private final long startedAt;
   private final int backlogBytes;
+  String localName;
   boolean killed;
   boolean withoutChannels;
   boolean withoutWorkers;
@@ -58,6 +59,7 @@ final class Member implements ChannelHost, ChannelHandler, RateLimitedLog.Sink {
   Member(Network network, String name) {
     this.network = network;
     this.name = name;
+    localName = name;
     startedAt = network.now;
     backlogBytes = network.backlogBytes;
     session = new ChannelSession(this);
@@ -135,6 +137,9 @@ final class Member implements ChannelHost, ChannelHandler, RateLimitedLog.Sink {
 
   @Override
   public void sendPacket(Node to, int seqNo, byte[] frame) {
+    if (frame.length > network.largestFrameInAPacket) {
+      return;
+    }
     packet(
         to.name(),
         target ->
@@ -219,7 +224,7 @@ final class Member implements ChannelHost, ChannelHandler, RateLimitedLog.Sink {
 
   @Override
   public String localName() {
-    return name;
+    return localName;
   }
 
   @Override

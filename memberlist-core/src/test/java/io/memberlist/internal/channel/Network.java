@@ -28,6 +28,7 @@ final class Network {
   private long order;
   long now;
   double loss;
+  int largestFrameInAPacket = Integer.MAX_VALUE;
   int backlogBytes = 32 << 20;
   BiPredicate<String, String> packetsBlocked = (from, to) -> false;
   BiPredicate<String, String> streamsBlocked = (from, to) -> false;

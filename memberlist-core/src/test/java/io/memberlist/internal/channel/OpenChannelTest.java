@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.memberlist.channel.Channel;
 import io.memberlist.channel.NodeWatcher;
+import io.memberlist.metrics.Metric;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -172,5 +173,31 @@ class OpenChannelTest {
         .isThrownBy(() -> small.channel.send(new byte[75_001]))
         .withMessageContainingAll(
             "75001", "takes 75000", "raise channels.backlogBytes from 100000");
+  }
+
+  @Test
+  void aMessageForANameThatNeverBecomesAMemberIsLoggedAndCounted() {
+    a.channel.send("nobody", new byte[1]);
+    network.runSeconds(61);
+
+    assertThat(a.statistics.get(Metric.CHANNEL_DROPPED_EXPIRED)).isOne();
+    assertThat(a.logged)
+        .containsExactly(
+            "WARN Channel c dropped messages for nobody: no member had that name within 60 s");
+  }
+
+  @Test
+  void namesThatAreNoMembersAreForgottenManyAtATime() {
+    for (int i = 0; i < 1_000; i++) {
+      a.channel.send("nobody-" + i, new byte[1]);
+      network.runSeconds(0.001);
+    }
+    network.runSeconds(61);
+    long rounds = a.tasks;
+
+    network.runSeconds(15);
+
+    assertThat(a.tasks - rounds).as("rounds, each of which looks at all names").isLessThan(5);
+    assertThat(network.isIdle()).isTrue();
   }
 }

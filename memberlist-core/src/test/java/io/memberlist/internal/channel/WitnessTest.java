@@ -4,15 +4,18 @@ import static io.memberlist.NodeState.ALIVE;
 import static io.memberlist.NodeState.DEAD;
 import static io.memberlist.NodeState.LEFT;
 import static io.memberlist.NodeState.SUSPECT;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.memberlist.NodeState;
 import io.memberlist.internal.channel.Recipients.Named;
+import io.memberlist.metrics.Metric;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member that was away from a sender's first message to its end hears of it from the others. */
 class WitnessTest {
@@ -214,6 +217,80 @@ class WitnessTest {
     network.runSeconds(1);
 
     assertThat(away.heard).containsExactly("v!SENDER_FAILED", "v!SENDER_FAILED");
+  }
+
+  @Test
+  void aRepeatedIntroductionIsNotBeyondTheBound() {
+    for (int i = 0; i < 2 * ExpectedLinks.MAX_LINKS; i++) {
+      var report = new LinkReport(i % ExpectedLinks.MAX_LINKS, "v", "c", 0, "away").encode(0);
+      sender.session.sender().send(Witness.INTRODUCTIONS, new Named(List.of("away")), report);
+    }
+    network.runSeconds(1);
+
+    assertThat(away.heard).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aSlowNewcomerGetsNoGapForAMessageFromBeforeItsStart(boolean senderStops) {
+    sender.send("x");
+    network.runSeconds(0.1);
+    network.isolate("new");
+    var newcomer = network.join("new");
+    network.runSeconds(0.6);
+    network.heal();
+    network.runSeconds(0.5);
+    if (senderStops) {
+      sender.stop();
+      newcomer.learn("s", LEFT);
+    }
+    network.runSeconds(120);
+
+    assertThat(newcomer.heard).isEmpty();
+    assertThat(network.isIdle()).isTrue();
+  }
+
+  @Test
+  void introductionsForNamesThatAreNoMembersFillNoBacklog() {
+    for (int i = 0; i < 5_000; i++) {
+      var report = new LinkReport(1, "s", "c", 0, "stranger-" + i).encode(0);
+      sender.session.sender().send(Witness.INTRODUCTIONS, new Named(List.of("v")), report);
+    }
+    network.runSeconds(1);
+
+    assertThat(witnesses.get(0).statistics.get(Metric.CHANNEL_BACKLOG)).isZero();
+  }
+
+  @Test
+  void anOldIntroductionReachesAMemberThatItsWitnessHearsOfLater() {
+    network.runSeconds(100);
+    var witness = network.start("late");
+    sender.learn("late", ALIVE);
+    var report = new LinkReport(1, "s", "c", 0, "away").encode(ofSeconds(50).toNanos());
+    sender.session.sender().send(Witness.INTRODUCTIONS, new Named(List.of("late")), report);
+    network.runSeconds(1);
+
+    witness.learn("away", ALIVE);
+    network.runSeconds(11);
+
+    assertThat(away.heard).containsExactly("s!SENDER_FAILED");
+  }
+
+  @Test
+  void gapsThatPileUpBeforeASlowHandlerBecomeOneForAllSenders() {
+    var lane = new Lane("slow", away, away);
+    away.session.lanes.put("slow", lane);
+    for (int session = 0; session < 2 * Lane.MAX_GAPS; session++) {
+      var report = new LinkReport(session, "v", "slow", 0, LinkReport.ANYBODY).encode(0);
+      sender.session.sender().send(Witness.REPORTS, new Named(List.of("away")), report);
+    }
+    network.runSeconds(1);
+    lane.start();
+    network.runSeconds(1);
+
+    assertThat(away.heard.size()).isEqualTo(Lane.MAX_GAPS + 1);
+    assertThat(away.heard).endsWith("v!SENDER_FAILED", "away!RESTARTED");
+    assertThat(away.logged).last().asString().contains("4096 gaps were waiting for its handler");
   }
 
   @Test
