@@ -56,6 +56,9 @@ final class EventChannel {
   private volatile boolean watching;
   private volatile boolean receiving = true;
 
+  /** Events that arrive after the application has stopped listening are no loss. */
+  private volatile boolean drained;
+
   /** Until an event has a target, what Go members refuse need not be read. */
   private volatile boolean targeted;
 
@@ -178,6 +181,7 @@ final class EventChannel {
   }
 
   void stopReceiving() {
+    channel.execute(() -> drained = true);
     receiving = false;
   }
 
@@ -195,8 +199,10 @@ final class EventChannel {
     @Override
     public void received(String sender, byte[] bytes) {
       if (!receiving) {
-        var text = "{} is stopping, so its listeners no longer get the cluster events of others";
-        parts.losses.lost(Outcome.DROPPED, 1, text, name);
+        if (!drained) {
+          var text = "{} stopped before its listeners had got all cluster events of others";
+          parts.losses.lost(Outcome.DROPPED, 1, text, name);
+        }
         return;
       }
       if (Envelope.isOne(bytes)) {
@@ -287,10 +293,7 @@ final class EventChannel {
       synchronized (EventChannel.this) {
         applications.values().forEach(TargetApplication::warnUnlessFound);
       }
-      boolean more = true;
-      while (more && end - System.nanoTime() > 0) {
-        more = local.deliverNext();
-      }
+      local.deliverUntil(end);
       flushIfStopping();
     }
   }

@@ -84,8 +84,16 @@ final class LocalEvents {
     }
   }
 
-  /** Delivers the oldest event, and returns false if there is none. Call it on the lane. */
-  boolean deliverNext() {
+  /** Delivers the waiting events, up to a time of {@link System#nanoTime}. Call it on the lane. */
+  void deliverUntil(long end) {
+    boolean more = true;
+    while (more && end - System.nanoTime() > 0) {
+      more = deliverNext();
+    }
+  }
+
+  /** Delivers the oldest event, and returns false if there is none. */
+  private boolean deliverNext() {
     boolean missed;
     @Nullable Entry entry;
     synchronized (this) {

@@ -90,17 +90,20 @@ class EventLossesTest {
   }
 
   @Test
-  void eventsThatComeTooLateForTheListenersAreReported(CapturedOutput output) {
+  void aStoppingInstanceReportsTheEventsThatWereWaitingButNotLaterOnes(CapturedOutput output) {
     var orders = start("orders");
     var billing = start("billing");
     join();
+    orders.listener = note -> orders.events.stopReceiving();
 
-    orders.events.stopReceiving();
     billing.events.publish(note(1));
+    billing.events.publish(note(2));
+    cluster.advance(ofSeconds(1));
+    billing.events.publish(note(3));
     cluster.advance(ofSeconds(1));
 
-    assertThat(orders.heard()).isEmpty();
+    assertThat(orders.heard()).containsExactly(1);
     assertThat(orders.count(Outcome.DROPPED)).isOne();
-    assertThat(output).contains("orders is stopping");
+    assertThat(output).contains("orders stopped before its listeners had got");
   }
 }
