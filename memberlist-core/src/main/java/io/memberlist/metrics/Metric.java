@@ -185,7 +185,7 @@ public enum Metric {
           "Times that this node told a sender to wait, because a handler was behind";
       case CHANNEL_BACKLOG -> "Size of the channel messages that wait for confirmation";
       case CHANNEL_DROPPED_FULL, CHANNEL_DROPPED_EXPIRED, CHANNEL_DROPPED_STOPPED ->
-          "Channel messages dropped before a member confirmed them, counted for each member";
+          "Channel messages dropped before a member had them, counted for each member";
       case CHANNEL_GAPS_DROPPED,
           CHANNEL_GAPS_SENDER_FAILED,
           CHANNEL_GAPS_NOT_OPEN,

@@ -268,7 +268,7 @@ public final class ChannelSession {
     }
     for (var name : channels.keySet()) {
       var lane = lanes.get(name);
-      if (lane != null && lane.close()) {
+      if (lane != null && lane.stop()) {
         host.log().log(
             Level.INFO, "Channel " + name + " stopped with calls to its handler waiting");
       }

@@ -30,7 +30,8 @@ final class Lane {
 
   private static final long WORKER_RETRY_NANOS = 100_000_000;
 
-  private record Call(Runnable action, int bytes) {}
+  /** A call, with the messages that it delivers if it does. */
+  private record Call(Runnable action, int bytes, @Nullable Messages received) {}
 
   final String name;
   private final ChannelHandler handler;
@@ -44,6 +45,7 @@ final class Lane {
   private boolean started;
   private boolean draining;
   private volatile boolean closed;
+  private volatile boolean stopped;
   private volatile @Nullable Thread worker;
 
   Lane(String name, ChannelHandler handler, ChannelHost host) {
@@ -59,7 +61,7 @@ final class Lane {
   }
 
   void addMessages(String sender, Messages messages) {
-    add(() -> deliver(sender, messages), messages.retainedBytes());
+    add(() -> deliver(sender, messages), messages.retainedBytes(), messages);
   }
 
   private void deliver(String sender, Messages messages) {
@@ -68,6 +70,9 @@ final class Lane {
       if (closed) {
         var text = " stopped before it had handled all messages from " + sender;
         host.log().log(Level.INFO, "Channel " + name + text);
+        if (stopped) {
+          host.count(Metric.CHANNEL_DROPPED_STOPPED, messages.count() - count);
+        }
         break;
       }
       byte[] message;
@@ -84,7 +89,7 @@ final class Lane {
   }
 
   void addRefusal(Node member, Refusal reason, Messages messages) {
-    add(() -> handler.refused(member, reason, messages), messages.retainedBytes());
+    add(() -> handler.refused(member, reason, messages), messages.retainedBytes(), null);
   }
 
   /** Queues a gap, which is logged and counted when the handler is told. */
@@ -126,7 +131,7 @@ final class Lane {
   }
 
   void addTask(Runnable task) {
-    add(task, 0);
+    add(task, 0, null);
   }
 
   /** Queues a task and starts it in its turn. */
@@ -150,9 +155,9 @@ final class Lane {
     return closed || (!draining && calls.isEmpty());
   }
 
-  private synchronized void add(Runnable action, int retainedBytes) {
+  private synchronized void add(Runnable action, int retainedBytes, @Nullable Messages received) {
     if (!closed) {
-      calls.add(new Call(action, CALL_BYTES + retainedBytes));
+      calls.add(new Call(action, CALL_BYTES + retainedBytes, received));
       bytes += CALL_BYTES + retainedBytes;
     }
   }
@@ -205,12 +210,23 @@ final class Lane {
     host.log().log(Level.ERROR, "The handler of channel " + name + " failed", e);
   }
 
-  /** Drops the queued calls and all later ones, and returns whether there were any. */
-  synchronized boolean close() {
-    closed = true;
+  /** Closes because the node stops, counts what is lost, and returns whether calls were waiting. */
+  synchronized boolean stop() {
+    stopped = true;
+    for (var call : calls) {
+      if (call.received != null) {
+        host.count(Metric.CHANNEL_DROPPED_STOPPED, call.received.count());
+      }
+    }
     boolean unfinished = !calls.isEmpty();
+    close();
+    return unfinished;
+  }
+
+  /** Drops the queued calls and all later ones. */
+  synchronized void close() {
+    closed = true;
     calls.clear();
     bytes = 0;
-    return unfinished;
   }
 }

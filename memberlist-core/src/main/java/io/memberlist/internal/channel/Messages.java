@@ -24,6 +24,15 @@ final class Messages implements Iterable<byte[]> {
     return array.length;
   }
 
+  int count() {
+    var in = ByteBuffer.wrap(array);
+    int count = 0;
+    for (int at = offset; at < offset + length; at += PREFIX_BYTES + in.getInt(at)) {
+      count++;
+    }
+    return count;
+  }
+
   /** Copies each message when it is asked for. */
   @Override
   public Iterator<byte[]> iterator() {

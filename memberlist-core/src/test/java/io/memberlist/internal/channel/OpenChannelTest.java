@@ -62,6 +62,24 @@ class OpenChannelTest {
   }
 
   @Test
+  void messagesThatAreUnhandledWhenTheNodeStopsAreCounted() {
+    b.channels.open("slow", (sender, message) -> b.kill());
+    var channel = a.channels.open("slow", (sender, message) -> {});
+    b.withoutWorkers = true;
+    for (int batch = 0; batch < 2; batch++) {
+      channel.send(new byte[1]);
+      channel.send(new byte[1]);
+      network.runSeconds(1);
+    }
+
+    b.withoutWorkers = false;
+    network.runSeconds(1);
+
+    assertThat(b.statistics.get(Metric.CHANNEL_RECEIVED)).isOne();
+    assertThat(b.statistics.get(Metric.CHANNEL_DROPPED_STOPPED)).isEqualTo(3);
+  }
+
+  @Test
   void aWatcherFollowsTheNodeAndMaySayGoodbye() {
     a.channel.watch(
         new NodeWatcher() {
