@@ -26,7 +26,8 @@ public interface Transport {
   void start(PacketListener packets, StreamListener streams);
 
   /**
-   * Sends one packet, best effort.
+   * Sends one packet, best effort. It should not block, because the packets for all other members
+   * wait meanwhile.
    *
    * @return the {@code System.nanoTime()} at which it was sent
    */

@@ -15,6 +15,9 @@ final class Chunk {
   /** The approximate memory of a chunk and its place in the backlog, without the messages. */
   private static final int OVERHEAD_BYTES = 160;
 
+  /** The memory of a named receiver, which stays in the list after it has confirmed. */
+  private static final int NAME_BYTES = 4;
+
   final Outbox outbox;
   final long number;
   final long sentAt;
@@ -25,7 +28,7 @@ final class Chunk {
   final @Nullable Predicate<Node> filter;
 
   /** The links of the named receivers, or null if a filter selects them. */
-  @Nullable List<Link> named;
+  private final @Nullable List<Link> named;
 
   /** The number of links that hold this chunk. */
   int links;
@@ -38,13 +41,15 @@ final class Chunk {
       long sentAt,
       byte[] bytes,
       int messages,
-      @Nullable Predicate<Node> filter) {
+      @Nullable Predicate<Node> filter,
+      @Nullable List<Link> named) {
     this.outbox = outbox;
     this.number = number;
     this.sentAt = sentAt;
     this.bytes = bytes;
     this.messages = messages;
     this.filter = filter;
+    this.named = named;
   }
 
   /** Returns the links that may hold this chunk. */
@@ -53,7 +58,7 @@ final class Chunk {
   }
 
   long cost() {
-    return (long) OVERHEAD_BYTES + bytes.length;
+    return (long) OVERHEAD_BYTES + bytes.length + (named == null ? 0 : NAME_BYTES * named.size());
   }
 
   Messages asMessages() {

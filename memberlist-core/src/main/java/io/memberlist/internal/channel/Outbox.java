@@ -74,8 +74,9 @@ final class Outbox {
     boolean oversize = gathered.capacity() > chunkBytes;
     var bytes = oversize ? gathered.array() : Arrays.copyOf(gathered.array(), gathered.position());
     var filter = recipients instanceof Matching matching ? matching.filter : null;
-    var chunk = new Chunk(this, backlog.nextNumber(), now, bytes, count, filter);
     var receivers = receivers(now);
+    var named = filter == null ? List.copyOf(receivers) : null;
+    var chunk = new Chunk(this, backlog.nextNumber(), now, bytes, count, filter, named);
     gathered = oversize ? ByteBuffer.allocate(0) : gathered.clear();
     messages = 0;
     for (var link : receivers) {
@@ -84,8 +85,6 @@ final class Outbox {
     }
     if (filter != null) {
       backlog.addToHistory(chunk);
-    } else {
-      chunk.named = List.copyOf(receivers);
     }
     backlog.trim(now);
     return count;
