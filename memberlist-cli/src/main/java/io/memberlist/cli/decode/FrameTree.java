@@ -71,12 +71,12 @@ final class FrameTree {
 
   private static Map<String, Object> of(LinkReport report) {
     var tree = new LinkedHashMap<String, Object>();
-    tree.put("report", report.receiver().isEmpty() ? "ended-link" : "introduction");
+    tree.put("report", report.hasEnded() ? "ended-link" : "introduction");
     tree.put("sender", report.sender());
     tree.put("session", HEX.toHexDigits(report.session()));
     tree.put("channel", report.channel());
     tree.put("lastMessageAgeNanos", -report.lastMessageAt());
-    if (!report.receiver().isEmpty()) {
+    if (!report.hasEnded()) {
       tree.put("receiver", report.receiver());
     }
     return tree;

@@ -6,10 +6,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
 
-/** Waits for the first frame of links that other members have announced to this node. */
+/**
+ * Waits for the first frame of links that other members have announced to this node. For a link
+ * that is said to have ended, it is enough that its sender answers: the witness was cut off itself.
+ */
 final class ExpectedLinks {
 
   /** A link beyond this many is given up at once, which reports its gap. */
@@ -24,40 +25,51 @@ final class ExpectedLinks {
   /** A sender that lives, though it has left or was taken for dead, tries twice a second. */
   private static final int MAX_TICKS_IF_GONE = 4;
 
+  /** The sender of an ended link is asked at once, and has to answer by this tick. */
+  private static final int ANSWER_TICK = 2;
+
+  /** It is then asked again, because one that was closing its links answers no more by now. */
+  private static final int ASK_AGAIN_TICK = 3;
+
   private static final class Expected {
     final LinkReport link;
+    final Runnable givenUp;
+    long askedAt;
     int ticks;
     int ticksGone;
 
-    Expected(LinkReport link) {
+    Expected(LinkReport link, Runnable givenUp, long now) {
       this.link = link;
+      this.givenUp = givenUp;
+      askedAt = now;
     }
   }
 
+  private final ChannelSession session;
   private final ChannelHost host;
-  private final Predicate<LinkReport> arrived;
-  private final Consumer<LinkReport> givenUp;
   private final Map<LinkReport.Key, Expected> expected = new LinkedHashMap<>();
   private boolean ticking;
 
-  ExpectedLinks(ChannelHost host, Predicate<LinkReport> arrived, Consumer<LinkReport> givenUp) {
-    this.host = host;
-    this.arrived = arrived;
-    this.givenUp = givenUp;
+  ExpectedLinks(ChannelSession session) {
+    this.session = session;
+    host = session.host;
   }
 
-  void add(LinkReport link) {
+  void add(LinkReport link, Runnable givenUp) {
     boolean room;
     synchronized (this) {
       room = expected.size() < MAX_LINKS || expected.containsKey(link.key());
       if (room) {
-        expected.putIfAbsent(link.key(), new Expected(link));
+        expected.putIfAbsent(link.key(), new Expected(link, givenUp, host.uptime()));
       }
     }
     if (room) {
+      if (link.hasEnded()) {
+        session.sender().askForSession(link.sender());
+      }
       keepTicking();
     } else {
-      givenUp.accept(link);
+      givenUp.run();
     }
   }
 
@@ -73,20 +85,41 @@ final class ExpectedLinks {
   }
 
   private void tick() {
-    var overdue = new ArrayList<LinkReport>();
+    var afterUnlock = new ArrayList<Runnable>();
     synchronized (this) {
       ticking = false;
-      expected.values().removeIf(each -> arrived.test(each.link));
-      expected.values().removeIf(each -> isOverdue(each) && overdue.add(each.link));
+      expected.values().removeIf(this::isSettled);
+      expected.values().removeIf(each -> isOverdue(each) && afterUnlock.add(each.givenUp));
+      for (var each : expected.values()) {
+        if (each.link.hasEnded() && each.ticks == ASK_AGAIN_TICK) {
+          each.askedAt = host.uptime();
+          afterUnlock.add(() -> session.sender().askForSession(each.link.sender()));
+        }
+      }
     }
-    overdue.forEach(givenUp);
+    afterUnlock.forEach(Runnable::run);
     keepTicking();
   }
 
+  private boolean isSettled(Expected each) {
+    return session.knows(each.link)
+        || (each.link.hasEnded() && each.ticks >= ASK_AGAIN_TICK && hasAnswered(each));
+  }
+
+  private boolean hasAnswered(Expected each) {
+    var sender = session.senderIfUsed();
+    var peer = sender == null ? null : sender.peer(each.link.sender());
+    return peer != null && peer.hasAnswered(each.link.session(), each.askedAt);
+  }
+
   private boolean isOverdue(Expected each) {
+    each.ticks++;
+    if (each.link.hasEnded()) {
+      return each.ticks > ASK_AGAIN_TICK || (each.ticks == ANSWER_TICK && !hasAnswered(each));
+    }
     var state = host.node(each.link.sender()).map(Node::state).orElse(NodeState.DEAD);
     boolean gone = state == NodeState.DEAD || state == NodeState.LEFT;
     each.ticksGone = gone ? each.ticksGone + 1 : 0;
-    return ++each.ticks >= MAX_TICKS || each.ticksGone >= MAX_TICKS_IF_GONE;
+    return each.ticks >= MAX_TICKS || each.ticksGone >= MAX_TICKS_IF_GONE;
   }
 }

@@ -24,6 +24,11 @@ public record LinkReport(
   /** Identifies a report, whenever it was made. */
   record Key(long session, String channel, String receiver) {}
 
+  /** Tells the report of an ended link from an introduction. */
+  public boolean hasEnded() {
+    return receiver.equals(ANYBODY);
+  }
+
   Key key() {
     return new Key(session, channel, receiver);
   }

@@ -32,6 +32,9 @@ final class Peer {
     NONE
   }
 
+  /** The session that has answered a ping, and when that was sent. */
+  private record Answer(long session, long askedAt) {}
+
   final String name;
   final Map<Outbox, Link> links = new LinkedHashMap<>();
 
@@ -73,6 +76,7 @@ final class Peer {
   /** The latest time at which the previous session can have got a message. */
   long predecessorEndedBefore;
 
+  private volatile @Nullable Answer lastAnswer;
   private boolean sessionLeft;
   private long receiptAt;
 
@@ -115,6 +119,12 @@ final class Peer {
     return node != null && (listed || heardAt > now - IN_TOUCH_NANOS);
   }
 
+  /** Returns whether a session has answered a ping from that time or later. Needs no lock. */
+  boolean hasAnswered(long bySession, long since) {
+    var answer = lastAnswer;
+    return answer != null && answer.session == bySession && answer.askedAt >= since;
+  }
+
   /** Takes what a receipt says about the peer, and returns whether that is news. */
   boolean identify(Receipt receipt, long sentAt, long now) {
     boolean plain = receipt.status() == Status.NO_CHANNELS;
@@ -132,6 +142,7 @@ final class Peer {
     sessionLeft &= sameSession && !listed; // a node that has left may join again
     receiptAt = now;
     if (!plain) {
+      lastAnswer = new Answer(receipt.session(), sentAt);
       heardAt = now;
       usedAt = now;
     }

@@ -101,6 +101,10 @@ final class Sender {
         });
   }
 
+  @Nullable Peer peer(String name) {
+    return peers.find(name);
+  }
+
   private void doubtSupport(String name) {
     var peer = peers.find(name);
     if (peer != null) {
@@ -116,8 +120,7 @@ final class Sender {
     var peer = peers.find(name);
     if (peer != null && (!peer.listed || peer.support == Support.NONE)) {
       long now = host.uptime();
-      boolean news = peer.heardAt < now - NEWS_INTERVAL_NANOS;
-      if (news) {
+      if (peer.heardAt < now - NEWS_INTERVAL_NANOS) {
         peer.heardAt = now;
         rounds.submit(() -> heardFrom(peer, now));
       }

@@ -51,8 +51,7 @@ final class Witness {
   Witness(ChannelSession session) {
     this.session = session;
     host = session.host;
-    var reason = "it had messages for this node, but has never reached it";
-    expected = new ExpectedLinks(host, session::knows, link -> missed(link, reason));
+    expected = new ExpectedLinks(session);
   }
 
   /** Returns whether a channel carries reports. The end of its senders means nothing. */
@@ -99,7 +98,7 @@ final class Witness {
   }
 
   private void report(LinkReport link, String member) {
-    boolean ended = link.receiver().equals(LinkReport.ANYBODY);
+    boolean ended = link.hasEnded();
     if ((ended || link.receiver().equals(member))
         && !member.equals(link.sender())
         && !member.equals(host.localName())) {
@@ -117,12 +116,23 @@ final class Witness {
       Pings.malformed("report", e, host);
       return;
     }
-    if (link.receiver().equals(LinkReport.ANYBODY)) {
-      missed(link, "it ended while this node was out of its reach, as " + from + " has seen");
+    if (link.hasEnded()) {
+      ended(link, "it ended while this node was out of its reach, as " + from + " has seen");
     } else if (link.receiver().equals(host.localName())) {
-      expected.add(link);
+      expected.add(
+          link, () -> missed(link, "it had messages for this node, but has never reached it"));
     } else if (from.equals(link.sender())) {
       passOn(link);
+    }
+  }
+
+  /** A witness that was cut off has taken all senders for dead, so a listed one is asked first. */
+  private void ended(LinkReport link, String reason) {
+    var state = host.node(link.sender()).map(Node::state).orElse(NodeState.DEAD);
+    if ((state == NodeState.ALIVE || state == NodeState.SUSPECT) && !session.knows(link)) {
+      expected.add(link, () -> missed(link, reason));
+    } else {
+      missed(link, reason);
     }
   }
 

@@ -91,6 +91,31 @@ class WitnessTest {
     assertThat(away.heard).containsExactly("s:x");
   }
 
+  @ParameterizedTest
+  @CsvSource({"lives, 0", "stops, 1", "is replaced, 1"})
+  void aWitnessIsNotBelievedIfTheSenderStillAnswers(String fate, int gaps) {
+    var witness = witnesses.get(0);
+    sender.channel.send("v", new byte[1]);
+    network.runSeconds(1);
+    witness.learn("away", DEAD);
+    witness.learn("s", DEAD);
+
+    witness.learn("away", ALIVE);
+    network.runSeconds(0.45);
+    if (fate.equals("stops")) {
+      sender.stop();
+    } else if (fate.equals("is replaced")) {
+      network.start("s");
+    }
+    network.runSeconds(0.6);
+    assertThat(away.heard).hasSize(gaps);
+
+    away.learn("s", DEAD);
+    network.runSeconds(120);
+    assertThat(away.heard).hasSize(gaps);
+    assertThat(network.isIdle()).isTrue();
+  }
+
   @Test
   void aProcessThatStartedLaterIsNotTold() {
     sendDuringACut();
@@ -281,7 +306,7 @@ class WitnessTest {
     var lane = new Lane("slow", away, away);
     away.session.lanes.put("slow", lane);
     for (int session = 0; session < 2 * Lane.MAX_GAPS; session++) {
-      var report = new LinkReport(session, "v", "slow", 0, LinkReport.ANYBODY).encode(0);
+      var report = new LinkReport(session, "gone", "slow", 0, LinkReport.ANYBODY).encode(0);
       sender.session.sender().send(Witness.REPORTS, new Named(List.of("away")), report);
     }
     network.runSeconds(1);
@@ -289,7 +314,7 @@ class WitnessTest {
     network.runSeconds(1);
 
     assertThat(away.heard.size()).isEqualTo(Lane.MAX_GAPS + 1);
-    assertThat(away.heard).endsWith("v!SENDER_FAILED", "away!RESTARTED");
+    assertThat(away.heard).endsWith("gone!SENDER_FAILED", "away!RESTARTED");
     assertThat(away.logged).last().asString().contains("4096 gaps were waiting for its handler");
   }
 
