@@ -92,7 +92,8 @@ public enum Metric {
   CHANNEL_GAPS_DROPPED("memberlist.channel.gaps", COUNTER, "cause", "dropped"),
   CHANNEL_GAPS_SENDER_FAILED("memberlist.channel.gaps", COUNTER, "cause", "sender_failed"),
   CHANNEL_GAPS_NOT_OPEN("memberlist.channel.gaps", COUNTER, "cause", "not_open"),
-  CHANNEL_GAPS_RESTARTED("memberlist.channel.gaps", COUNTER, "cause", "restarted");
+  CHANNEL_GAPS_RESTARTED("memberlist.channel.gaps", COUNTER, "cause", "restarted"),
+  CHANNEL_FORGOTTEN("memberlist.channel.forgotten", COUNTER);
 
   /** The type of a metric. */
   public enum Kind {
@@ -181,6 +182,8 @@ public enum Metric {
       case REJOIN_REJECTIONS -> "Times that a former member's address did not answer to its name";
       case CHANNEL_SENT -> "Messages sent on channels, each counted once";
       case CHANNEL_RECEIVED -> "Messages handed to the handlers of channels";
+      case CHANNEL_FORGOTTEN ->
+          "Absent members and ended senders that this node no longer remembers for others";
       case CHANNEL_BUSY ->
           "Times that this node told a sender to wait, because a handler was behind";
       case CHANNEL_BACKLOG -> "Size of the channel messages that wait for confirmation";

@@ -6,6 +6,7 @@ import io.memberlist.channel.Gap;
 import io.memberlist.internal.channel.LinkReport.Key;
 import io.memberlist.internal.channel.Recipients.Named;
 import io.memberlist.internal.log.LogEvent.Level;
+import io.memberlist.metrics.Metric;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +26,7 @@ final class Witness {
   static final String INTRODUCTIONS = "memberlist.introductions";
 
   /** How many absences, and how many links, are remembered. The oldest are forgotten first. */
-  private static final int MOST_REMEMBERED = 1024;
+  static final int MOST_REMEMBERED = 1024;
 
   /**
    * A member is out of reach before it is suspected, and not every sender sees it return at once.
@@ -47,6 +48,7 @@ final class Witness {
   private final Map<String, Absence> absences = new LinkedHashMap<>();
   private final Map<Key, LinkReport> links = new LinkedHashMap<>();
   private final ExpectedLinks expected;
+  private volatile boolean forgot;
 
   Witness(ChannelSession session) {
     this.session = session;
@@ -75,6 +77,7 @@ final class Witness {
         links.values().stream().filter(absence::mayHaveMissed).forEach(missed::add);
       }
     }
+    logIfForgot();
     if (!missed.isEmpty()) { // The caller is the protocol thread, which takes no sender's lock.
       host.execute(() -> missed.forEach(link -> report(link, node.name())));
     }
@@ -92,6 +95,7 @@ final class Witness {
             }
           });
     }
+    logIfForgot();
     if (!returned.isEmpty()) {
       host.execute(() -> returned.forEach(name -> report(link, name)));
     }
@@ -124,6 +128,7 @@ final class Witness {
     } else if (from.equals(link.sender())) {
       passOn(link);
     }
+    logIfForgot();
   }
 
   /** A witness that was cut off has taken all senders for dead, so a listed one is asked first. */
@@ -174,11 +179,22 @@ final class Witness {
     return isNew;
   }
 
-  private static <K, V> void remember(Map<K, V> oldestFirst, K key, V value) {
+  private <K, V> void remember(Map<K, V> oldestFirst, K key, V value) {
     oldestFirst.remove(key);
     oldestFirst.put(key, value);
     if (oldestFirst.size() > MOST_REMEMBERED) {
       oldestFirst.remove(oldestFirst.keySet().iterator().next());
+      host.count(Metric.CHANNEL_FORGOTTEN, 1);
+      forgot = true;
+    }
+  }
+
+  /** Logs once the lock has been released. */
+  private void logIfForgot() {
+    if (forgot) {
+      forgot = false;
+      var text = " absent members and ended senders, and cannot report older ones to other members";
+      host.log().log(Level.INFO, "Channels remember the latest " + MOST_REMEMBERED + text);
     }
   }
 }

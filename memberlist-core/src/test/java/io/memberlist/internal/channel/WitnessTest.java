@@ -319,6 +319,16 @@ class WitnessTest {
   }
 
   @Test
+  void absencesBeyondTheBoundAreCountedAndLogged() {
+    for (int i = 0; i < Witness.MOST_REMEMBERED + 1; i++) {
+      away.learn("gone-" + i, DEAD);
+    }
+
+    assertThat(away.statistics.get(Metric.CHANNEL_FORGOTTEN)).isOne();
+    assertThat(away.logged).singleElement().asString().contains("remember the latest 1024");
+  }
+
+  @Test
   void aMalformedReportIsLogged() {
     sender.session.sender().send(Witness.REPORTS, new Named(List.of("away")), new byte[9]);
     network.runSeconds(1);
