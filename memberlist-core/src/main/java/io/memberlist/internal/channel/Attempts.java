@@ -1,6 +1,5 @@
 package io.memberlist.internal.channel;
 
-
 import io.memberlist.internal.channel.Frame.Activity;
 import io.memberlist.internal.channel.Frame.Data;
 import io.memberlist.internal.channel.Frame.Receipt;
