@@ -139,8 +139,15 @@ final class Dispatcher implements Transmitter.Context {
     if (link.oldest() != null || mayOweGap || owesActivity(link, now)) {
       setUnsettled(link, true);
       ask(peer, now);
+      return NOT_DUE;
     }
-    return NOT_DUE;
+    return restAt(link);
+  }
+
+  /** Returns when a link has to say that it rests, or its receiver would report a gap. */
+  private static long restAt(Link link) {
+    boolean willRest = link.peerSession != 0 && link.isInUse() && link.announced == Activity.ACTIVE;
+    return willRest ? link.lastMessageAt + REST_AFTER_NANOS : NOT_DUE;
   }
 
   /** Has a peer asked for its session, at the given time or earlier. */
@@ -169,8 +176,7 @@ final class Dispatcher implements Transmitter.Context {
       return transmitter.transmit(link, now);
     }
     link.flight.segments.clear();
-    boolean willRest = link.isInUse() && link.announced == Activity.ACTIVE;
-    return Math.min(keepAliveAt, willRest ? link.lastMessageAt + REST_AFTER_NANOS : NOT_DUE);
+    return Math.min(keepAliveAt, restAt(link));
   }
 
   private boolean owesActivity(Link link, long now) {

@@ -408,4 +408,20 @@ class GapTest {
 
     assertThat(upgraded.heard).containsExactly("a!DROPPED");
   }
+
+  @Test
+  void aLinkComesToRestEvenIfItsReceiverIsListedAnewMeanwhile() {
+    var cluster = new Network(1);
+    var sender = cluster.join("s");
+    var receiver = cluster.join("r");
+    sender.send("x");
+    cluster.runSeconds(0.5);
+
+    sender.learn("r", NodeState.LEFT);
+    cluster.runSeconds(0.1);
+    sender.learn("r", NodeState.ALIVE);
+    cluster.runSeconds(30);
+
+    assertThat(receiver.heard).containsExactly("s:x");
+  }
 }
