@@ -72,13 +72,14 @@ final class Gossip {
       return;
     }
     announcedTo = members;
-    // the seed has this node's state, and may still be deciding whether to accept it
+    // The seed has this node's state, and may still be deciding whether to accept it. But a node
+    // that has come back sent an outdated state, and a seed that left now would not tell it.
     announce(
         context.localRecord.info().toAlive(context.localRecord.incarnation()),
         member ->
-            members > 2
-                && !broadcasts.needsNameCheck(member)
-                && !member.info().address().sameEndpoint(seed.address()));
+            !broadcasts.needsNameCheck(member)
+                && (context.refuted
+                    || (members > 2 && !member.info().address().sameEndpoint(seed.address()))));
   }
 
   /**

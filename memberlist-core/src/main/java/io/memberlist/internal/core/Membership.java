@@ -412,6 +412,7 @@ final class Membership {
   private void refute(int accused) {
     int incarnation = context.incarnationAbove(accused);
     table.setIncarnation(context.localRecord, incarnation);
+    context.refuted = true;
     context.health.apply(1);
     context.output.count(Metric.REFUTATIONS, 1);
     broadcasts.queue(context.localName, context.localRecord.info().toAlive(incarnation), null);

@@ -43,6 +43,9 @@ final class ProtocolContext {
   /** Whether this node has left and has not announced itself again. */
   boolean left;
 
+  /** Whether peers have held a record of this name that this node had to correct. */
+  boolean refuted;
+
   private final int protocolVersion;
   private final int bindPort;
   private int incarnation;

@@ -75,6 +75,16 @@ class ResyncTest {
   }
 
   @Test
+  void aNodeThatHasMetItsOldRecordTellsTheSeedToo() {
+    var node = node(true).knowing("b").hears(new Dead(1, "me", "me"));
+
+    node.protocol.onJoined(PEER, node.now);
+
+    assertThat(node.receivers(Alive.class)).containsExactly("b");
+    assertThat(node.sent(Alive.class)).extracting(Alive::incarnation).containsExactly(2);
+  }
+
+  @Test
   void aLaterSeedThatKnowsTheRealClusterMakesItAnnounceItselfThere() {
     var node = node(true).knowing("b");
     node.protocol.onJoined(PEER, node.now);
