@@ -52,7 +52,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Schedulers;
 
-/** The section on transactions, with a real reactive driver. */
+/** The section on transactions, with a real reactive driver and a manager that is no bean. */
 class R2dbcTransactionsTest {
 
   private final List<String> sent = new CopyOnWriteArrayList<>();
@@ -65,7 +65,6 @@ class R2dbcTransactionsTest {
 
   @BeforeEach
   void watch() {
-    beans.registerSingleton("manager", manager);
     transactions.watch(beans, () -> true);
     client.sql("create table changes (name varchar)").then().block();
   }
@@ -191,6 +190,8 @@ class R2dbcTransactionsTest {
   void automaticContextPropagationChangesNothing() {
     Hooks.enableAutomaticContextPropagation();
     try {
+      everyPropagationFollowsTheDatabase();
+      sent.clear();
       everyBuilderOfKotlinStaysInItsTransaction();
       sent.clear();
       var sink = Sinks.many().replay().<String>all();
@@ -233,14 +234,26 @@ class R2dbcTransactionsTest {
                 FluxKt.flux(unconfined, (scope, rest) -> publishOnAnotherThread("flux", rest)),
                 flow.apply("flow"),
                 flow.apply("mapped flow").map(value -> value),
-                Flux.defer(() -> flow.apply("deferred flow")))
+                Flux.defer(() -> flow.apply("deferred flow")),
+                flow.apply("on a worker").subscribeOn(Schedulers.single()),
+                flow.apply("retried").retry(1),
+                flow.apply("delayed").delaySubscription(Duration.ofMillis(1)))
             .then();
 
     transaction(PROPAGATION_REQUIRED, false, body).block();
     assertThat(sent).isEmpty();
     transaction(PROPAGATION_REQUIRED, true, body).block();
 
-    assertThat(sent).containsExactly("mono", "flux", "flow", "mapped flow", "deferred flow");
+    assertThat(sent)
+        .containsExactly(
+            "mono",
+            "flux",
+            "flow",
+            "mapped flow",
+            "deferred flow",
+            "on a worker",
+            "retried",
+            "delayed");
   }
 
   @Test

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
 
-/** Reads what a library's object was made from. Fields are found by type, since names change. */
+/** Reads what a library's object was made from. A field's type changes less than its name. */
 final class Fields {
 
   private static final ClassValue<Field[]> READABLE =
@@ -28,6 +28,16 @@ final class Fields {
         @SuppressWarnings("unchecked")
         var value = (T) ReflectionUtils.getField(field, owner);
         return value;
+      }
+    }
+    return null;
+  }
+
+  /** Returns the value of the field with a name, or null. */
+  static @Nullable Object named(Object owner, String name) {
+    for (var field : READABLE.get(owner.getClass())) {
+      if (field.getName().equals(name)) {
+        return ReflectionUtils.getField(field, owner);
       }
     }
     return null;

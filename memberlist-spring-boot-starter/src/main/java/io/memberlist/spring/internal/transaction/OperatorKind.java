@@ -45,6 +45,9 @@ enum OperatorKind {
   /** It runs a function when it is subscribed. Reactor calls a series of these in a loop. */
   CALLABLE,
 
+  /** An entry that cleans up a resource on a signal that no hook has seen. */
+  USING,
+
   /** It may run code when it is subscribed, or be resumed by a thread or by another pipeline. */
   ENTRY;
 
@@ -128,6 +131,9 @@ enum OperatorKind {
           }
           var name =
               type.getName().substring(PACKAGE.length()).replaceAll("^(Mono|Flux)|Fuseable$", "");
+          if (name.startsWith("Using")) {
+            return USING;
+          }
           if (FLATTENED_NAMES.contains(name)) {
             return FLATTENED;
           }

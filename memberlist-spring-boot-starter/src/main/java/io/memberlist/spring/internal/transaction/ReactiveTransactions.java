@@ -1,12 +1,16 @@
 package io.memberlist.spring.internal.transaction;
 
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Subscriber;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.Ordered;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.reactive.AbstractReactiveTransactionManager;
 import org.springframework.transaction.reactive.TransactionContext;
 import org.springframework.transaction.reactive.TransactionSynchronization;
 import org.springframework.transaction.reactive.TransactionalOperator;
@@ -51,7 +55,7 @@ final class ReactiveTransactions {
     }
   }
 
-  /** Listens to the managers that are beans, or belong to an operator that is one. */
+  /** Listens to the managers of beans, which unlike the others can be found in a native image. */
   static void watch(ListableBeanFactory beans) {
     beans
         .getBeansOfType(ReactiveTransactionManager.class, false, false)
@@ -62,10 +66,24 @@ final class ReactiveTransactions {
     }
   }
 
+  /**
+   * Listens to a manager that is no bean. Each step of a manager is a {@code flatMap} over the
+   * transaction's resources, whose function has captured the manager.
+   */
+  static void watchManagerOf(Subscriber<?> step) {
+    var function = Fields.read(step, Function.class);
+    if (function != null) {
+      listen(Fields.read(function, AbstractReactiveTransactionManager.class));
+    }
+  }
+
+  /** Replaces the list of listeners, because transactions on other threads may be reading it. */
   private static void listen(@Nullable ReactiveTransactionManager candidate) {
     if (candidate instanceof ConfigurableTransactionManager manager
         && !manager.getTransactionExecutionListeners().contains(LISTENER)) {
-      manager.addListener(LISTENER);
+      var listeners = new CopyOnWriteArrayList<>(manager.getTransactionExecutionListeners());
+      listeners.addIfAbsent(LISTENER);
+      manager.setTransactionExecutionListeners(listeners);
     }
   }
 

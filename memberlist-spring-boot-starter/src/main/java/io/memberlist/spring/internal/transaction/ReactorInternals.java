@@ -12,8 +12,10 @@ import org.reactivestreams.Publisher;
 import org.reactivestreams.Subscriber;
 import org.slf4j.LoggerFactory;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 import reactor.core.CoreSubscriber;
 import reactor.core.Scannable;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
 
@@ -79,6 +81,25 @@ final class ReactorInternals {
       return false;
     }
     return true;
+  }
+
+  /**
+   * Wraps the {@code Flow} that is an operator's source. Operators such as {@code subscribeOn} and
+   * {@code retry} subscribe to it past all hooks, and are too many to be built again.
+   */
+  static Publisher<Object> withWrappedFlow(Publisher<Object> operator) {
+    var flow = CoroutineBuilders.PRESENT ? parent(operator) : null;
+    if (flow != null && OperatorKind.of(flow) == OperatorKind.FLOW) {
+      var source = ReflectionUtils.findField(operator.getClass(), "source", Flux.class);
+      try {
+        if (source != null && source.trySetAccessible() && flow.equals(source.get(operator))) {
+          source.set(operator, Entries.wrap(flow, OperatorKind.FLOW));
+        }
+      } catch (IllegalAccessException e) {
+        // The operator then warns if it is subscribed in a transaction.
+      }
+    }
+    return operator;
   }
 
   /** {@code Mono.zip} calls no hook for its sources, and runs a function on their signals. */

@@ -60,7 +60,12 @@ final class ReactorScope {
               ? Entries.wrap(source, kind)
               : IN_TRANSACTION.apply(source);
       case BUILDER, FLOW -> CoroutineBuilders.isRebuilding() ? source : Entries.wrap(source, kind);
-      case CALLABLE, ENTRY -> Entries.wrap(source, kind);
+      case USING -> {
+        var rebuilt = Resources.rebuild(source);
+        yield rebuilt != null ? rebuilt : Entries.wrap(source, kind);
+      }
+      case ENTRY -> Entries.wrap(ReactorInternals.withWrappedFlow(source), kind);
+      case CALLABLE -> Entries.wrap(source, kind);
     };
   }
 

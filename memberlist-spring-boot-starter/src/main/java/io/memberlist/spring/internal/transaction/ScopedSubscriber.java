@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscription;
 import org.springframework.transaction.reactive.GenericReactiveTransaction;
 import org.springframework.transaction.reactive.TransactionContext;
+import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 import reactor.core.CorePublisher;
 import reactor.core.CoreSubscriber;
 import reactor.core.Fuseable;
@@ -108,6 +109,8 @@ class ScopedSubscriber implements CoreSubscriber<Object>, Fuseable.QueueSubscrip
     try {
       if (transaction != null && value instanceof GenericReactiveTransaction begun) {
         ReactiveTransactions.begun(transaction, begun);
+      } else if (value instanceof TransactionSynchronizationManager) {
+        ReactiveTransactions.watchManagerOf(actual);
       }
       actual.onNext(value);
     } finally {

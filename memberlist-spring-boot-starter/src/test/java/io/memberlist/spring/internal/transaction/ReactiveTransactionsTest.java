@@ -16,7 +16,6 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -120,14 +119,10 @@ class ReactiveTransactionsTest extends HookedReactor {
   }
 
   @Test
-  void theManagerOfAnOperatorNeedNotBeABean() {
-    transactions.close();
-    var manager = new ReactiveDatabase();
+  void neitherAManagerNorItsOperatorNeedBeABean() {
     var nested =
-        TransactionalOperator.create(manager, new DefaultTransactionDefinition(PROPAGATION_NESTED));
-    var beans = new DefaultListableBeanFactory();
-    beans.registerSingleton("operator", nested);
-    transactions.watch(beans, () -> true);
+        TransactionalOperator.create(
+            new ReactiveDatabase(), new DefaultTransactionDefinition(PROPAGATION_NESTED));
 
     var failed = nested.transactional(sending("undone").then(Mono.error(new IOException())));
     nested.transactional(failed.onErrorComplete().then(sending("kept"))).block();

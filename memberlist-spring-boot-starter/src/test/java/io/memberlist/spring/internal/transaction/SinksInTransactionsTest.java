@@ -50,6 +50,11 @@ class SinksInTransactionsTest extends HookedReactor {
     all.put(
         "from concatMap",
         reply -> Flux.range(0, 2).concatMap(n -> n == 0 ? reply : Mono.just(seen(n)), 8));
+    all.put("using", reply -> Mono.using(() -> 1, n -> reply, this::seen));
+    all.put("using a flux", reply -> Flux.using(() -> 1, n -> reply, this::seen));
+    all.put("usingWhen", reply -> Mono.usingWhen(one, n -> reply, n -> Mono.just(seen(n))));
+    all.put("usingWhen a flux", reply -> Flux.usingWhen(one, n -> reply, n -> Mono.just(seen(n))));
+    all.put("as a resource", reply -> Mono.usingWhen(reply, n -> Mono.just(seen(n)), n -> one));
     all.put("fallback", reply -> Mono.empty().switchIfEmpty(reply).map(this::seen));
     return all;
   }
@@ -91,6 +96,26 @@ class SinksInTransactionsTest extends HookedReactor {
     }
 
     assertThat(sent).hasSize(Boolean.FALSE.equals(waiter) ? 0 : 4);
+  }
+
+  @Test
+  void eachEndOfUsingWhenKeepsItsOwnCleanUp() {
+    var cleanUps = new ArrayList<String>();
+    Function<String, Mono<?>> cleanUp = name -> Mono.fromRunnable(() -> cleanUps.add(name));
+
+    for (var use : List.of(Mono.empty(), Mono.error(new ArithmeticException()), Mono.never())) {
+      Mono.usingWhen(
+              Mono.just(1),
+              n -> use,
+              n -> cleanUp.apply("completed"),
+              (n, e) -> cleanUp.apply("failed"),
+              n -> cleanUp.apply("cancelled"))
+          .onErrorComplete()
+          .subscribe()
+          .dispose();
+    }
+
+    assertThat(cleanUps).containsExactly("completed", "failed", "cancelled");
   }
 
   @Test
