@@ -9,6 +9,7 @@ import io.memberlist.spring.internal.cache.CacheAnnotations;
 import io.memberlist.spring.internal.cache.CacheNames;
 import io.memberlist.spring.internal.cache.Eviction;
 import io.memberlist.spring.internal.cache.EvictionChannel;
+import io.memberlist.spring.internal.cache.FinalManagers;
 import io.memberlist.spring.internal.cache.Intercepted;
 import io.memberlist.spring.internal.cache.Outbox;
 import io.memberlist.spring.internal.cache.SharedCaches;
@@ -89,6 +90,9 @@ public final class CacheEvictions
   @Override
   public void setBeanFactory(BeanFactory beans) {
     this.beans = beans;
+    if (beans instanceof ConfigurableListableBeanFactory all) {
+      FinalManagers.makeInjectable(all);
+    }
   }
 
   @Override

@@ -101,6 +101,17 @@ final class Proxies {
     return role.cast(proxy);
   }
 
+  /** Returns the type that a proxy for an instance of the class has. */
+  static Class<?> typeOf(Class<?> role, Class<?> type) {
+    if (NativeDetector.inNativeImage()) {
+      return role;
+    }
+    var subclass = SUBCLASSES.get(type).orElse(null);
+    return subclass != null
+        ? subclass.type
+        : ClassUtils.createCompositeInterface(interfaces(type), loader(type));
+  }
+
   private static @Nullable Object call(
       Object target, Method method, @Nullable Object @Nullable [] arguments, Advice advice)
       throws Throwable {

@@ -1,0 +1,127 @@
+package io.memberlist.spring.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.caffeine.CaffeineCacheManager;
+import org.springframework.cache.concurrent.ConcurrentMapCache;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Primary;
+
+/** A manager whose class is final, as every Kotlin class is by default, can still be injected. */
+@ExtendWith(OutputCaptureExtension.class)
+class FinalCacheManagerTest {
+
+  private final List<Object> sent = new ArrayList<>();
+  private final AnnotationConfigApplicationContext context =
+      new AnnotationConfigApplicationContext();
+
+  static final class Extended extends CaffeineCacheManager {}
+
+  record Own(Cache cache) implements CacheManager {
+    @Override
+    public Cache getCache(String name) {
+      return cache;
+    }
+
+    @Override
+    public Collection<String> getCacheNames() {
+      return List.of(cache.getName());
+    }
+  }
+
+  static class Factory {
+    @Bean
+    @Primary
+    Own own() {
+      return new Own(new ConcurrentMapCache("prices"));
+    }
+  }
+
+  static class User {
+    @Autowired Own own;
+    @Autowired Extended extended;
+    @Autowired ObjectProvider<Extended> provider;
+    @Autowired CaffeineCacheManager bySuperclass;
+    @Autowired CacheManager byInterface;
+    @Autowired List<CacheManager> all;
+  }
+
+  private void start(Class<?>... beans) {
+    ClusterEventPublisher recorder = event -> String.valueOf(sent.add(event));
+    context.registerBean(
+        CacheEvictions.class,
+        () ->
+            new CacheEvictions(
+                Set.of("prices"),
+                () -> recorder,
+                () -> context.getBeanProvider(CacheManager.class)));
+    context.register(beans);
+    context.refresh();
+  }
+
+  @AfterEach
+  void close() {
+    context.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void itsClassGetsTheManagerWithAWarningAndOtherTypesTheProxy(
+      boolean userFirst, CapturedOutput output) {
+    if (userFirst) {
+      start(User.class, Factory.class, Extended.class);
+    } else {
+      context.registerBean("own", Own.class, () -> new Factory().own(), it -> it.setPrimary(true));
+      start(Extended.class, User.class);
+    }
+    var user = context.getBean(User.class);
+    user.own.cache().put("tea", 1);
+    user.extended.getCache("prices").put("milk", 2);
+
+    user.byInterface.getCache("prices").evict("tea");
+    user.bySuperclass.getCache("prices").evict("milk");
+
+    assertThat(user.own.cache().get("tea")).isNull();
+    assertThat(user.provider.getObject().getCache("prices").get("milk")).isNull();
+    assertThat(user.all).hasSize(2);
+    assertThat(sent)
+        .containsExactly(
+            new CacheEviction("prices", "text", "tea"),
+            new CacheEviction("prices", "text", "milk"));
+    assertThat(output.getOut())
+        .containsOnlyOnce("is injected by its class " + Extended.class.getName())
+        .containsOnlyOnce("'own' is injected by its class");
+  }
+
+  @Test
+  void nothingIsLoggedUnlessItIsInjectedByClass(CapturedOutput output) {
+    start(Extended.class);
+
+    assertThat(output).doesNotContain("is injected by its class");
+  }
+
+  @Test
+  void twoOfOneClassStopTheStartWithTheRemedy() {
+    context.registerBean("second", Extended.class);
+
+    assertThatThrownBy(() -> start(User.class, Factory.class, Extended.class))
+        .hasStackTraceContaining("inject a CacheManager with a @Qualifier");
+  }
+}
