@@ -9,6 +9,18 @@ import io.memberlist.Node;
 @FunctionalInterface
 public interface ChannelHandler {
 
+  /** For a channel that only sends, or is used only for its thread and timers. */
+  ChannelHandler NONE =
+      new ChannelHandler() {
+        @Override
+        public void received(String sender, byte[] message) {}
+
+        @Override
+        public boolean maySend(Node member) {
+          return false;
+        }
+      };
+
   /**
    * Handles a message.
    *
@@ -19,6 +31,15 @@ public interface ChannelHandler {
 
   /** Says that messages may be missing here, between the sender's previous one and its next. */
   default void missed(Gap gap) {}
+
+  /**
+   * Returns whether a failed member that has never been heard on this channel may have sent on it.
+   * If so, {@link #missed} follows, because its first messages may have been lost with it. Return
+   * false for members that you know not to send, such as Go programs.
+   */
+  default boolean maySend(Node member) {
+    return true;
+  }
 
   /**
    * Returns messages that this node has sent to a member which cannot take them, in their order.

@@ -14,8 +14,9 @@ public record Gap(String sender, Cause cause) {
     /** This node was too slow or out of reach, and the sender's backlog was full or too old. */
     DROPPED,
     /**
-     * A node that had sent on this channel failed, or stopped without confirming its last message.
-     * Often nothing is missing. If the node returns, it sends what it still has.
+     * A node that had sent or {@linkplain ChannelHandler#maySend may have sent} on this channel
+     * failed, or stopped without confirming its last message. Often nothing is missing. If the node
+     * returns, it sends what it still has.
      */
     SENDER_FAILED,
     /** Messages arrived while this node did not have the channel open. */

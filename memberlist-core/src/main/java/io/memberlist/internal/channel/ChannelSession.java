@@ -8,6 +8,7 @@ import io.memberlist.internal.channel.Frame.Receipt;
 import io.memberlist.internal.log.LogEvent.Level;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -33,6 +34,7 @@ public final class ChannelSession {
   final ChannelHost host;
   final Map<String, Lane> lanes = new ConcurrentHashMap<>();
   private final Map<String, OpenChannel> channels = new ConcurrentSkipListMap<>();
+  private @Nullable SessionIds ids;
   private long id;
   private volatile @Nullable Pings pings;
   private volatile @Nullable Sender sender;
@@ -47,10 +49,15 @@ public final class ChannelSession {
     this.host = host;
   }
 
+  /** Makes this session one of several starts of a node. */
+  synchronized void numberWith(SessionIds ofTheNode) {
+    ids = ofTheNode;
+  }
+
   /** Returns the random number by which peers tell this start from others; never 0. */
   synchronized long id() {
     if (id == 0) {
-      id = host.random().nextLong() | 1;
+      id = Objects.requireNonNull(ids).next(host.random());
     }
     return id;
   }
@@ -95,6 +102,12 @@ public final class ChannelSession {
   boolean knows(LinkReport link) {
     var current = receiver;
     return current != null && current.knows(link);
+  }
+
+  /** Returns whether the process behind a name has closed its link, or has been reported. */
+  boolean knowsEndOf(String sender, String channel) {
+    var current = receiver;
+    return current != null && current.knowsEndOf(sender, channel);
   }
 
   private Witness witness() {

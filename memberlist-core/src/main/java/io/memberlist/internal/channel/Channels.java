@@ -16,6 +16,7 @@ public final class Channels {
   private static final int MAX_NAME_BYTES = 128;
 
   private final Map<String, OpenChannel> open = new LinkedHashMap<>();
+  private final SessionIds ids = new SessionIds();
   private @Nullable ChannelSession session;
 
   public Channel open(String name, ChannelHandler handler) {
@@ -46,6 +47,7 @@ public final class Channels {
 
   /** Connects the channels with a session of the node that is about to start. */
   public void attach(ChannelSession next) {
+    next.numberWith(ids);
     List<OpenChannel> channels;
     synchronized (this) {
       session = next;

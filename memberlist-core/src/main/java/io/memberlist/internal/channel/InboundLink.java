@@ -18,11 +18,15 @@ final class InboundLink {
   private Activity activity = Activity.ACTIVE;
   private boolean skippedWhileNotOpen;
   private boolean failureReported;
+  private boolean closedBySender;
   private long lastMessageAt;
   long heardAt;
 
   /** Counts the receiver's ticks without a frame, which stand still while the receiver pauses. */
   int quietTicks;
+
+  /** Whether the sender's name has been announced since the link was last heard or reported. */
+  boolean listedAnew;
 
   InboundLink(Data first, Reassembly.Budget budget) {
     sender = first.sender();
@@ -50,6 +54,7 @@ final class InboundLink {
     boolean room = reassembly.accept(data.offset(), data.payload().get(0), sink(lane));
     if (data.end() == end && next() == end && data.activity().compareTo(activity) > 0) {
       activity = data.activity();
+      closedBySender = activity == Activity.CLOSED;
     }
     return room ? Status.ACCEPTED : Status.BUSY;
   }
@@ -69,6 +74,7 @@ final class InboundLink {
     heardAt = now;
     quietTicks = 0;
     failureReported = false;
+    listedAnew = false;
     if (data.end() > end) {
       end = data.end();
       lastMessageAt = now;
@@ -108,6 +114,13 @@ final class InboundLink {
     return activity != Activity.CLOSED && !failureReported;
   }
 
+  /**
+   * Returns whether the link's end has been seen, and nobody can have sent under its name since.
+   */
+  boolean isLastWord() {
+    return (closedBySender || failureReported) && !listedAnew;
+  }
+
   LinkReport asReport() {
     return new LinkReport(senderSession, sender, channel, lastMessageAt, LinkReport.ANYBODY);
   }
@@ -122,6 +135,7 @@ final class InboundLink {
     var level = activity == Activity.ACTIVE ? Level.WARN : Level.INFO;
     lane.addGap(new Gap(sender, Cause.SENDER_FAILED), level, reason);
     failureReported = true;
+    listedAnew = false;
     reassembly.release();
   }
 

@@ -93,10 +93,25 @@ final class Lane {
   }
 
   /** Queues a gap, which is logged and counted when the handler is told. */
-  synchronized void addGap(Gap gap, Level level, String reason) {
-    if (name.equals(Witness.INTRODUCTIONS)) {
-      return; // Those that an absence has outlasted are repeated when it ends.
+  void addGap(Gap gap, Level level, String reason) {
+    // Introductions that an absence has outlasted are repeated when it ends.
+    if (!name.equals(Witness.INTRODUCTIONS)) {
+      addGap(() -> tell(gap, level, reason));
     }
+  }
+
+  /** Queues a gap for a failed member that has no link here, if the handler says it may send. */
+  void addFailure(Node member) {
+    addGap(
+        () -> {
+          if (handler.maySend(member)) {
+            var gap = new Gap(member.name(), Gap.Cause.SENDER_FAILED);
+            tell(gap, Level.INFO, "it has been declared dead, perhaps before it could send any");
+          }
+        });
+  }
+
+  private synchronized void addGap(Runnable tell) {
     if (gaps < MAX_GAPS) {
       gaps++;
       addTask(
@@ -104,7 +119,7 @@ final class Lane {
             synchronized (this) {
               gaps--;
             }
-            tell(gap, level, reason);
+            tell.run();
           });
     } else if (calls.isEmpty() || !calls.getLast().action.equals(gapForAll)) {
       addTask(gapForAll);

@@ -22,9 +22,6 @@ final class Peer {
   /** Two clocks are taken to differ in speed by at most one part in this many. */
   private static final int DRIFT_DIVISOR = 500;
 
-  /** A node that has left, and then answers nothing for this long, has stopped. */
-  private static final long STOPPED_AFTER_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-
   /** Whether a peer has channels. */
   enum Support {
     UNKNOWN,
@@ -73,12 +70,17 @@ final class Peer {
 
   long startedBefore;
 
-  /** The latest time at which the previous session can have got a message. */
+  /**
+   * A message up to this time that the previous session may have got is not sent again. A process
+   * that has left hands over to the next one, which gets all that was not confirmed.
+   */
   long predecessorEndedBefore;
 
   private volatile @Nullable Answer lastAnswer;
   private boolean sessionLeft;
-  private long receiptAt;
+
+  /** Whether a new session has answered since the member table last had news of the name. */
+  private boolean returned;
 
   /** When a slow answer from a new session was ignored, if no better one has come since. */
   private long ignoredAt = Long.MAX_VALUE;
@@ -99,6 +101,7 @@ final class Peer {
     node = current;
     listed = current.state() == NodeState.ALIVE || current.state() == NodeState.SUSPECT;
     usedAt = now;
+    returned = false;
     if (current.state() == NodeState.ALIVE) {
       aliveAt = now;
     }
@@ -117,6 +120,11 @@ final class Peer {
   /** A node that has left is in touch for as long as it drains its requests. */
   boolean isReachable(long now) {
     return node != null && (listed || heardAt > now - IN_TOUCH_NANOS);
+  }
+
+  /** Returns whether a stopping node waits for the peer. A restarted one answers before gossip. */
+  boolean isAwaited(long now) {
+    return listed || (returned && isReachable(now));
   }
 
   /** Returns whether a session has answered a ping from that time or later. Needs no lock. */
@@ -138,9 +146,8 @@ final class Peer {
     }
     ignoredAt = Long.MAX_VALUE;
     helloAt = Long.MAX_VALUE;
-    long stoppedAt = sessionLeft ? receiptAt + STOPPED_AFTER_NANOS : Long.MAX_VALUE;
+    boolean handedOver = sessionLeft && !SessionIds.ofOneNode(session, receipt.session());
     sessionLeft &= sameSession && !listed; // a node that has left may join again
-    receiptAt = now;
     if (!plain) {
       lastAnswer = new Answer(receipt.session(), sentAt);
       heardAt = now;
@@ -153,11 +160,12 @@ final class Peer {
     askedAt = sentAt;
     answeredAt = now;
     if (!sameSession) {
+      returned = !plain && session != 0;
       session = receipt.session();
       long drift = receipt.uptime() / DRIFT_DIVISOR;
       startedAfter = sentAt - receipt.uptime() - drift;
       startedBefore = now - receipt.uptime() + drift;
-      predecessorEndedBefore = Math.min(startedBefore, stoppedAt);
+      predecessorEndedBefore = handedOver ? Link.NEVER : startedBefore;
     }
     return true;
   }

@@ -157,6 +157,7 @@ final class Receiver {
     boolean inDoubt = false;
     synchronized (this) {
       for (var link : bySender.getOrDefault(node.name(), Set.of())) {
+        link.listedAnew |= node.state() == NodeState.ALIVE;
         if (!link.isOpenEnded()) {
           continue;
         }
@@ -178,6 +179,12 @@ final class Receiver {
     return bySender.getOrDefault(other.sender(), Set.of()).stream()
         .anyMatch(
             link -> link.senderSession == other.session() && link.channel.equals(other.channel()));
+  }
+
+  /** Returns whether the process behind a name has closed its link, or has been reported. */
+  synchronized boolean knowsEndOf(String sender, String channel) {
+    return bySender.getOrDefault(sender, Set.of()).stream()
+        .anyMatch(link -> link.channel.equals(channel) && link.isLastWord());
   }
 
   /** Notes which session answered for a name, to a ping that was sent at the given time. */

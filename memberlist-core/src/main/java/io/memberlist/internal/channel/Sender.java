@@ -221,10 +221,10 @@ final class Sender {
     return done;
   }
 
-  private boolean isDone(Waiter waiter) {
+  private boolean isDone(Waiter waiter, long now) {
     for (var outbox : outboxes.values()) {
       for (var link : outbox.links()) {
-        if (link.peer.listed && !waiter.done.isDone() && waiter.pending.test(link)) {
+        if (link.peer.isAwaited(now) && !waiter.done.isDone() && waiter.pending.test(link)) {
           return false;
         }
       }
@@ -239,10 +239,11 @@ final class Sender {
     List<Waiter> unfinished;
     synchronized (this) {
       closed = true;
+      long now = host.uptime();
       for (var outbox : outboxes.values()) {
-        seal(outbox, host.uptime());
+        seal(outbox, now);
         for (var link : outbox.links()) {
-          if (link.peer.listed && link.oldest() != null) {
+          if (link.peer.isAwaited(now) && link.oldest() != null) {
             host.count(Metric.CHANNEL_DROPPED_STOPPED, link.unconfirmedMessages());
             lacking.add(link);
           }
@@ -292,7 +293,7 @@ final class Sender {
     dispatcher.setLeft(host.hasLeft());
     long linksDue = dispatcher.dispatch(now);
     drops.logLater(afterUnlock);
-    waiters.removeIf(this::isDone);
+    waiters.removeIf(waiter -> isDone(waiter, now));
     hasWaiters = !waiters.isEmpty();
     host.gauge(Metric.CHANNEL_BACKLOG, backlog.unconfirmedBytes());
     return Math.min(Math.min(linksDue, peersDue), backlog.nextExpiry());

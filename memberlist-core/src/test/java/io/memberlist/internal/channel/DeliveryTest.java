@@ -30,8 +30,10 @@ class DeliveryTest {
   @Test
   void aNodeThatSendsNothingHasNoPacketsAndNoTimers() {
     a.learn("b", DEAD);
+    network.runSeconds(0);
 
     assertThat(network.isIdle()).isTrue();
+    assertThat(a.packets).isZero();
     assertThat(a.channel.backlog()).isZero();
     assertThat(a.channel.flush(Duration.ZERO)).isTrue();
   }

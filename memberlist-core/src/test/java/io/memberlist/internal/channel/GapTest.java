@@ -124,53 +124,6 @@ class GapTest {
   }
 
   @Test
-  void aNewProcessUnderAnOldNameGetsNothingThatWasForItsPredecessor() {
-    exchangeFirstMessage();
-    b.kill();
-    a.send("for the old one");
-    network.runSeconds(1);
-    var successor = network.start("b");
-    network.runSeconds(0.01);
-
-    a.send("for the new one");
-    network.runSeconds(1);
-
-    assertThat(successor.heard).containsExactly("a:for the new one");
-  }
-
-  @Test
-  void aMessageAtTheMomentOfARestartIsNotDeliveredToBothProcesses() {
-    exchangeFirstMessage();
-    network.packetsBlocked = (from, to) -> from.equals("b");
-    a.send("x");
-    network.runSeconds(0.0005);
-    var successor = network.start("b");
-    network.heal();
-    network.runSeconds(1);
-
-    assertThat(b.heard).containsExactly("a:x");
-    assertThat(successor.heard).containsExactly("a!DROPPED");
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {1000, 1500, 2000, 2500, 3000, 3500})
-  void aGracefulRestartUnderABusySenderIsNoGap(int startsAt) {
-    exchangeFirstMessage();
-    a.learn("b", LEFT);
-    b.stop();
-    Member successor = null;
-    for (int i = 0; i < 5000; i++) {
-      successor = i == startsAt ? network.start("b") : successor;
-      a.sendNumbers(i, i + 1, 10);
-      network.runSeconds(0.0005);
-    }
-    network.runSeconds(1);
-
-    assertThat(successor.heard.get(0)).isNotEqualTo("a!DROPPED");
-    assertThat(successor.heard).endsWith(numbers("a", startsAt, 5000).toArray(String[]::new));
-  }
-
-  @Test
   void aSenderThatIsDeclaredDeadIsReportedOnceAndMayContinue() {
     exchangeFirstMessage();
     var stranger = network.join("stranger");

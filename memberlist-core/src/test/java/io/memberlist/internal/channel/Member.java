@@ -33,7 +33,7 @@ final class Member implements ChannelHost, ChannelHandler, RateLimitedLog.Sink {
 
   final String name;
   final ChannelSession session;
-  final Channels channels = new Channels();
+  final Channels channels;
   final Channel channel;
   final Statistics statistics = new Statistics();
 
@@ -51,13 +51,18 @@ final class Member implements ChannelHost, ChannelHandler, RateLimitedLog.Sink {
   boolean killed;
   boolean withoutChannels;
   boolean withoutWorkers;
+
+  /** Is off in most tests, so that a failure is a gap only through a link or a witness. */
+  boolean anyMemberMaySend;
+
   long packets;
   long streams;
   long tasks;
   long payloadReceived;
 
-  Member(Network network, String name) {
+  Member(Network network, String name, Channels channels) {
     this.network = network;
+    this.channels = channels;
     this.name = name;
     localName = name;
     startedAt = network.now;
@@ -105,6 +110,11 @@ final class Member implements ChannelHost, ChannelHandler, RateLimitedLog.Sink {
   @Override
   public void missed(Gap gap) {
     heard.add(gap.sender() + "!" + gap.cause());
+  }
+
+  @Override
+  public boolean maySend(Node member) {
+    return anyMemberMaySend;
   }
 
   @Override

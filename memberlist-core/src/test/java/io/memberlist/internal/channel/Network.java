@@ -39,7 +39,17 @@ final class Network {
 
   /** Starts a process, in place of any that has the name, which nobody has heard of yet. */
   Member start(String name) {
-    var member = new Member(this, name);
+    return start(name, new Channels());
+  }
+
+  /** Starts a node again in the process in which it has stopped. */
+  Member startAgain(Member stopped) {
+    stopped.channel.close();
+    return start(stopped.name, stopped.channels);
+  }
+
+  private Member start(String name, Channels channels) {
+    var member = new Member(this, name, channels);
     var previous = members.put(name, member);
     if (previous != null) {
       previous.kill();

@@ -21,7 +21,7 @@ final class ChannelCluster {
 
   ChannelCluster(SimClusterBuilder builder) {
     sim = builder.improved().off();
-    ledger = new Ledger(sim, CHANNEL);
+    ledger = new Ledger(sim, CHANNEL, false);
     deployment = new Deployment(sim, this::open);
     sim.nodes().forEach(deployment::launch);
     sim.awaitConverged(Duration.ofMinutes(1));

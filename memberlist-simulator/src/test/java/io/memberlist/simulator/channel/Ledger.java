@@ -45,6 +45,7 @@ final class Ledger implements NodeObserver {
     final Map<Life, Progress> progress = new HashMap<>();
     final Map<String, Moment> lastGapByName = new HashMap<>();
     final Map<String, Long> lastEventByName = new HashMap<>();
+    final Map<String, Long> lastDeathByName = new HashMap<>();
     boolean ended;
     long endedAt;
     long stalledAt;
@@ -81,6 +82,7 @@ final class Ledger implements NodeObserver {
 
   private final SimCluster cluster;
   private final String channel;
+  private final boolean anyMemberMaySend;
   private final List<Sent> messages = new ArrayList<>();
   private final List<Life> lives = new ArrayList<>();
   private final Map<SimNode, Life> current = new HashMap<>();
@@ -89,8 +91,14 @@ final class Ledger implements NodeObserver {
   private long moments;
   private long deliveries;
 
-  /** Creates a ledger for a cluster whose nodes have not been started. */
-  Ledger(SimCluster cluster, String channel) {
+  /**
+   * Creates a ledger for a cluster whose nodes have not been started.
+   *
+   * @param anyMemberMaySend whether its handlers ask for a gap at every failure; without that, they
+   *     depend on links and witnesses
+   */
+  Ledger(SimCluster cluster, String channel, boolean anyMemberMaySend) {
+    this.anyMemberMaySend = anyMemberMaySend;
     this.cluster = cluster;
     this.channel = channel;
     cluster.observe(this);
@@ -114,6 +122,9 @@ final class Ledger implements NodeObserver {
   public void event(long now, SimNode node, MemberEvent event) {
     if (event instanceof MemberEvent.Change change) {
       current.get(node).lastEventByName.put(change.node().name(), now);
+      if (change.node().state() == NodeState.DEAD && change.kind() != MemberEvent.Kind.REAP) {
+        current.get(node).lastDeathByName.put(change.node().name(), now);
+      }
     }
   }
 
@@ -178,6 +189,11 @@ final class Ledger implements NodeObserver {
       }
 
       @Override
+      public boolean maySend(Node member) {
+        return anyMemberMaySend;
+      }
+
+      @Override
       public void refused(Node member, Refusal reason, Iterable<byte[]> refused) {
         fail(member.name() + " has the channel open, but " + machine + " was told " + reason);
       }
@@ -232,8 +248,8 @@ final class Ledger implements NodeObserver {
    * <p>A sender that has ended takes with it what it had not delivered. A receiver can know of that
    * if it has heard from the sender, and its member list has shown some change of that name since.
    * It may have been told before the last messages, when the sender fell silent. A receiver that
-   * has never heard from the sender depends on a witness. Without faults, the sender must have
-   * reached all whom it listed.
+   * has never heard from the sender must see it die, or have a witness. Without faults, the sender
+   * must have reached all whom it listed.
    */
   void checkAtEnd(boolean faultless) {
     skipped.forEach(each -> fail("silent loss: " + describe(each.receiver, each.sent)));
@@ -248,7 +264,11 @@ final class Ledger implements NodeObserver {
             receiver.progress.containsKey(sender)
                 && receiver.lastEventByName.getOrDefault(sender.machine.name(), 0L)
                     >= sender.endedAt;
-        if (!sender.ended || known || noticed || hasWitness(receiver, sender)) {
+        boolean buried =
+            anyMemberMaySend
+                && receiver.lastDeathByName.getOrDefault(sender.machine.name(), 0L)
+                    > sender.startedAt;
+        if (!sender.ended || known || noticed || buried || hasWitness(receiver, sender)) {
           fail("silent loss at the end: " + describe(receiver, missing));
         }
       }

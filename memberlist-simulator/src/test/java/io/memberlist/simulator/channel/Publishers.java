@@ -59,7 +59,10 @@ final class Publishers implements Scenario {
     this.plantedFault = plantedFault;
     random = new SimRandom(cluster.seed(), -7);
     backlogBytes = BACKLOGS[calm ? BACKLOGS.length - 1 : random.nextInt(BACKLOGS.length)];
-    ledgers = CHANNELS.stream().map(name -> new Ledger(cluster, name)).toList();
+    ledgers =
+        List.of(
+            new Ledger(cluster, CHANNELS.get(0), true),
+            new Ledger(cluster, CHANNELS.get(1), false));
   }
 
   private static int group(SimNode machine) {
@@ -116,6 +119,11 @@ final class Publishers implements Scenario {
       public void missed(Gap gap) {
         checks.missed(gap);
         maybeThrow(0.1);
+      }
+
+      @Override
+      public boolean maySend(Node member) {
+        return checks.maySend(member);
       }
 
       @Override

@@ -428,6 +428,12 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
       target.received(sender, message);
     }
 
+    /** The election follows failures in the member list. */
+    @Override
+    public boolean maySend(Node member) {
+      return false;
+    }
+
     @Override
     public void missed(Gap gap) {
       target.missed(gap);

@@ -55,6 +55,12 @@ final class Inbox implements ChannelHandler {
     pass(participant -> participant.received(sender, message));
   }
 
+  /** Ownership follows failures in the member list. */
+  @Override
+  public boolean maySend(Node member) {
+    return false;
+  }
+
   @Override
   public void missed(Gap gap) {
     pass(participant -> participant.missed(gap.sender()));

@@ -3,6 +3,7 @@ package io.memberlist.cluster.internal.ownership;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.channel.Channel;
+import io.memberlist.channel.ChannelHandler;
 import io.memberlist.cluster.ManagedOwnership.Status;
 import io.memberlist.cluster.OwnershipChange;
 import io.memberlist.cluster.internal.standing.Standing;
@@ -66,7 +67,7 @@ final class Participant implements Standing.User {
         new Takeover(
             local, settings.takeoverDelay(), delay -> channel.schedule(delay, this::decide));
     notifier =
-        new Notifier(node.channel(CHANNEL + ".listener", (from, bytes) -> {}), own, listener);
+        new Notifier(node.channel(CHANNEL + ".listener", ChannelHandler.NONE), own, listener);
   }
 
   ApplicationOwners ownApplication() {

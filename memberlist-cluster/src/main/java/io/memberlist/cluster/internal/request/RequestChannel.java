@@ -52,6 +52,12 @@ public final class RequestChannel implements NodeWatcher {
                 ready.join().received(sender, message);
               }
 
+              /** A member that has failed awaits no answer. */
+              @Override
+              public boolean maySend(Node member) {
+                return false;
+              }
+
               @Override
               public void refused(Node member, Refusal reason, Iterable<byte[]> messages) {
                 messages.forEach(message -> ready.join().refused(member.name(), message));

@@ -2,6 +2,7 @@ package io.memberlist.cluster.internal.request;
 
 import io.memberlist.Memberlist;
 import io.memberlist.channel.Channel;
+import io.memberlist.channel.ChannelHandler;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -136,7 +137,7 @@ final class Workers {
       }
       number = ++opened;
     }
-    var worker = node.channel(name + "." + number, (sender, message) -> {});
+    var worker = node.channel(name + "." + number, ChannelHandler.NONE);
     synchronized (this) {
       all.add(worker);
     }

@@ -2,6 +2,7 @@ package io.memberlist.spring.autoconfigure.announce;
 
 import io.memberlist.Memberlist;
 import io.memberlist.channel.Channel;
+import io.memberlist.channel.ChannelHandler;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,7 +25,7 @@ final class NeverReady {
   synchronized void watch(Memberlist node) {
     if (!over && timers == null) {
       try {
-        timers = node.channel("memberlist.announcement", (sender, message) -> {});
+        timers = node.channel("memberlist.announcement", ChannelHandler.NONE);
         timers.schedule(PATIENCE, this::warn);
       } catch (IllegalStateException | UnsupportedOperationException e) {
         log.debug("The start is not watched, because this node offers no channel", e);

@@ -90,10 +90,7 @@ public final class EvictionChannel implements AutoCloseable {
     var handler = new Handler();
     try {
       this.channel = node.channel("memberlist.caches", handler);
-      this.reports =
-          node.channel(
-              "memberlist.caches.reports",
-              (sender, bytes) -> channel.execute(() -> handler.received(sender, bytes)));
+      this.reports = node.channel("memberlist.caches.reports", new Reports(handler));
       this.witness = new Witness(node, channel, reports, senders, shortly.multipliedBy(6));
       this.clears = new Batches<>(channel, GATHER, BETWEEN_CLEARS, this::clear);
       this.sentClears =
@@ -169,6 +166,26 @@ public final class EvictionChannel implements AutoCloseable {
     reports.close();
   }
 
+  /** Hands the reports of witnesses to the thread of the evictions. */
+  private final class Reports implements ChannelHandler {
+
+    private final Handler handler;
+
+    Reports(Handler handler) {
+      this.handler = handler;
+    }
+
+    @Override
+    public void received(String sender, byte[] bytes) {
+      channel.execute(() -> handler.received(sender, bytes));
+    }
+
+    @Override
+    public boolean maySend(Node member) {
+      return false;
+    }
+  }
+
   private final class Handler implements ChannelHandler, NodeWatcher {
 
     /** A node that is already running may deliver before the constructor has set the fields. */
@@ -211,6 +228,12 @@ public final class EvictionChannel implements AutoCloseable {
       } else {
         caches.names().forEach(cache -> clears.add(cache, gap));
       }
+    }
+
+    /** A failed member causes a clear only where it was heard evicting. */
+    @Override
+    public boolean maySend(Node member) {
+      return false;
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.memberlist.spring.internal.ownership;
 
 import io.memberlist.Memberlist;
 import io.memberlist.channel.Channel;
+import io.memberlist.channel.ChannelHandler;
 import io.memberlist.channel.NodeWatcher;
 import io.memberlist.cluster.ManagedOwnership;
 import io.memberlist.spring.autoconfigure.JoinBoard;
@@ -58,7 +59,7 @@ final class Readiness implements SmartApplicationListener, NodeWatcher {
         reported ? context.getBeanProvider(ServiceAnnouncement.class).getIfUnique() : null;
     initial = reported ? ReadinessState.REFUSING_TRAFFIC : ReadinessState.ACCEPTING_TRAFFIC;
     availability = context.getBeanProvider(ApplicationAvailability.class).getIfUnique();
-    timers = node.channel("memberlist.ownership.readiness", (sender, message) -> {});
+    timers = node.channel("memberlist.ownership.readiness", ChannelHandler.NONE);
   }
 
   static Readiness follow(

@@ -81,6 +81,12 @@ public final class RelayChannel implements AutoCloseable {
       }
     }
 
+    /** A gap is only logged, which the failure of the member already is. */
+    @Override
+    public boolean maySend(Node member) {
+      return false;
+    }
+
     @Override
     public void missed(Gap gap) {
       losses.add(Reason.GAP, "messages of " + gap.sender() + " may be missing: " + gap.cause());

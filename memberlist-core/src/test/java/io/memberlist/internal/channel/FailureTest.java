@@ -1,0 +1,135 @@
+package io.memberlist.internal.channel;
+
+import static io.memberlist.NodeState.ALIVE;
+import static io.memberlist.NodeState.DEAD;
+import static io.memberlist.NodeState.LEFT;
+import static io.memberlist.NodeState.SUSPECT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.memberlist.channel.ChannelHandler;
+import io.memberlist.metrics.Metric;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The failure of a member is a gap, even if nobody has heard it send. */
+class FailureTest {
+
+  private final Network network = new Network(1);
+  private final Member a = network.join("a");
+  private final Member b = network.join("b");
+
+  @BeforeEach
+  void expectAnySender() {
+    b.anyMemberMaySend = true;
+  }
+
+  private void declareDead(String name) {
+    b.learn(name, SUSPECT);
+    b.learn(name, DEAD);
+    network.runSeconds(30);
+  }
+
+  @Test
+  void aSenderThatIsCutOffFromItsFirstMessageToItsCrashIsReported() {
+    network.isolate("a");
+    a.send("lost");
+    network.runSeconds(1);
+    a.kill();
+
+    declareDead("a");
+
+    assertThat(b.heard).containsExactly("a!SENDER_FAILED");
+    assertThat(b.statistics.get(Metric.CHANNEL_GAPS_SENDER_FAILED)).isEqualTo(1);
+    assertThat(b.logged).singleElement().asString().contains("may have missed messages from a");
+    assertThat(b.packets).isZero();
+  }
+
+  @Test
+  void aHandlerIsAskedByDefaultAndMayDecline() {
+    b.anyMemberMaySend = false;
+    b.channels.open("plain", (sender, message) -> {});
+    b.channels.open("timers", ChannelHandler.NONE);
+
+    declareDead("a");
+
+    assertThat(b.heard).isEmpty();
+    assertThat(b.logged).singleElement().asString().startsWith("INFO Channel plain may have");
+  }
+
+  @Test
+  void aSenderThatWasHeardIsReportedOnce() {
+    a.send("x");
+    network.runSeconds(3);
+    a.kill();
+
+    declareDead("a");
+
+    assertThat(b.heard).containsExactly("a:x", "a!SENDER_FAILED");
+  }
+
+  @Test
+  void aSenderThatHasClosedItsLinkIsNoGapThoughItsLeaveIsMissed() {
+    a.send("x");
+    a.stop();
+
+    declareDead("a");
+
+    assertThat(b.heard).containsExactly("a:x");
+  }
+
+  @Test
+  void theEndOfOneProcessSaysNothingAboutItsSuccessor() {
+    a.send("x");
+    a.stop();
+    b.learn("a", LEFT);
+    var successor = network.join("a");
+    network.isolate("a");
+    successor.send("lost");
+    successor.kill();
+
+    declareDead("a");
+
+    assertThat(b.heard).containsExactly("a:x", "a!SENDER_FAILED");
+  }
+
+  @Test
+  void aSenderThatReturnsAndFailsAgainUnheardIsReportedAgain() {
+    a.send("x");
+    network.runSeconds(3);
+    declareDead("a");
+    network.isolate("a");
+    b.learn("a", ALIVE);
+    a.send("lost");
+
+    declareDead("a");
+
+    assertThat(b.heard).containsExactly("a:x", "a!SENDER_FAILED", "a!SENDER_FAILED");
+  }
+
+  @Test
+  void aSenderThatWasRefusedBeforeTheChannelWasOpenedIsReported() {
+    b.channel.close();
+    a.send("early");
+    network.runSeconds(3);
+    b.channels.open("c", b);
+    network.isolate("a");
+    a.send("lost");
+    a.kill();
+
+    declareDead("a");
+
+    assertThat(b.heard).containsExactly("a!NOT_OPEN", "a!SENDER_FAILED");
+  }
+
+  @Test
+  void aLeaveAndTheFailureOfAMemberWithoutChannelsAreNoGap() {
+    network.join("go").withoutChannels = true;
+    b.send("x");
+    network.runSeconds(3);
+
+    b.learn("a", LEFT);
+    declareDead("go");
+
+    assertThat(b.heard).isEmpty();
+  }
+}

@@ -1,0 +1,120 @@
+package io.memberlist.internal.channel;
+
+import static io.memberlist.NodeState.ALIVE;
+import static io.memberlist.NodeState.LEFT;
+import static io.memberlist.internal.channel.Member.numbers;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A receiver is restarted under its name: each start gets what was sent since it began. */
+class RestartTest {
+
+  private final Network network = new Network(1);
+  private final Member a = network.join("a");
+  private final Member b = network.join("b");
+
+  @BeforeEach
+  void exchangeFirstMessage() {
+    a.send("first");
+    network.runSeconds(3);
+    b.heard.clear();
+  }
+
+  @Test
+  void aNewProcessUnderAnOldNameGetsNothingThatWasForItsPredecessor() {
+    b.kill();
+    a.send("for the old one");
+    network.runSeconds(1);
+    var successor = network.start("b");
+    network.runSeconds(0.01);
+
+    a.send("for the new one");
+    network.runSeconds(1);
+
+    assertThat(successor.heard).containsExactly("a:for the new one");
+  }
+
+  @Test
+  void aMessageAtTheMomentOfARestartIsNotDeliveredToBothProcesses() {
+    network.packetsBlocked = (from, to) -> from.equals("b");
+    a.send("x");
+    network.runSeconds(0.0005);
+    var successor = network.start("b");
+    network.heal();
+    network.runSeconds(1);
+
+    assertThat(b.heard).containsExactly("a:x");
+    assertThat(successor.heard).containsExactly("a!DROPPED");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 10, 100, 400, 1000, 1500, 2000, 2500, 3000, 3500})
+  void aGracefulRestartUnderABusySenderIsNoGap(int startsAt) {
+    a.learn("b", LEFT);
+    b.stop();
+    Member successor = null;
+    for (int i = 0; i < 5000; i++) {
+      successor = i == startsAt ? network.start("b") : successor;
+      a.sendNumbers(i, i + 1, 10);
+      network.runSeconds(0.0005);
+    }
+    network.runSeconds(1);
+
+    assertThat(successor.heard.get(0)).isNotEqualTo("a!DROPPED");
+    assertThat(successor.heard).endsWith(numbers("a", startsAt, 5000).toArray(String[]::new));
+  }
+
+  @Test
+  void aNodeThatLeavesAndStartsAgainAtOnceGetsNoMessageTwice() {
+    a.learn("b", LEFT);
+    network.packetsBlocked = (from, to) -> from.equals("b");
+    a.send("x");
+    network.runSeconds(0.0005);
+    var again = network.startAgain(b);
+    network.heal();
+    network.runSeconds(1);
+
+    assertThat(b.heard).containsExactly("a:x");
+    assertThat(again.heard).containsExactly("b!RESTARTED", "a!DROPPED");
+  }
+
+  @Test
+  void aStoppingSenderWaitsForASuccessorThatItHasHeardButDoesNotList() {
+    a.learn("b", LEFT);
+    b.stop();
+    var successor = network.start("b");
+    successor.learn("a", ALIVE);
+    network.runSeconds(0.01);
+    a.send("1");
+    network.runSeconds(0.01);
+
+    network.isolate("b");
+    network.after(100_000_000, network::heal);
+    a.send("2");
+    a.stop();
+    successor.learn("a", LEFT);
+    network.runSeconds(30);
+
+    assertThat(successor.heard).containsExactly("a:1", "a:2");
+  }
+
+  @Test
+  void aStoppingSenderDoesNotWaitForASuccessorThatHasLeftToo() {
+    a.learn("b", LEFT);
+    var successor = network.start("b");
+    a.send("1");
+    network.runSeconds(0.1);
+    a.learn("b", LEFT);
+    successor.stop();
+    long start = network.now;
+
+    a.send("2");
+    a.stop();
+
+    assertThat(network.now).isEqualTo(start);
+  }
+}
