@@ -13,7 +13,6 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanNameAware;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.Assert;
@@ -69,10 +68,11 @@ public final class ClusterEvents
     Supplier<List<ClusterEventCodec>> knownCodecs = SingletonSupplier.of(codecs);
     var listeners = new EventListeners(this, publisher, counts);
     var reader = new EventReader(this.types, knownCodecs, listeners, counts, losses);
-    var old = new OldMembers(options, reader, counts);
+    var settings = EventSettings.of(publisher);
+    var old = new OldMembers(options, settings.sendToOldMembers(), reader, counts);
     this.writer = new EventWriter(this.types, knownCodecs, options.maxBytes());
     this.parts =
-        new EventChannel.Parts(reader, listeners, old, losses, applicationName(publisher), locally);
+        new EventChannel.Parts(reader, listeners, old, losses, settings.application(), locally);
     this.connection = new EventConnection(memberlist, parts);
     this.broadcasts =
         new TransmitLimitedQueue(
@@ -117,16 +117,6 @@ public final class ClusterEvents
       ApplicationEventPublisher publisher,
       ThreadPoolExecutor background) {
     this(memberlist, types, codecs, options, locally, publisher);
-  }
-
-  private static @Nullable String applicationName(ApplicationEventPublisher publisher) {
-    if (!(publisher instanceof ApplicationContext context)) {
-      return null;
-    }
-    var environment = context.getEnvironment();
-    return environment.getProperty(
-        "memberlist.discovery.service-id",
-        environment.getProperty("spring.application.name", "application"));
   }
 
   @Override

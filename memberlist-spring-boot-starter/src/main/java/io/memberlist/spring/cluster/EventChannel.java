@@ -232,6 +232,11 @@ final class EventChannel {
     }
 
     @Override
+    public boolean maySend(Node member) {
+      return receiving && parts.reader.knowsAnEvent() && OldMembers.isLikeThis(member, node);
+    }
+
+    @Override
     public void refused(Node member, Refusal reason, Iterable<byte[]> messages) {
       boolean old = reason == Refusal.NO_CHANNELS && parts.old.isApplication(member, node);
       if (!old && !targeted) {

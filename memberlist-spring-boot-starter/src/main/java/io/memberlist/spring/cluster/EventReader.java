@@ -71,6 +71,11 @@ final class EventReader {
     return true;
   }
 
+  /** Returns whether the application has a type of its own that can be received. */
+  boolean knowsAnEvent() {
+    return types.get().all().stream().anyMatch(type -> type != CacheEviction.class);
+  }
+
   void malformed(RuntimeException problem) {
     losses.lost(
         Outcome.INVALID,

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +38,7 @@ final class OldMembers {
     }
   }
 
+  private final @Nullable Boolean send;
   private final EventReader reader;
   private final ClusterEventCounts counts;
   private final int gossipBytes;
@@ -47,8 +49,15 @@ final class OldMembers {
   private final Set<String> publishers = ConcurrentHashMap.newKeySet();
   private final Map<String, Identity> identities = new ConcurrentHashMap<>();
   private final AtomicBoolean namedStranger = new AtomicBoolean();
+  private final AtomicBoolean namedApplication = new AtomicBoolean();
 
-  OldMembers(ClusterBroadcastOptions options, EventReader reader, ClusterEventCounts counts) {
+  /** Takes whether all members without channels get events, or none, or null to decide by looks. */
+  OldMembers(
+      ClusterBroadcastOptions options,
+      @Nullable Boolean send,
+      EventReader reader,
+      ClusterEventCounts counts) {
+    this.send = send;
     this.reader = reader;
     this.counts = counts;
     this.gossipBytes =
@@ -94,24 +103,30 @@ final class OldMembers {
     if (Identity.of(member, true).equals(identities.get(member.name()))) {
       return false;
     }
-    var tags = member.tags().keySet();
-    if (tags.contains(ServiceTags.APP) || publishers.contains(member.name())) {
-      return true;
+    if (send != null) {
+      return send;
     }
-    boolean alike =
-        node.node(node.config().name())
+    boolean alike = publishers.contains(member.name()) || isLikeThis(member, node);
+    if (!alike && !namedStranger.getAndSet(true)) {
+      log.info(
+          "Members without channels and without the tag {}, such as {}, get no cluster events."
+              + " If one is a Spring application that listens for them, set {}=true",
+          ServiceTags.APP,
+          EventLosses.printable(member.name()),
+          EventSettings.SEND_TO_OLD_MEMBERS);
+    }
+    return alike;
+  }
+
+  /** Returns whether a member announces an application, or the same tags as the local node. */
+  static boolean isLikeThis(Node member, Memberlist node) {
+    var tags = member.tags().keySet();
+    return tags.contains(ServiceTags.APP)
+        || node.node(node.config().name())
             .filter(local -> local.tags().keySet().equals(tags))
             .filter(local -> (local.meta().length == 0) == (member.meta().length == 0))
             .filter(local -> local.versions().equals(member.versions()))
             .isPresent();
-    if (!alike && !namedStranger.getAndSet(true)) {
-      log.info(
-          "Members without channels and without the tag {}, such as {}, get no cluster events."
-              + " If one is a Spring application that listens for them, upgrade it first",
-          ServiceTags.APP,
-          EventLosses.printable(member.name()));
-    }
-    return alike;
   }
 
   /**
@@ -124,6 +139,13 @@ final class OldMembers {
       known = Identity.of(member, fingerprint.isGoProgram(member));
       identities.keySet().removeIf(name -> node.node(name).isEmpty());
       identities.put(member.name(), known);
+    }
+    if (!known.go && send == null && !namedApplication.getAndSet(true)) {
+      log.info(
+          "Members without channels that look like an application, such as {}, get cluster events"
+              + " in the format of earlier releases. If they are other programs, set {}=false",
+          EventLosses.printable(member.name()),
+          EventSettings.SEND_TO_OLD_MEMBERS);
     }
     return known.go;
   }

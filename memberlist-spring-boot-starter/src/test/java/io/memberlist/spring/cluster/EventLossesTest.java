@@ -65,6 +65,27 @@ class EventLossesTest {
   }
 
   @Test
+  void anInstanceThatCrashesWithItsFirstEventIsReportedButNoOtherProgram() {
+    var orders = start("orders");
+    var billing = start("billing");
+    join();
+    var other = cluster.add(Config.lan().name("other").build());
+    other.memberlist().start();
+    other.memberlist().join(List.of("orders"));
+    cluster.awaitConverged();
+
+    cluster.partition("billing");
+    billing.events.publish(note(1));
+    cluster.advance(ofSeconds(1));
+    cluster.node("billing").powerOff();
+    other.powerOff();
+    cluster.advance(ofSeconds(60));
+
+    assertThat(orders.node.numMembers()).isOne();
+    assertThat(orders.heard()).containsExactly("billing SENDER_FAILED");
+  }
+
+  @Test
   void aTargetIsNotCalledUnknownBeforeTheJoin(CapturedOutput output) {
     var billing = start("billing");
     var orders = start("orders");

@@ -14,6 +14,7 @@ import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
 import io.memberlist.Tags;
+import io.memberlist.broadcast.ClusterBroadcastOptions;
 import io.memberlist.channel.Audience;
 import io.memberlist.channel.Channel;
 import io.memberlist.channel.ChannelHandler;
@@ -41,6 +42,8 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.mock.env.MockEnvironment;
 
 /** Members without channels, behind a mock. The interop module has real ones. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -135,7 +138,9 @@ class OldMembersTest {
     assertThat(local.count(Outcome.UNSENT)).isEqualTo(3);
     assertThat(output)
         .contains("Member old did not get cluster event 'note', which has a target")
-        .containsOnlyOnce("such as serf");
+        .containsOnlyOnce("such as serf")
+        .containsOnlyOnce("send-to-old-members=true")
+        .containsOnlyOnce("send-to-old-members=false");
   }
 
   /** Evictions from others wait meanwhile, and each Go member refuses every eviction. */
@@ -209,6 +214,43 @@ class OldMembersTest {
 
     assertThat(awaitNotes("old", 1)).containsExactly(1);
     assertThat(received.get("alertmanager")).isEmpty();
+  }
+
+  private ClusterEvents restartWith(String sendToOldMembers) {
+    local.events.close();
+    var context = new GenericApplicationContext();
+    context.setEnvironment(
+        new MockEnvironment().withProperty(EventSettings.SEND_TO_OLD_MEMBERS, sendToOldMembers));
+    return new ClusterEvents(
+        () -> node,
+        () -> new ClusterEventTypes(List.of(Note.class)),
+        () -> List.of(CODEC),
+        ClusterBroadcastOptions.DEFAULT,
+        false,
+        context);
+  }
+
+  @Test
+  void aPropertySendsToAnOldApplicationThatLooksLikeNone() {
+    try (var events = restartWith("true")) {
+      events.publish(note(1));
+
+      refuse("unannounced", Map.of("team", "blue"));
+
+      assertThat(awaitNotes("unannounced", 1)).containsExactly(1);
+    }
+  }
+
+  @Test
+  void aPropertySendsNothingToAProgramThatLooksLikeAnApplication() {
+    try (var events = restartWith("false")) {
+      events.publish(note(1));
+      var program = member("go", APPLICATION);
+
+      handler.refused(program, Refusal.NO_CHANNELS, () -> fail("the events were read"));
+
+      assertThat(events.isOldApplication(program)).isFalse();
+    }
   }
 
   @Test

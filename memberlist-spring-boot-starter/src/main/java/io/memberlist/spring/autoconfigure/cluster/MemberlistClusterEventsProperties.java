@@ -6,6 +6,7 @@ import io.memberlist.spring.autoconfigure.PropertyViolations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.DeprecatedConfigurationProperty;
 import org.springframework.util.unit.DataSize;
@@ -37,6 +38,12 @@ public class MemberlistClusterEventsProperties implements CheckedProperties {
 
   /** Whether the application also receives its own events. */
   private boolean publishLocally = true;
+
+  /**
+   * Whether members without channels get events in the format of earlier releases. A Go program
+   * with compression on never does. Default: those that look like an application.
+   */
+  private @Nullable Boolean sendToOldMembers;
 
   public boolean isEnabled() {
     return enabled;
@@ -90,6 +97,14 @@ public class MemberlistClusterEventsProperties implements CheckedProperties {
 
   public void setPublishLocally(boolean publishLocally) {
     this.publishLocally = publishLocally;
+  }
+
+  public @Nullable Boolean getSendToOldMembers() {
+    return sendToOldMembers;
+  }
+
+  public void setSendToOldMembers(@Nullable Boolean sendToOldMembers) {
+    this.sendToOldMembers = sendToOldMembers;
   }
 
   @Override

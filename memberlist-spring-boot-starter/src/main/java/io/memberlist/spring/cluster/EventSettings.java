@@ -1,0 +1,28 @@
+package io.memberlist.spring.cluster;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEventPublisher;
+
+/**
+ * The properties that the constructors of {@link ClusterEvents} have no parameter for.
+ *
+ * @param application the application's name, or null outside a context
+ * @param sendToOldMembers whether members without channels get events, or null if their looks
+ *     decide
+ */
+record EventSettings(@Nullable String application, @Nullable Boolean sendToOldMembers) {
+
+  static final String SEND_TO_OLD_MEMBERS = "memberlist.cluster-events.send-to-old-members";
+
+  static EventSettings of(ApplicationEventPublisher publisher) {
+    if (!(publisher instanceof ApplicationContext context)) {
+      return new EventSettings(null, null);
+    }
+    var environment = context.getEnvironment();
+    var name = environment.getProperty("spring.application.name", "application");
+    return new EventSettings(
+        environment.getProperty("memberlist.discovery.service-id", name),
+        environment.getProperty(SEND_TO_OLD_MEMBERS, Boolean.class));
+  }
+}
