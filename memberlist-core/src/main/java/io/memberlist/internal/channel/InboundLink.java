@@ -18,15 +18,14 @@ final class InboundLink {
   private Activity activity = Activity.ACTIVE;
   private boolean skippedWhileNotOpen;
   private boolean failureReported;
-  private boolean closedBySender;
   private long lastMessageAt;
   long heardAt;
 
   /** Counts the receiver's ticks without a frame, which stand still while the receiver pauses. */
   int quietTicks;
 
-  /** Whether the sender's name has been announced since the link was last heard or reported. */
-  boolean listedAnew;
+  /** When the link was closed or reported, unless its sender has been announced or heard since. */
+  long endedAt = Link.NEVER;
 
   InboundLink(Data first, Reassembly.Budget budget) {
     sender = first.sender();
@@ -54,7 +53,7 @@ final class InboundLink {
     boolean room = reassembly.accept(data.offset(), data.payload().get(0), sink(lane));
     if (data.end() == end && next() == end && data.activity().compareTo(activity) > 0) {
       activity = data.activity();
-      closedBySender = activity == Activity.CLOSED;
+      endedAt = activity == Activity.CLOSED ? now : Link.NEVER;
     }
     return room ? Status.ACCEPTED : Status.BUSY;
   }
@@ -73,8 +72,8 @@ final class InboundLink {
   private void heard(Data data, long now) {
     heardAt = now;
     quietTicks = 0;
+    endedAt = failureReported ? Link.NEVER : endedAt;
     failureReported = false;
-    listedAnew = false;
     if (data.end() > end) {
       end = data.end();
       lastMessageAt = now;
@@ -114,13 +113,6 @@ final class InboundLink {
     return activity != Activity.CLOSED && !failureReported;
   }
 
-  /**
-   * Returns whether the link's end has been seen, and nobody can have sent under its name since.
-   */
-  boolean isLastWord() {
-    return (closedBySender || failureReported) && !listedAnew;
-  }
-
   LinkReport asReport() {
     return new LinkReport(senderSession, sender, channel, lastMessageAt, LinkReport.ANYBODY);
   }
@@ -131,11 +123,11 @@ final class InboundLink {
   }
 
   /** Reports that the sender is gone, and frees what was waiting for its next frames. */
-  void reportFailure(Lane lane, String reason) {
+  void reportFailure(Lane lane, String reason, long now) {
     var level = activity == Activity.ACTIVE ? Level.WARN : Level.INFO;
     lane.addGap(new Gap(sender, Cause.SENDER_FAILED), level, reason);
     failureReported = true;
-    listedAnew = false;
+    endedAt = now;
     reassembly.release();
   }
 

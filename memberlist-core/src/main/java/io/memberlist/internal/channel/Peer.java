@@ -79,8 +79,8 @@ final class Peer {
   private volatile @Nullable Answer lastAnswer;
   private boolean sessionLeft;
 
-  /** Whether a new session has answered since the member table last had news of the name. */
-  private boolean returned;
+  /** When the member table last had news of the name. */
+  private long newsAt = Link.NEVER;
 
   /** When a slow answer from a new session was ignored, if no better one has come since. */
   private long ignoredAt = Long.MAX_VALUE;
@@ -101,7 +101,7 @@ final class Peer {
     node = current;
     listed = current.state() == NodeState.ALIVE || current.state() == NodeState.SUSPECT;
     usedAt = now;
-    returned = false;
+    newsAt = now;
     if (current.state() == NodeState.ALIVE) {
       aliveAt = now;
     }
@@ -112,7 +112,8 @@ final class Peer {
     if (listed && (!wasListed || moved)) {
       route = new Route();
     }
-    if (listed && (!wasListed || moved || support == Support.NONE)) {
+    boolean maybeUpgraded = support == Support.NONE && current.state() == NodeState.ALIVE;
+    if (maybeUpgraded || (listed && (!wasListed || moved))) {
       support = Support.UNKNOWN;
     }
   }
@@ -124,7 +125,7 @@ final class Peer {
 
   /** Returns whether a stopping node waits for the peer. A restarted one answers before gossip. */
   boolean isAwaited(long now) {
-    return listed || (returned && isReachable(now));
+    return listed || (support == Support.CHANNELS && startedAfter > newsAt && isReachable(now));
   }
 
   /** Returns whether a session has answered a ping from that time or later. Needs no lock. */
@@ -160,7 +161,6 @@ final class Peer {
     askedAt = sentAt;
     answeredAt = now;
     if (!sameSession) {
-      returned = !plain && session != 0;
       session = receipt.session();
       long drift = receipt.uptime() / DRIFT_DIVISOR;
       startedAfter = sentAt - receipt.uptime() - drift;

@@ -38,6 +38,11 @@ final class Receiver {
   /** A sender that has left is heard twice a second until it closes its links. */
   private static final int MAX_QUIET_TICKS_AFTER_LEAVE = 7;
 
+  /**
+   * A death that is declared later after a link's end is that of a successor that nobody noticed.
+   */
+  private static final long VERDICT_NANOS = TimeUnit.SECONDS.toNanos(30);
+
   private final ChannelHost host;
   private final long session;
   private final Map<String, Lane> lanes;
@@ -157,7 +162,9 @@ final class Receiver {
     boolean inDoubt = false;
     synchronized (this) {
       for (var link : bySender.getOrDefault(node.name(), Set.of())) {
-        link.listedAnew |= node.state() == NodeState.ALIVE;
+        if (node.state() == NodeState.ALIVE) {
+          link.endedAt = Link.NEVER;
+        }
         if (!link.isOpenEnded()) {
           continue;
         }
@@ -183,8 +190,9 @@ final class Receiver {
 
   /** Returns whether the process behind a name has closed its link, or has been reported. */
   synchronized boolean knowsEndOf(String sender, String channel) {
+    long since = host.uptime() - VERDICT_NANOS;
     return bySender.getOrDefault(sender, Set.of()).stream()
-        .anyMatch(link -> link.channel.equals(channel) && link.isLastWord());
+        .anyMatch(link -> link.channel.equals(channel) && link.endedAt > since);
   }
 
   /** Notes which session answered for a name, to a ping that was sent at the given time. */
@@ -204,7 +212,7 @@ final class Receiver {
     if (lane == null || Witness.owns(link.channel)) {
       link.abandon();
     } else if (link.isOpenEnded()) {
-      link.reportFailure(lane, reason);
+      link.reportFailure(lane, reason, host.uptime());
       justEnded.add(link.asReport());
       lanesToWake.add(lane);
     }

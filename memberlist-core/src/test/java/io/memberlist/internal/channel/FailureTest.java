@@ -25,6 +25,7 @@ class FailureTest {
 
   private void declareDead(String name) {
     b.learn(name, SUSPECT);
+    network.runSeconds(4);
     b.learn(name, DEAD);
     network.runSeconds(30);
   }
@@ -93,6 +94,18 @@ class FailureTest {
   }
 
   @Test
+  void norDoesItIfTheMemberListNeverShowsTheRestart() {
+    a.send("x");
+    a.stop();
+    network.start("a");
+    network.runSeconds(60);
+
+    declareDead("a");
+
+    assertThat(b.heard).containsExactly("a:x", "a!SENDER_FAILED");
+  }
+
+  @Test
   void aSenderThatReturnsAndFailsAgainUnheardIsReportedAgain() {
     a.send("x");
     network.runSeconds(3);
@@ -123,9 +136,11 @@ class FailureTest {
 
   @Test
   void aLeaveAndTheFailureOfAMemberWithoutChannelsAreNoGap() {
-    network.join("go").withoutChannels = true;
+    var go = network.join("go");
+    go.withoutChannels = true;
     b.send("x");
     network.runSeconds(3);
+    go.kill();
 
     b.learn("a", LEFT);
     declareDead("go");

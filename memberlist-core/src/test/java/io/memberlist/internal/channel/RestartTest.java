@@ -86,6 +86,7 @@ class RestartTest {
   void aStoppingSenderWaitsForASuccessorThatItHasHeardButDoesNotList() {
     a.learn("b", LEFT);
     b.stop();
+    network.runSeconds(0.01);
     var successor = network.start("b");
     successor.learn("a", ALIVE);
     network.runSeconds(0.01);
@@ -103,12 +104,15 @@ class RestartTest {
   }
 
   @Test
-  void aStoppingSenderDoesNotWaitForASuccessorThatHasLeftToo() {
+  void aStoppingSenderDoesNotWaitForASuccessorThatFirstAnsweredAfterItsOwnLeave() {
     a.learn("b", LEFT);
-    var successor = network.start("b");
+    network.runSeconds(0.01);
+    var successor = network.join("b");
+    network.runSeconds(1);
+    a.learn("b", LEFT);
     a.send("1");
     network.runSeconds(0.1);
-    a.learn("b", LEFT);
+    assertThat(successor.heard).containsExactly("a:1");
     successor.stop();
     long start = network.now;
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -122,6 +123,12 @@ public final class ClusterEventTypes {
       search(name);
     }
     return Optional.ofNullable(byName.get(name));
+  }
+
+  /** Returns the types that are heard or published, and scans only if a listener takes any type. */
+  Stream<Class<?>> known() {
+    search("");
+    return byName.values().stream();
   }
 
   /** Searches for one name, or for all if null. Only a new listener causes a second search. */

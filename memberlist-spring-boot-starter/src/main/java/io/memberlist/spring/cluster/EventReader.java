@@ -73,7 +73,7 @@ final class EventReader {
 
   /** Returns whether the application has a type of its own that can be received. */
   boolean knowsAnEvent() {
-    return types.get().all().stream().anyMatch(type -> type != CacheEviction.class);
+    return types.get().known().anyMatch(type -> type != CacheEviction.class);
   }
 
   void malformed(RuntimeException problem) {

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.UnsatisfiedDependencyException;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.Cache;
@@ -107,7 +109,7 @@ class FinalCacheManagerTest {
             new CacheEviction("prices", "text", "milk"));
     assertThat(output.getOut())
         .containsOnlyOnce("is injected by its class " + Extended.class.getName())
-        .containsOnlyOnce("'own' is injected by its class");
+        .containsOnlyOnce("is injected by its class " + Own.class.getName());
   }
 
   @Test
@@ -117,11 +119,24 @@ class FinalCacheManagerTest {
     assertThat(output).doesNotContain("is injected by its class");
   }
 
-  @Test
-  void twoOfOneClassStopTheStartWithTheRemedy() {
-    context.registerBean("second", Extended.class);
+  @ParameterizedTest
+  @ValueSource(classes = {Extended.class, CacheManager.class})
+  <T> void ofTwoWithOneClassNeitherIsGuessed(Class<T> declared, CapturedOutput output) {
+    context.registerBean("second", declared, () -> declared.cast(new Extended()));
 
     assertThatThrownBy(() -> start(User.class, Factory.class, Extended.class))
-        .hasStackTraceContaining("inject a CacheManager with a @Qualifier");
+        .isInstanceOf(UnsatisfiedDependencyException.class);
+    assertThat(output).contains("Inject a CacheManager with a @Qualifier");
+  }
+
+  static class Early implements BeanPostProcessor {
+    @Autowired Extended manager;
+  }
+
+  @Test
+  void oneThatIsCreatedTooEarlyForAProxyIsInjectedAsItIs() {
+    start(Early.class, User.class, Factory.class, Extended.class);
+
+    assertThat(context.getBean(User.class).extended).isSameAs(context.getBean(Early.class).manager);
   }
 }

@@ -1,9 +1,11 @@
 package io.memberlist.spring.internal.cache;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,9 +23,12 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
+  /** Spring ignores a resolvable dependency of the wrong type, and looks at the beans instead. */
+  private static final Object NO_CANDIDATE = new Object();
+
   private final ConfigurableListableBeanFactory beans;
   private final Map<Class<?>, List<String>> namesByClass = new LinkedHashMap<>();
-  private final Map<String, Boolean> warned = new ConcurrentHashMap<>();
+  private final Set<Object> warned = ConcurrentHashMap.newKeySet();
 
   private FinalManagers(ConfigurableListableBeanFactory beans) {
     this.beans = beans;
@@ -58,27 +63,40 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
   }
 
   private Object itself(Class<?> type) {
-    var names = namesByClass.getOrDefault(type, List.of());
-    if (names.size() != 1) {
-      throw new IllegalStateException(
-          "With memberlist.cache-eviction.enabled=true, the cache managers %s cannot be told apart by"
-                  .formatted(names)
-              + " their class %s, which cannot be extended; inject a CacheManager with a @Qualifier"
-                  .formatted(type.getName()));
-    }
-    var name = names.get(0);
+    var name = namesByClass.getOrDefault(type, List.of()).get(0);
+    boolean existed = beans.containsSingleton(name);
     var bean = beans.getBean(name);
     if (!(bean instanceof Intercepted proxy)) {
-      return bean;
+      return existed ? NO_CANDIDATE : bean; // Spring finds one without a proxy once it exists.
     }
-    if (warned.put(name, true) == null) {
-      log.warn(
-          "The cache manager '{}' is injected by its class {}, which cannot be extended, so"
-              + " evictions made through that reference are not sent to other members; all others"
-              + " are. Inject it as a CacheManager, or make the class non-final",
-          name,
-          type.getName());
+    var namesakes = beans.getBeanNamesForType(CacheManager.class, false, false);
+    if (Arrays.stream(namesakes).filter(each -> hasClass(each, type)).count() > 1) {
+      warnOnce(
+          "Several cache managers have the class {}, which cannot be extended, so with"
+              + " memberlist.cache-eviction.enabled=true none can be injected by it. Inject a"
+              + " CacheManager with a @Qualifier, or make the class non-final",
+          type);
+      return NO_CANDIDATE;
     }
+    warnOnce(
+        "A cache manager is injected by its class {}, which cannot be extended, so evictions made"
+            + " through that reference are not sent to other members; all others are. Inject it"
+            + " as a CacheManager, or make the class non-final",
+        type);
     return proxy.getWrappedObject();
+  }
+
+  /** A bean that is declared as a {@code CacheManager} shows its class once it exists. */
+  private boolean hasClass(String name, Class<?> type) {
+    return namesByClass.getOrDefault(type, List.of()).contains(name)
+        || (beans.containsSingleton(name)
+            && beans.getSingleton(name) instanceof Intercepted proxy
+            && type.isInstance(proxy.getWrappedObject()));
+  }
+
+  private void warnOnce(String text, Class<?> type) {
+    if (warned.add(List.of(text, type))) {
+      log.warn(text, type.getName());
+    }
   }
 }

@@ -14,6 +14,7 @@ import org.springframework.transaction.reactive.AbstractReactiveTransactionManag
 import org.springframework.transaction.reactive.TransactionContext;
 import org.springframework.transaction.reactive.TransactionSynchronization;
 import org.springframework.transaction.reactive.TransactionalOperator;
+import reactor.core.Scannable;
 import reactor.core.publisher.Mono;
 
 /** Finds the reactive transaction whose operator is running on the calling thread. */
@@ -68,13 +69,22 @@ final class ReactiveTransactions {
 
   /**
    * Listens to a manager that is no bean. Each step of a manager is a {@code flatMap} over the
-   * transaction's resources, whose function has captured the manager.
+   * transaction's resources, whose function has captured the manager. Other hooks, such as that of
+   * Reactor's debug mode, put their subscribers before it.
    */
-  static void watchManagerOf(Subscriber<?> step) {
-    var function = Fields.read(step, Function.class);
-    if (function != null) {
-      listen(Fields.read(function, AbstractReactiveTransactionManager.class));
+  static void watchManagerOf(Subscriber<?> subscriber) {
+    for (Object step = subscriber; step != null; step = next(step)) {
+      var function = Fields.read(step, Function.class);
+      if (function != null) {
+        listen(Fields.read(function, AbstractReactiveTransactionManager.class));
+        return;
+      }
     }
+  }
+
+  /** A subscriber of the starter ends the search, since it will search itself. */
+  private static @Nullable Object next(Object subscriber) {
+    return subscriber instanceof Scannable known ? known.scanUnsafe(Scannable.Attr.ACTUAL) : null;
   }
 
   /** Replaces the list of listeners, because transactions on other threads may be reading it. */

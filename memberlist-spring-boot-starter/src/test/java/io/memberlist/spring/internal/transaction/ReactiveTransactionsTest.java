@@ -20,6 +20,7 @@ import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Schedulers;
@@ -116,6 +117,16 @@ class ReactiveTransactionsTest extends HookedReactor {
     start(!inner, Mono.fromRunnable(() -> inBlocking.accept(inner, () -> send("blocking"))));
 
     assertThat(sent).isEqualTo(inner ? List.of("reactive", "blocking") : List.of());
+  }
+
+  @Test
+  void aManagerThatIsNoBeanIsFoundInReactorsDebugMode() {
+    Hooks.onOperatorDebug();
+    try {
+      neitherAManagerNorItsOperatorNeedBeABean();
+    } finally {
+      Hooks.resetOnOperatorDebug();
+    }
   }
 
   @Test
