@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,9 +25,6 @@ final class Sender {
   /** A peer that sends a flood of frames is noted only this often. */
   private static final long NEWS_INTERVAL_NANOS = 100_000_000;
 
-  /** Completes when no link of a member matches. */
-  private record Waiter(Predicate<Link> pending, CompletableFuture<@Nullable Void> done) {}
-
   private final ChannelHost host;
   private final Backlog backlog;
   private final Peers peers;
@@ -36,14 +32,13 @@ final class Sender {
   private final Rounds rounds;
   private final Drops drops;
   private final Map<String, Outbox> outboxes = new LinkedHashMap<>();
-  private final List<Waiter> waiters = new ArrayList<>();
+  private final Waiters waiters = new Waiters();
   private List<Runnable> afterUnlock = new ArrayList<>();
   private @Nullable String localName;
   private volatile boolean closing;
   private boolean closed;
 
   private final Map<String, Node> changedMembers = new LinkedHashMap<>();
-  private volatile boolean hasWaiters;
 
   Sender(ChannelSession session) {
     host = session.host;
@@ -188,18 +183,9 @@ final class Sender {
         () -> {
           long now = host.uptime();
           outboxes.values().forEach(outbox -> seal(outbox, now));
-          long last = backlog.lastNumber();
-          Predicate<Link> pending =
-              link -> (channel == null || channel.equals(link.channel)) && lacks(link, last);
-          waiters.add(new Waiter(pending, done));
+          waiters.forChunks(channel, backlog.lastNumber(), done);
         });
     return done;
-  }
-
-  private static boolean lacks(Link link, long chunkNumber) {
-    var oldest = link.oldest();
-    return (oldest != null && oldest.number <= chunkNumber)
-        || (link.unsettled && link.hasUnreportedGap());
   }
 
   boolean isClosing() {
@@ -216,27 +202,15 @@ final class Sender {
     rounds.submit(
         () -> {
           dispatcher.closeLinks();
-          waiters.add(new Waiter(link -> link.unsettled, done));
+          waiters.forAllLinks(done);
         });
     return done;
-  }
-
-  private boolean isDone(Waiter waiter, long now) {
-    for (var outbox : outboxes.values()) {
-      for (var link : outbox.links()) {
-        if (link.peer.isAwaited(now) && !waiter.done.isDone() && waiter.pending.test(link)) {
-          return false;
-        }
-      }
-    }
-    afterUnlock.add(() -> waiter.done.complete(null));
-    return true;
   }
 
   /** Stops for good, and reports what members have not confirmed. */
   void close() {
     var lacking = new ArrayList<Link>();
-    List<Waiter> unfinished;
+    List<CompletableFuture<@Nullable Void>> unfinished;
     synchronized (this) {
       closed = true;
       long now = host.uptime();
@@ -249,10 +223,10 @@ final class Sender {
           }
         }
       }
-      unfinished = List.copyOf(waiters);
+      unfinished = waiters.unfinished();
     }
     lacking.forEach(link -> drops.log(link, Metric.CHANNEL_DROPPED_STOPPED));
-    unfinished.forEach(waiter -> waiter.done.cancel(false));
+    unfinished.forEach(done -> done.cancel(false));
   }
 
   /** Defers an action to the end of the current or next round. The caller holds the lock. */
@@ -261,7 +235,7 @@ final class Sender {
   }
 
   private void submit(Runnable input, BooleanSupplier urgent) {
-    rounds.submit(input, () -> hasWaiters || urgent.getAsBoolean());
+    rounds.submit(input, () -> waiters.any() || urgent.getAsBoolean());
   }
 
   private long runRound() {
@@ -293,8 +267,7 @@ final class Sender {
     dispatcher.setLeft(host.hasLeft());
     long linksDue = dispatcher.dispatch(now);
     drops.logLater(afterUnlock);
-    waiters.removeIf(waiter -> isDone(waiter, now));
-    hasWaiters = !waiters.isEmpty();
+    waiters.release(outboxes.values(), now, this::afterUnlock);
     host.gauge(Metric.CHANNEL_BACKLOG, backlog.unconfirmedBytes());
     return Math.min(Math.min(linksDue, peersDue), backlog.nextExpiry());
   }

@@ -1,0 +1,64 @@
+package io.memberlist.internal.channel;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The callers that wait for members to confirm something. It runs under the sender's lock. */
+final class Waiters {
+
+  /** Completes when no link of an awaited peer matches. */
+  private record Waiter(Predicate<Link> pending, CompletableFuture<@Nullable Void> done) {}
+
+  private final List<Waiter> waiters = new ArrayList<>();
+  private volatile boolean any;
+
+  /** Returns whether anybody was waiting after the latest round. Needs no lock. */
+  boolean any() {
+    return any;
+  }
+
+  /** Waits for the chunks up to a number, on one channel or on all. */
+  void forChunks(@Nullable String channel, long last, CompletableFuture<@Nullable Void> done) {
+    Predicate<Link> pending =
+        link -> (channel == null || channel.equals(link.channel)) && lacks(link, last);
+    waiters.add(new Waiter(pending, done));
+  }
+
+  private static boolean lacks(Link link, long chunkNumber) {
+    var oldest = link.oldest();
+    return (oldest != null && oldest.number <= chunkNumber)
+        || (link.unsettled && link.hasUnreportedGap());
+  }
+
+  /** Waits until no link has anything to say, not even its end. */
+  void forAllLinks(CompletableFuture<@Nullable Void> done) {
+    waiters.add(new Waiter(link -> link.unsettled, done));
+  }
+
+  /** Has the futures of those completed who need wait no longer. */
+  void release(Collection<Outbox> outboxes, long now, Consumer<Runnable> afterUnlock) {
+    for (var each = waiters.iterator(); each.hasNext(); ) {
+      var waiter = each.next();
+      if (waiter.done.isDone() || !isPending(waiter, outboxes, now)) {
+        each.remove();
+        afterUnlock.accept(() -> waiter.done.complete(null));
+      }
+    }
+    any = !waiters.isEmpty();
+  }
+
+  private static boolean isPending(Waiter waiter, Collection<Outbox> outboxes, long now) {
+    return outboxes.stream()
+        .flatMap(outbox -> outbox.links().stream())
+        .anyMatch(link -> link.peer.isAwaited(now) && waiter.pending.test(link));
+  }
+
+  List<CompletableFuture<@Nullable Void>> unfinished() {
+    return waiters.stream().map(Waiter::done).toList();
+  }
+}
