@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -13,13 +14,13 @@ final class OwnershipLog {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.cluster.ownership");
 
-  private final String local;
+  private final Supplier<String> local;
   private final Settings settings;
   private final Map<String, Integer> otherCounts = new HashMap<>();
   private Status status = Status.NOT_READY;
   private boolean warnedOfBytes;
 
-  OwnershipLog(String local, Settings settings) {
+  OwnershipLog(Supplier<String> local, Settings settings) {
     this.local = local;
     this.settings = settings;
   }
@@ -32,18 +33,22 @@ final class OwnershipLog {
       return;
     }
     if (now == Status.OWNING) {
-      log.info("{} owns its share of the keys of {}; instances: {}", local, application, instances);
+      log.info(
+          "{} owns its share of the keys of {}; instances: {}",
+          local.get(),
+          application,
+          instances);
     } else if (now == Status.NO_MAJORITY) {
       log.warn(
           "{} owns no keys until it is in touch with {} instances of {}, itself included"
               + " (min-members)",
-          local,
+          local.get(),
           settings.minMembers(),
           application);
     } else if (before == Status.OWNING && now == Status.TAKING_OVER) {
-      log.warn("{} was paused, and owns no keys until the others have confirmed it", local);
+      log.warn("{} was paused, and owns no keys until the others have confirmed it", local.get());
     } else if (before == Status.OWNING) {
-      log.info("{} has given up its keys, because it is no longer ready", local);
+      log.info("{} has given up its keys, because it is no longer ready", local.get());
     }
   }
 
@@ -52,7 +57,7 @@ final class OwnershipLog {
         "{} have not said within 5 s whether they own keys of {}; {} goes on without them",
         members,
         application,
-        local);
+        local.get());
   }
 
   void compare(String sender, List<ShardSet> theirs, List<ShardSet> ours) {
@@ -66,7 +71,7 @@ final class OwnershipLog {
                   + " and some have none. Use one count on all instances",
               own.name(),
               own.count(),
-              local,
+              local.get(),
               other.count(),
               sender);
         }

@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Decides what the local instance owns. To gain its share, it learns who the others are, announces
@@ -56,7 +57,7 @@ final class Participant implements Standing.User {
     this.node = node;
     this.channel = channel;
     application = settings.application();
-    var local = node.config().name();
+    Supplier<String> local = () -> node.config().name(); // A join replaces a name that is taken.
     log = new OwnershipLog(local, settings);
     peers = new Peers(node, channel, settings.candidates());
     own = new ApplicationOwners(channel, this::share, () -> channel.execute(this::shardsAdded));

@@ -6,20 +6,21 @@ import java.util.ArrayList;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Keeps each division in force for the delay of a takeover after it has been replaced. */
 final class Takeover {
 
   private record Former(Division division, long until) {}
 
-  private final String local;
+  private final Supplier<String> local;
   private final Duration delay;
   private final Consumer<Duration> wakeUpAfter;
   private final ArrayDeque<Former> former = new ArrayDeque<>();
   private Division current = Division.NOBODY;
   private Share share = Share.NOTHING;
 
-  Takeover(String local, Duration delay, Consumer<Duration> wakeUpAfter) {
+  Takeover(Supplier<String> local, Duration delay, Consumer<Duration> wakeUpAfter) {
     this.local = local;
     this.delay = delay;
     this.wakeUpAfter = wakeUpAfter;
@@ -43,7 +44,7 @@ final class Takeover {
     former.forEach(each -> recent.add(each.division));
     recent.add(current);
     if (!share.isBasedOn(recent, dissent)) {
-      var next = new Share(local, recent, dissent);
+      var next = new Share(local.get(), recent, dissent);
       share = next.isEmpty() ? Share.NOTHING : next;
     }
     return share;
