@@ -45,9 +45,9 @@ final class EventChannel {
   private record Announced(Node node, @Nullable String application) {}
 
   private final Memberlist node;
-  private final String name;
   private final Parts parts;
   private final OldMemberQueues oldQueues;
+  private final RefusedEvents refusals;
   private final Channel channel;
   private final LocalEvents local;
   private final Map<String, TargetApplication> applications = new HashMap<>();
@@ -64,17 +64,22 @@ final class EventChannel {
 
   EventChannel(Memberlist node, Parts parts) {
     this.node = node;
-    this.name = node.config().name();
     this.parts = parts;
     this.oldQueues = new OldMemberQueues(node, this::isGoProgram, parts.losses);
+    this.refusals = new RefusedEvents(node, parts.old, oldQueues, parts.losses);
     synchronized (this) {
       this.channel = Objects.requireNonNull(node.channel(NAME, new Handler()), "channel");
     }
-    this.local = new LocalEvents(name, channel, parts.listeners, parts.losses);
+    this.local = new LocalEvents(this::name, channel, parts.listeners, parts.losses);
   }
 
   Memberlist node() {
     return node;
+  }
+
+  /** The name changes if a join finds it taken. */
+  private String name() {
+    return node.config().name();
   }
 
   /**
@@ -88,7 +93,7 @@ final class EventChannel {
     boolean here;
     if (member != null) {
       targeted = true;
-      here = member.equals(name);
+      here = member.equals(name());
       if (!here) {
         channel.send(member, bytes);
         warnIfGone(member, message);
@@ -129,7 +134,7 @@ final class EventChannel {
 
   void sendToOldMember(Node member, EventMessage message, int size) {
     watch();
-    oldQueues.add(member.name(), size, () -> parts.old.encode(message.toEnvelope(name)));
+    oldQueues.add(member.name(), size, () -> parts.old.encode(message.toEnvelope(name())));
     flushIfStopping();
   }
 
@@ -161,12 +166,8 @@ final class EventChannel {
         target, any -> new TargetApplication(target, node, channel, parts.losses));
   }
 
-  private static boolean announces(Node member, String application) {
-    return application.equalsIgnoreCase(member.tags().get(ServiceTags.APP));
-  }
-
   private boolean isInstanceOf(String application) {
-    var self = node.node(name).orElse(null);
+    var self = node.node(name()).orElse(null);
     var known = announced;
     if (self != null && (known == null || !known.node.equals(self))) {
       known = new Announced(self, self.tags().getOrDefault(ServiceTags.APP, parts.application));
@@ -201,7 +202,7 @@ final class EventChannel {
       if (!receiving) {
         if (!drained) {
           var text = "{} stopped before its listeners had got all cluster events of others";
-          parts.losses.lost(Outcome.DROPPED, 1, text, name);
+          parts.losses.lost(Outcome.DROPPED, 1, text, name());
         }
         return;
       }
@@ -238,48 +239,8 @@ final class EventChannel {
 
     @Override
     public void refused(Node member, Refusal reason, Iterable<byte[]> messages) {
-      boolean old = reason == Refusal.NO_CHANNELS && parts.old.isApplication(member, node);
-      if (!old && !targeted) {
-        return;
-      }
-      for (var bytes : messages) {
-        var message = Envelope.isOne(bytes) ? null : EventMessage.decode(bytes);
-        if (message != null && !message.target().equals(EventMessage.ALL)) {
-          refusedTarget(member, reason, message, old);
-        } else if (old) {
-          oldQueues.add(
-              member.name(),
-              bytes.length,
-              message == null ? () -> bytes : () -> forOldMember(bytes));
-        }
-      }
+      refusals.take(member, reason, messages, targeted);
       flushIfStopping();
-    }
-
-    private byte[] forOldMember(byte[] bytes) {
-      return parts.old.encode(EventMessage.decode(bytes).toEnvelope(name));
-    }
-
-    private void refusedTarget(Node member, Refusal reason, EventMessage message, boolean old) {
-      var event = message.name();
-      if (message.target().equals(EventMessage.ONE_MEMBER) || announces(member, message.target())) {
-        missedTarget(member, reason, event);
-      } else if (old) {
-        oldQueues.unlessGoProgram(
-            member.name(), event.length(), application -> missedTarget(application, reason, event));
-      }
-    }
-
-    private void missedTarget(Node member, Refusal reason, String event) {
-      parts.losses.lost(
-          Outcome.UNSENT,
-          1,
-          "Member {} did not get cluster event '{}', which has a target: {}",
-          member.name(),
-          event,
-          reason == Refusal.NO_CHANNELS
-              ? "it is a Go program, or runs an older version that would pass it on to everybody"
-              : "it has no cluster events; see memberlist.cluster-events.enabled");
     }
   }
 

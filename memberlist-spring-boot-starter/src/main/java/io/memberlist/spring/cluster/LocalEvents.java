@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +25,7 @@ final class LocalEvents {
 
   private record Entry(Object event, UUID id, long at, int bytes) {}
 
-  private final String name;
+  private final Supplier<String> name;
   private final Executor lane;
   private final EventListeners listeners;
   private final EventLosses losses;
@@ -39,7 +40,7 @@ final class LocalEvents {
    * @param name the name of the local node
    * @param lane runs tasks in turn with the events of other members
    */
-  LocalEvents(String name, Executor lane, EventListeners listeners, EventLosses losses) {
+  LocalEvents(Supplier<String> name, Executor lane, EventListeners listeners, EventLosses losses) {
     this.name = name;
     this.lane = lane;
     this.listeners = listeners;
@@ -58,7 +59,7 @@ final class LocalEvents {
           1,
           "The listeners of {} are 32 MiB behind its own cluster events, so the oldest are dropped."
               + " Publish more slowly, or make the listeners faster",
-          name);
+          name.get());
     }
     if (!scheduled) {
       resume();
@@ -103,10 +104,10 @@ final class LocalEvents {
       bytes -= entry == null ? 0 : entry.bytes;
     }
     if (missed) {
-      listeners.missed(name, Gap.Cause.DROPPED);
+      listeners.missed(name.get(), Gap.Cause.DROPPED);
     }
     if (entry != null) {
-      listeners.deliver(entry.event, name, entry.id.toString(), entry.at, true);
+      listeners.deliver(entry.event, name.get(), entry.id.toString(), entry.at, true);
     }
     return entry != null;
   }
@@ -117,7 +118,7 @@ final class LocalEvents {
           Outcome.DROPPED,
           waiting.size(),
           "{} stopped before its listeners had got {} of its own cluster events",
-          name,
+          name.get(),
           waiting.size());
     }
     waiting.clear();

@@ -32,11 +32,10 @@ final class TargetApplication {
     this.node = node;
     this.channel = channel;
     this.losses = losses;
-    var local = node.config().name();
     this.audience =
         channel.to(
             each ->
-                !each.name().equals(local)
+                !each.name().equals(node.config().name())
                     && application.equalsIgnoreCase(
                         each.tags().getOrDefault(ServiceTags.APP, application)));
   }

@@ -1,0 +1,59 @@
+package io.memberlist.spring.cluster;
+
+import io.memberlist.Memberlist;
+import io.memberlist.Node;
+import io.memberlist.channel.Refusal;
+import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
+import io.memberlist.spring.discovery.ServiceTags;
+
+/**
+ * Handles the events that a member could not take on the channel. An old application gets them in
+ * its own format, and an event whose target it was is reported as lost.
+ */
+record RefusedEvents(Memberlist node, OldMembers old, OldMemberQueues queues, EventLosses losses) {
+
+  /** Takes whether any event has had a target; until then, a Go member's need not be read. */
+  void take(Node member, Refusal reason, Iterable<byte[]> messages, boolean targeted) {
+    boolean application = reason == Refusal.NO_CHANNELS && old.isApplication(member, node);
+    if (!application && !targeted) {
+      return;
+    }
+    for (var bytes : messages) {
+      var message = Envelope.isOne(bytes) ? null : EventMessage.decode(bytes);
+      if (message != null && !message.target().equals(EventMessage.ALL)) {
+        refusedTarget(member, reason, message, application);
+      } else if (application) {
+        queues.add(
+            member.name(), bytes.length, message == null ? () -> bytes : () -> forOldMember(bytes));
+      }
+    }
+  }
+
+  private byte[] forOldMember(byte[] bytes) {
+    return old.encode(EventMessage.decode(bytes).toEnvelope(node.config().name()));
+  }
+
+  private void refusedTarget(
+      Node member, Refusal reason, EventMessage message, boolean application) {
+    var event = message.name();
+    var target = message.target();
+    if (target.equals(EventMessage.ONE_MEMBER)
+        || target.equalsIgnoreCase(member.tags().get(ServiceTags.APP))) {
+      missedTarget(member, reason, event);
+    } else if (application) {
+      queues.unlessGoProgram(member.name(), event.length(), it -> missedTarget(it, reason, event));
+    }
+  }
+
+  private void missedTarget(Node member, Refusal reason, String event) {
+    losses.lost(
+        Outcome.UNSENT,
+        1,
+        "Member {} did not get cluster event '{}', which has a target: {}",
+        member.name(),
+        event,
+        reason == Refusal.NO_CHANNELS
+            ? "it is a Go program, or runs an older version that would pass it on to everybody"
+            : "it has no cluster events; see memberlist.cluster-events.enabled");
+  }
+}
