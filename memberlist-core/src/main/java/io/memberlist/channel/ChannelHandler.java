@@ -33,8 +33,9 @@ public interface ChannelHandler {
   default void missed(Gap gap) {}
 
   /**
-   * Returns whether a failed member that has never been heard on this channel may have sent on it.
-   * If so, {@link #missed} follows, because its first messages may have been lost with it. Return
+   * Returns whether a member that has never been heard on this channel may have sent on it. It is
+   * asked when that member has failed, or has left while this node was paused or out of reach. If
+   * so, {@link #missed} follows, because its first messages may have been lost with it. Return
    * false for members that you know not to send, such as Go programs.
    */
   default boolean maySend(Node member) {

@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,15 +20,6 @@ import org.jspecify.annotations.Nullable;
  * when the first message needs them, so that a node without messages pays nothing.
  */
 public final class ChannelSession {
-
-  /** How long a shutdown waits for members, unless a leave has left more of its time. */
-  private static final long MIN_DRAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-  /** How long a shutdown waits for members to confirm the end of their links. */
-  private static final long CLOSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-
-  /** How long a shutdown waits for handlers, like for the node's other delegates. */
-  private static final long HANDLER_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   final ChannelHost host;
   final Map<String, Lane> lanes = new ConcurrentHashMap<>();
@@ -43,7 +33,8 @@ public final class ChannelSession {
   private @Nullable Forwarder forwarder;
   private volatile boolean started;
   private volatile boolean closed;
-  private volatile long drainNanos = MIN_DRAIN_NANOS;
+  private volatile long outOfTouchAt = Link.NEVER;
+  private volatile long leftOfLeaveNanos;
 
   public ChannelSession(ChannelHost host) {
     this.host = host;
@@ -104,10 +95,10 @@ public final class ChannelSession {
     return current != null && current.knows(link);
   }
 
-  /** Returns whether the process behind a name has closed its link, or has been reported. */
-  boolean knowsEndOf(String sender, String channel) {
+  /** Returns whether a link tells, or has just told, how the process behind a name ends. */
+  boolean hasLinkFrom(String sender, String channel) {
     var current = receiver;
-    return current != null && current.knowsEndOf(sender, channel);
+    return current != null && current.hasLinkFrom(sender, channel);
   }
 
   private Witness witness() {
@@ -171,10 +162,22 @@ public final class ChannelSession {
     if (currentReceiver != null && currentReceiver.memberChanged(node)) {
       sender().askForSession(node.name());
     }
+    if (node.state() == NodeState.DEAD || node.state() == NodeState.LEFT) {
+      Departures.report(node, this);
+    }
     if (witness != null || node.state() != NodeState.ALIVE) {
       witness().memberChanged(node);
     }
     channels.values().forEach(OpenChannel::membersChanged);
+  }
+
+  /** Notes that this node has been paused, or that others have missed it. */
+  public void outOfTouch() {
+    outOfTouchAt = host.uptime();
+  }
+
+  long outOfTouchAt() {
+    return outOfTouchAt;
   }
 
   /** Lets the receiver know which session has answered for a name. */
@@ -228,36 +231,14 @@ public final class ChannelSession {
    * for what is sent in between.
    */
   public void drainForLeave(long timeoutNanos) {
-    long start = host.uptime();
-    var current = sender;
-    if (current != null && timeoutNanos > 0) {
-      await(current.whenConfirmed(null), timeoutNanos);
-    }
-    drainNanos = Math.max(MIN_DRAIN_NANOS, timeoutNanos - (host.uptime() - start));
+    leftOfLeaveNanos = new Drain(this).forLeave(timeoutNanos);
   }
 
   /** Delivers what the node has accepted, in both directions, and ends its links. */
   public void drainForShutdown() {
-    if (!isRunning()) {
-      return;
+    if (isRunning()) {
+      new Drain(this).forShutdown(channels.values(), leftOfLeaveNanos);
     }
-    long start = host.uptime();
-    channels.values().forEach(OpenChannel::stopping);
-    awaitLanes(Math.min(drainNanos / 2, HANDLER_NANOS));
-    var current = sender;
-    if (current != null) {
-      await(current.whenConfirmed(null), drainNanos - (host.uptime() - start));
-    }
-    awaitLanes(HANDLER_NANOS);
-    current = sender;
-    if (current != null) {
-      await(current.closeLinks(), CLOSE_NANOS);
-    }
-  }
-
-  private void awaitLanes(long timeoutNanos) {
-    var drained = channels.values().stream().map(OpenChannel::whenDrained);
-    await(CompletableFuture.allOf(drained.toArray(CompletableFuture<?>[]::new)), timeoutNanos);
   }
 
   /** Waits for a future, and cancels it if that fails, so that its source can forget it. */

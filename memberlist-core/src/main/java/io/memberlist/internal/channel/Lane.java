@@ -100,13 +100,13 @@ final class Lane {
     }
   }
 
-  /** Queues a gap for a failed member that has no link here, if the handler says it may send. */
-  void addFailure(Node member) {
+  /** Queues a gap for a gone member that has no link here, if the handler says it may send. */
+  void addDeparture(Node member, String reason) {
     addGap(
         () -> {
           if (handler.maySend(member)) {
             var gap = new Gap(member.name(), Gap.Cause.SENDER_FAILED);
-            tell(gap, Level.INFO, "it has been declared dead, perhaps before it could send any");
+            tell(gap, Level.INFO, reason);
           }
         });
   }

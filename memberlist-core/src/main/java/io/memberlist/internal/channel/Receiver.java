@@ -188,11 +188,12 @@ final class Receiver {
             link -> link.senderSession == other.session() && link.channel.equals(other.channel()));
   }
 
-  /** Returns whether the process behind a name has closed its link, or has been reported. */
-  synchronized boolean knowsEndOf(String sender, String channel) {
+  /** Returns whether a link tells, or has just told, how the process behind a name ends. */
+  synchronized boolean hasLinkFrom(String sender, String channel) {
     long since = host.uptime() - VERDICT_NANOS;
     return bySender.getOrDefault(sender, Set.of()).stream()
-        .anyMatch(link -> link.channel.equals(channel) && link.endedAt > since);
+        .anyMatch(
+            link -> link.channel.equals(channel) && (link.isOpenEnded() || link.endedAt > since));
   }
 
   /** Notes which session answered for a name, to a ping that was sent at the given time. */

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -81,25 +80,6 @@ final class Witness {
     logIfForgot();
     if (!missed.isEmpty()) { // The caller is the protocol thread, which takes no sender's lock.
       host.execute(() -> missed.forEach(link -> report(link, node.name())));
-    }
-    if (node.state() == NodeState.DEAD && mayHaveChannels(node.name())) {
-      failed(node);
-    }
-  }
-
-  private boolean mayHaveChannels(String member) {
-    var sender = session.senderIfUsed();
-    var peer = sender == null ? null : sender.peer(member);
-    return !member.equals(host.localName()) && (peer == null || peer.support != Peer.Support.NONE);
-  }
-
-  /** A member that was cut off from all has no witness, so its failure is itself a gap. */
-  private void failed(Node member) {
-    for (var lane : new TreeMap<>(session.lanes).values()) {
-      if (!owns(lane.name) && !session.knowsEndOf(member.name(), lane.name)) {
-        lane.addFailure(member);
-        lane.wake();
-      }
     }
   }
 

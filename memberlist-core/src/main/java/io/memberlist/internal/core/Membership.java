@@ -277,6 +277,7 @@ final class Membership {
     }
     if (context.isLocal(record)) {
       refute(message.incarnation());
+      context.output.outOfTouch();
       notifier.log(Level.WARN, "Refuted a suspect message about this node from " + message.from());
       return;
     }
@@ -336,7 +337,11 @@ final class Membership {
     if (context.isLocal(record)) {
       refute(message.incarnation());
       // a dead message from this node's own name is the leave of its previous session
-      var level = context.isLocal(message.from()) ? Level.DEBUG : Level.WARN;
+      boolean own = context.isLocal(message.from());
+      if (!own) {
+        context.output.outOfTouch();
+      }
+      var level = own ? Level.DEBUG : Level.WARN;
       notifier.log(level, "Refuted a dead message about this node from " + message.from());
       return;
     }

@@ -71,6 +71,9 @@ public interface Output {
   /** A probe got no direct ack in time. The cause may be that this node has lost its address. */
   default void ackMissed() {}
 
+  /** This node has been paused, or has been accused by members that could not reach it. */
+  default void outOfTouch() {}
+
   /** Whether the application wants to know of every successful probe. */
   default boolean hasPingDelegate() {
     return true;

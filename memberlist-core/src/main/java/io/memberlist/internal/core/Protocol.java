@@ -203,6 +203,7 @@ public final class Protocol {
   private void resumeAfterPause(long now) {
     var text = "This process was paused, so missed acks are not held against other members";
     context.output.log(new LogEvent(Level.WARN, "probe", text));
+    context.output.outOfTouch();
     prober.cancelProbes();
     membership.suspicions.restart(now);
   }

@@ -200,6 +200,11 @@ final class ProtocolOutput implements Output {
   }
 
   @Override
+  public void outOfTouch() {
+    localNode.channels.outOfTouch();
+  }
+
+  @Override
   public boolean hasPingDelegate() {
     return localNode.config().ping() != null;
   }

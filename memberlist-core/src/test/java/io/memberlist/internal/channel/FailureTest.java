@@ -4,12 +4,16 @@ import static io.memberlist.NodeState.ALIVE;
 import static io.memberlist.NodeState.DEAD;
 import static io.memberlist.NodeState.LEFT;
 import static io.memberlist.NodeState.SUSPECT;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.channel.ChannelHandler;
 import io.memberlist.metrics.Metric;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The failure of a member is a gap, even if nobody has heard it send. */
 class FailureTest {
@@ -132,6 +136,30 @@ class FailureTest {
     declareDead("a");
 
     assertThat(b.heard).containsExactly("a!NOT_OPEN", "a!SENDER_FAILED");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-11,false", "-9,true", "1,true", "3,false"})
+  void aLeaveIsAGapIfThisNodeWasOutOfTouchAtAboutThatTime(int seconds, boolean gap) {
+    network.after(ofSeconds(20).toNanos(), () -> b.learn("a", LEFT));
+    network.after(ofSeconds(20 + seconds).toNanos(), b.session::outOfTouch);
+
+    network.runSeconds(60);
+
+    assertThat(b.heard).isEqualTo(gap ? List.of("a!SENDER_FAILED") : List.of());
+  }
+
+  @Test
+  void aLeaveIsNoGapAfterAnAbsenceIfTheSenderClosesItsLink() {
+    a.send("x");
+    network.runSeconds(3);
+    b.session.outOfTouch();
+
+    b.learn("a", LEFT);
+    a.stop();
+    network.runSeconds(30);
+
+    assertThat(b.heard).containsExactly("a:x");
   }
 
   @Test

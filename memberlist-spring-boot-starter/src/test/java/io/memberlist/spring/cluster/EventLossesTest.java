@@ -86,6 +86,21 @@ class EventLossesTest {
   }
 
   @Test
+  void anInstanceThatSleepsThroughTheOnlyEventAndTheStopOfAnotherIsTold() {
+    var orders = start("orders");
+    var billing = start("billing");
+    join();
+
+    cluster.node("orders").pause(ofSeconds(4));
+    billing.events.publish(note(1));
+    billing.node.leave(ofSeconds(1));
+    billing.node.shutdown();
+    cluster.advance(ofSeconds(30));
+
+    assertThat(orders.heard()).containsExactly("billing SENDER_FAILED");
+  }
+
+  @Test
   void aTargetIsNotCalledUnknownBeforeTheJoin(CapturedOutput output) {
     var billing = start("billing");
     var orders = start("orders");
