@@ -22,6 +22,12 @@ final class Peer {
   /** Two clocks are taken to differ in speed by at most one part in this many. */
   private static final int DRIFT_DIVISOR = 500;
 
+  /** A process that has left, and then answers nothing for this long, has stopped. */
+  private static final long STOPPED_AFTER_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+  /** Another process takes at least this long to start under the name of one that has left. */
+  private static final long FASTEST_START_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
   /** Whether a peer has channels. */
   enum Support {
     UNKNOWN,
@@ -70,14 +76,12 @@ final class Peer {
 
   long startedBefore;
 
-  /**
-   * A message up to this time that the previous session may have got is not sent again. A process
-   * that has left hands over to the next one, which gets all that was not confirmed.
-   */
+  /** The latest time at which the previous session can have got a message. */
   long predecessorEndedBefore;
 
   private volatile @Nullable Answer lastAnswer;
   private boolean sessionLeft;
+  private long receiptAt;
 
   /** When the member table last had news of the name. */
   private long newsAt = Link.NEVER;
@@ -148,6 +152,8 @@ final class Peer {
     ignoredAt = Long.MAX_VALUE;
     helloAt = Long.MAX_VALUE;
     boolean handedOver = sessionLeft && !SessionIds.ofOneNode(session, receipt.session());
+    long stoppedAt = receiptAt + STOPPED_AFTER_NANOS;
+    receiptAt = now;
     sessionLeft &= sameSession && !listed; // a node that has left may join again
     if (!plain) {
       lastAnswer = new Answer(receipt.session(), sentAt);
@@ -165,7 +171,8 @@ final class Peer {
       long drift = receipt.uptime() / DRIFT_DIVISOR;
       startedAfter = sentAt - receipt.uptime() - drift;
       startedBefore = now - receipt.uptime() + drift;
-      predecessorEndedBefore = handedOver ? Link.NEVER : startedBefore;
+      predecessorEndedBefore =
+          handedOver ? Math.min(startedBefore - FASTEST_START_NANOS, stoppedAt) : startedBefore;
     }
     return true;
   }

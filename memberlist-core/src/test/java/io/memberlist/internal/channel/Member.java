@@ -140,7 +140,7 @@ final class Member implements ChannelHost, ChannelHandler, RateLimitedLog.Sink {
       if (!network.packetsBlocked.test(name, to) && network.random.nextDouble() >= network.loss) {
         var target = network.members.get(to);
         long jitter = network.loss > 0 ? network.random.nextInt(3_000_000) : 0;
-        target.later(Network.LATENCY + jitter, () -> arrival.accept(target));
+        target.later(network.latency + jitter, () -> arrival.accept(target));
       }
     }
   }

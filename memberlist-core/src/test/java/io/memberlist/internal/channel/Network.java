@@ -27,6 +27,7 @@ final class Network {
       new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::order));
   private long order;
   long now;
+  long latency = LATENCY;
   double loss;
   int largestFrameInAPacket = Integer.MAX_VALUE;
   int backlogBytes = 32 << 20;

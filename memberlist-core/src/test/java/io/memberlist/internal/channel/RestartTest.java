@@ -83,6 +83,24 @@ class RestartTest {
   }
 
   @Test
+  void aSlowFirstAnswerRepeatsNothingThatAProcessGotWhileItWasLeaving() {
+    a.learn("b", LEFT);
+    a.send("confirmed");
+    network.runSeconds(0.1);
+    network.packetsBlocked = (from, to) -> from.equals("b");
+    network.streamsBlocked = (from, to) -> true;
+    a.send("x");
+    network.runSeconds(0.1);
+    var successor = network.start("b");
+    network.heal();
+    network.latency = 200_000_000;
+    network.runSeconds(5);
+
+    assertThat(b.heard).containsExactly("a:confirmed", "a:x");
+    assertThat(successor.heard).containsExactly("a!DROPPED");
+  }
+
+  @Test
   void aStoppingSenderWaitsForASuccessorThatItHasHeardButDoesNotList() {
     a.learn("b", LEFT);
     b.stop();
