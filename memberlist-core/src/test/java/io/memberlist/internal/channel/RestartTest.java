@@ -92,7 +92,7 @@ class RestartTest {
     a.send("x");
     network.runSeconds(0.1);
     var successor = network.start("b");
-    network.heal();
+    network.packetsBlocked = (from, to) -> false;
     network.latency = 200_000_000;
     network.runSeconds(5);
 

@@ -45,7 +45,6 @@ final class Ledger implements NodeObserver {
     final Map<Life, Progress> progress = new HashMap<>();
     final Map<String, Moment> lastGapByName = new HashMap<>();
     final Map<String, Long> lastEventByName = new HashMap<>();
-    final Map<String, Long> lastDeathByName = new HashMap<>();
     boolean ended;
     long endedAt;
     long stalledAt;
@@ -61,6 +60,7 @@ final class Ledger implements NodeObserver {
    *
    * @param index its place among those of the sender's life
    * @param listed the machines that the sender listed as members
+   * @param listedBy the machines that listed the sender
    */
   private record Sent(
       int id,
@@ -70,6 +70,7 @@ final class Ledger implements NodeObserver {
       int size,
       Predicate<SimNode> to,
       BitSet listed,
+      BitSet listedBy,
       BitSet receivedBy) {}
 
   /** A time, with a number that orders what happens at the same time. */
@@ -122,9 +123,6 @@ final class Ledger implements NodeObserver {
   public void event(long now, SimNode node, MemberEvent event) {
     if (event instanceof MemberEvent.Change change) {
       current.get(node).lastEventByName.put(change.node().name(), now);
-      if (change.node().state() == NodeState.DEAD && change.kind() != MemberEvent.Kind.REAP) {
-        current.get(node).lastDeathByName.put(change.node().name(), now);
-      }
     }
   }
 
@@ -144,8 +142,11 @@ final class Ledger implements NodeObserver {
     var life = current.get(from);
     var listed = new BitSet();
     cluster.nodes().forEach(node -> listed.set(node.number(), isListed(from, node)));
+    var listedBy = new BitSet();
+    cluster.running().forEach(node -> listedBy.set(node.number(), isListed(node, from)));
+    int index = life.sent.size();
     var sent =
-        new Sent(messages.size(), life, life.sent.size(), now(), size, to, listed, new BitSet());
+        new Sent(messages.size(), life, index, now(), size, to, listed, listedBy, new BitSet());
     messages.add(sent);
     life.sent.add(sent);
     return bytes(sent);
@@ -245,11 +246,11 @@ final class Ledger implements NodeObserver {
   /**
    * Checks that nothing is missing without a report, when the cluster has come to rest.
    *
-   * <p>A sender that has ended takes with it what it had not delivered. A receiver can know of that
-   * if it has heard from the sender, and its member list has shown some change of that name since.
-   * It may have been told before the last messages, when the sender fell silent. A receiver that
-   * has never heard from the sender must see it die, or have a witness. Without faults, the sender
-   * must have reached all whom it listed.
+   * <p>A sender that has ended takes with it what it had not delivered. A receiver that expects any
+   * member to send must be told if the two listed each other when the message was sent. Any other
+   * can know if it has heard from the sender, and its member list has shown some change of that
+   * name since, or if it has a witness. It may have been told before the last messages, when the
+   * sender fell silent. Without faults, the sender must have reached all whom it listed.
    */
   void checkAtEnd(boolean faultless) {
     skipped.forEach(each -> fail("silent loss: " + describe(each.receiver, each.sent)));
@@ -264,11 +265,10 @@ final class Ledger implements NodeObserver {
             receiver.progress.containsKey(sender)
                 && receiver.lastEventByName.getOrDefault(sender.machine.name(), 0L)
                     >= sender.endedAt;
-        boolean buried =
-            anyMemberMaySend
-                && receiver.lastDeathByName.getOrDefault(sender.machine.name(), 0L)
-                    > sender.startedAt;
-        if (!sender.ended || known || noticed || buried || hasWitness(receiver, sender)) {
+        int number = receiver.machine.number();
+        boolean members =
+            anyMemberMaySend && missing.listed.get(number) && missing.listedBy.get(number);
+        if (!sender.ended || known || noticed || members || hasWitness(receiver, sender)) {
           fail("silent loss at the end: " + describe(receiver, missing));
         }
       }
