@@ -139,10 +139,10 @@ class FailureTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"-11,false", "-9,true", "1,true", "3,false"})
-  void aLeaveIsAGapIfThisNodeWasOutOfTouchAtAboutThatTime(int seconds, boolean gap) {
+  @CsvSource({"-10100,false", "-9900,true", "900,true", "1100,false"})
+  void aLeaveIsAGapIfThisNodeWasOutOfTouchAtAboutThatTime(int millis, boolean gap) {
     network.after(ofSeconds(20).toNanos(), () -> b.learn("a", LEFT));
-    network.after(ofSeconds(20 + seconds).toNanos(), b.session::outOfTouch);
+    network.after(ofSeconds(20).plusMillis(millis).toNanos(), b.session::outOfTouch);
 
     network.runSeconds(60);
 

@@ -2,6 +2,7 @@ package io.memberlist.spring.internal.cache;
 
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
+import io.memberlist.NodeState;
 import io.memberlist.channel.Channel;
 import io.memberlist.channel.ChannelHandler;
 import io.memberlist.channel.Gap;
@@ -14,7 +15,9 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -126,16 +129,21 @@ public final class EvictionChannel implements AutoCloseable {
         cache,
         switch (gap.cause()) {
           case DROPPED -> "this instance was out of reach of " + sender + ", or too slow for it";
-          case SENDER_FAILED -> sender + " went away while it was evicting";
+          case SENDER_FAILED -> sender + " went away, and may have been evicting";
           case NOT_OPEN -> sender + " sent them before this instance was listening";
           case RESTARTED -> "the node was stopped for a while";
         });
   }
 
-  private void senderFailed(Gap gap) {
-    for (var cache : senders.evictingBeforeFailure(gap.sender(), channel.nanoTime())) {
-      clears.add(cache, gap);
-    }
+  /** Nobody can say what a member has evicted that left unheard, with no third one around. */
+  private boolean leftWithoutWitness(Node member) {
+    return member.state() == NodeState.LEFT && witness.hadNoWitness(member.name());
+  }
+
+  private void senderFailed(Gap gap, boolean anyCache) {
+    var affected =
+        anyCache ? caches.names() : senders.evictingBeforeFailure(gap.sender(), channel.nanoTime());
+    affected.forEach(cache -> clears.add(cache, gap));
     witness.senderFailed(gap.sender());
   }
 
@@ -191,6 +199,9 @@ public final class EvictionChannel implements AutoCloseable {
     /** A node that is already running may deliver before the constructor has set the fields. */
     final CompletableFuture<Boolean> constructed = new CompletableFuture<>();
 
+    /** The member whose gap comes next. By then a successor may have its name. */
+    private @Nullable Node departed;
+
     @Override
     public void received(String sender, byte[] bytes) {
       constructed.join();
@@ -224,7 +235,9 @@ public final class EvictionChannel implements AutoCloseable {
     public void missed(Gap gap) {
       constructed.join();
       if (gap.cause() == Gap.Cause.SENDER_FAILED) {
-        senderFailed(gap);
+        var sender = departed != null ? Optional.of(departed) : node.node(gap.sender());
+        departed = null;
+        senderFailed(gap, sender.filter(EvictionChannel.this::leftWithoutWitness).isPresent());
       } else {
         caches.names().forEach(cache -> clears.add(cache, gap));
       }
@@ -233,7 +246,9 @@ public final class EvictionChannel implements AutoCloseable {
     /** A failed member causes a clear only where it was heard evicting. */
     @Override
     public boolean maySend(Node member) {
-      return false;
+      constructed.join();
+      departed = leftWithoutWitness(member) ? member : null;
+      return departed != null;
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells other members the last evictions that this node has of senders that are gone. A member that
@@ -39,6 +40,9 @@ final class Witness {
 
   private Set<String> alive = Set.of();
 
+  /** The latest member that went away from a cluster of two, and so had no witness. */
+  private @Nullable String lastOfTwo;
+
   /**
    * Creates a witness.
    *
@@ -58,6 +62,7 @@ final class Witness {
   void started() {
     away.clear();
     unreported.clear();
+    lastOfTwo = null;
     membersChanged();
   }
 
@@ -70,6 +75,11 @@ final class Witness {
         .forEach(each -> (each.state() == NodeState.ALIVE ? alive : doubted).add(each.name()));
     node.missing().forEach(each -> doubted.add(each.name()));
     senders.membersChanged(alive, now);
+    for (var name : before) {
+      if (!alive.contains(name)) {
+        lastOfTwo = before.size() == 2 ? name : null;
+      }
+    }
     var newcomers = others();
     newcomers.removeAll(before);
     newcomers.removeAll(away.keySet());
@@ -91,6 +101,11 @@ final class Witness {
   /** Takes note of an eviction, since a member that has left still evicts while it drains. */
   void heard(String sender, long at) {
     reportIfGone(sender, at);
+  }
+
+  /** Returns whether nobody but this node was there to hear a member that has gone. */
+  boolean hadNoWitness(String member) {
+    return member.equals(lastOfTwo) || others().equals(Set.of(member));
   }
 
   void senderFailed(String sender) {
