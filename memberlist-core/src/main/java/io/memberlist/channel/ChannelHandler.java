@@ -35,8 +35,8 @@ public interface ChannelHandler {
   /**
    * Returns whether a member that has never been heard on this channel may have sent on it. It is
    * asked when that member has failed, or has left while this node was paused or out of reach. If
-   * so, {@link #missed} follows, because its first messages may have been lost with it. Return
-   * false for members that you know not to send, such as Go programs.
+   * so, {@link #missed} is the next call, because its first messages may have been lost with it.
+   * Return false for members that you know not to send, such as Go programs.
    */
   default boolean maySend(Node member) {
     return true;

@@ -16,6 +16,12 @@ public interface NodeWatcher {
   default void membersChanged() {}
 
   /**
+   * Says that the node has found out that it was paused, or that others had missed it. The news of
+   * the next seconds may have happened in that time. One call may stand for several such findings.
+   */
+  default void outOfTouch() {}
+
+  /**
    * Says that the node is about to shut down. What is sent now is still delivered. A node that
    * fails or is killed does not call this.
    */

@@ -174,6 +174,7 @@ public final class ChannelSession {
   /** Notes that this node has been paused, or that others have missed it. */
   public void outOfTouch() {
     outOfTouchAt = host.uptime();
+    channels.values().forEach(OpenChannel::outOfTouch);
   }
 
   long outOfTouchAt() {

@@ -31,7 +31,8 @@ final class OpenChannel implements Channel {
   /** Longer delays are cut to this, so that adding one to the node's time cannot overflow. */
   private static final Duration LONGEST_DELAY = Duration.ofDays(36_500);
 
-  private record Attachment(ChannelSession session, Lane lane, AtomicBoolean changeQueued) {}
+  private record Attachment(
+      ChannelSession session, Lane lane, AtomicBoolean changeQueued, AtomicBoolean absenceQueued) {}
 
   private final String name;
   private final ChannelHandler handler;
@@ -58,7 +59,7 @@ final class OpenChannel implements Channel {
       if (watcher != null) {
         lane.addTask(watcher::started);
       }
-      attachment = new Attachment(session, lane, new AtomicBoolean());
+      attachment = new Attachment(session, lane, new AtomicBoolean(), new AtomicBoolean());
     }
     session.add(this, lane);
   }
@@ -85,11 +86,25 @@ final class OpenChannel implements Channel {
 
   void membersChanged() {
     var current = attachment;
-    if (watcher != null && current != null && current.changeQueued.compareAndSet(false, true)) {
+    if (watcher != null && current != null) {
+      tellWatcherUnless(current.changeQueued, NodeWatcher::membersChanged);
+    }
+  }
+
+  void outOfTouch() {
+    var current = attachment;
+    if (watcher != null && current != null) {
+      tellWatcherUnless(current.absenceQueued, NodeWatcher::outOfTouch);
+    }
+  }
+
+  /** Lets one call stand for several, so that they cannot pile up behind a slow handler. */
+  private void tellWatcherUnless(AtomicBoolean queued, Consumer<NodeWatcher> call) {
+    if (queued.compareAndSet(false, true)) {
       tellWatcher(
           target -> {
-            current.changeQueued.set(false);
-            target.membersChanged();
+            queued.set(false);
+            call.accept(target);
           });
     }
   }

@@ -201,7 +201,7 @@ final class ProtocolOutput implements Output {
 
   @Override
   public void outOfTouch() {
-    localNode.channels.outOfTouch();
+    runner.afterPublish((protocol, now) -> localNode.channels.outOfTouch());
   }
 
   @Override

@@ -109,6 +109,25 @@ class OpenChannelTest {
   }
 
   @Test
+  void aWatcherIsToldOnceOfAllAbsencesThatWaitForIt() {
+    a.channel.watch(
+        new NodeWatcher() {
+          @Override
+          public void outOfTouch() {
+            calls.add("out of touch");
+          }
+        });
+    a.session.outOfTouch();
+    a.session.outOfTouch();
+    network.runSeconds(1);
+    assertThat(calls).hasSize(1);
+
+    a.session.outOfTouch();
+    network.runSeconds(1);
+    assertThat(calls).hasSize(2);
+  }
+
+  @Test
   void aHandlerThatThrowsIsLoggedAndGetsTheNextMessage() {
     b.channels.open(
         "faulty",

@@ -2,7 +2,6 @@ package io.memberlist.spring.internal.cache;
 
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
-import io.memberlist.NodeState;
 import io.memberlist.channel.Channel;
 import io.memberlist.channel.ChannelHandler;
 import io.memberlist.channel.Gap;
@@ -69,6 +68,7 @@ public final class EvictionChannel implements AutoCloseable {
   private final Outbox outbox;
   private final Listener listener;
   private final Senders senders;
+  private final UnheardEnds ends;
   private final Channel channel;
   private final Channel reports;
   private final Witness witness;
@@ -90,6 +90,7 @@ public final class EvictionChannel implements AutoCloseable {
     var probes = node.config().probeInterval().multipliedBy(10);
     var shortly = probes.compareTo(SHORTLY) > 0 ? probes : SHORTLY;
     this.senders = new Senders(shortly);
+    this.ends = new UnheardEnds(node, shortly);
     var handler = new Handler();
     try {
       this.channel = node.channel("memberlist.caches", handler);
@@ -135,9 +136,8 @@ public final class EvictionChannel implements AutoCloseable {
         });
   }
 
-  /** Nobody can say what a member has evicted that left unheard, with no third one around. */
-  private boolean leftWithoutWitness(Node member) {
-    return member.state() == NodeState.LEFT && witness.hadNoWitness(member.name());
+  private boolean endedUnheard(Node member) {
+    return ends.isUnheard(member, witness.awaySince(member.name()));
   }
 
   private void senderFailed(Gap gap, boolean anyCache) {
@@ -237,17 +237,17 @@ public final class EvictionChannel implements AutoCloseable {
       if (gap.cause() == Gap.Cause.SENDER_FAILED) {
         var sender = departed != null ? Optional.of(departed) : node.node(gap.sender());
         departed = null;
-        senderFailed(gap, sender.filter(EvictionChannel.this::leftWithoutWitness).isPresent());
+        senderFailed(gap, sender.filter(EvictionChannel.this::endedUnheard).isPresent());
       } else {
         caches.names().forEach(cache -> clears.add(cache, gap));
       }
     }
 
-    /** A failed member causes a clear only where it was heard evicting. */
+    /** A member that was never heard evicting causes a clear only if nobody could have heard it. */
     @Override
     public boolean maySend(Node member) {
       constructed.join();
-      departed = leftWithoutWitness(member) ? member : null;
+      departed = ends.mayHaveCaches(member) && endedUnheard(member) ? member : null;
       return departed != null;
     }
 
@@ -272,6 +272,7 @@ public final class EvictionChannel implements AutoCloseable {
       senders.clear();
       caches.names().forEach(cache -> freshAt.put(cache, channel.nanoTime() + TRAVEL.toNanos()));
       witness.started();
+      ends.started(channel.nanoTime());
       clears.restart();
       sentClears.restart();
       searches.restart();
@@ -281,6 +282,12 @@ public final class EvictionChannel implements AutoCloseable {
     @Override
     public void membersChanged() {
       witness.membersChanged();
+      ends.membersChanged(channel.nanoTime());
+    }
+
+    @Override
+    public void outOfTouch() {
+      ends.outOfTouch(channel.nanoTime());
     }
   }
 }

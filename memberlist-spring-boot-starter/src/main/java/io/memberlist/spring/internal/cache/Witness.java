@@ -12,7 +12,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Tells other members the last evictions that this node has of senders that are gone. A member that
@@ -40,9 +39,6 @@ final class Witness {
 
   private Set<String> alive = Set.of();
 
-  /** The latest member that went away from a cluster of two, and so had no witness. */
-  private @Nullable String lastOfTwo;
-
   /**
    * Creates a witness.
    *
@@ -62,7 +58,6 @@ final class Witness {
   void started() {
     away.clear();
     unreported.clear();
-    lastOfTwo = null;
     membersChanged();
   }
 
@@ -75,11 +70,6 @@ final class Witness {
         .forEach(each -> (each.state() == NodeState.ALIVE ? alive : doubted).add(each.name()));
     node.missing().forEach(each -> doubted.add(each.name()));
     senders.membersChanged(alive, now);
-    for (var name : before) {
-      if (!alive.contains(name)) {
-        lastOfTwo = before.size() == 2 ? name : null;
-      }
-    }
     var newcomers = others();
     newcomers.removeAll(before);
     newcomers.removeAll(away.keySet());
@@ -103,9 +93,9 @@ final class Witness {
     reportIfGone(sender, at);
   }
 
-  /** Returns whether nobody but this node was there to hear a member that has gone. */
-  boolean hadNoWitness(String member) {
-    return member.equals(lastOfTwo) || others().equals(Set.of(member));
+  /** Returns since when a member is suspected or has failed, or else the present time. */
+  long awaySince(String member) {
+    return away.getOrDefault(member, reports.nanoTime());
   }
 
   void senderFailed(String sender) {

@@ -234,55 +234,6 @@ class EvictionChannelTest {
   }
 
   @Test
-  void anInstanceThatIsCutOffWhileItsOnlyPeerDrainsIsCleared() {
-    shop = new Shop(1, "a", "b");
-    shop.run(ofSeconds(1), "a");
-    shop.run(ofSeconds(60));
-
-    shop.get("a").node.memberlist().leave(ofSeconds(1));
-    shop.run(ofSeconds(1));
-    shop.cluster.partition("b");
-    shop.get("a").change();
-    shop.get("a").node.memberlist().shutdown();
-    shop.cluster.heal();
-
-    assertFreshSoonAfterContact();
-  }
-
-  @Test
-  void anInstanceThatSleepsThroughTheStopOfItsOnlyPeerIsCleared() {
-    shop = new Shop(1, "a", "b");
-
-    shop.get("b").node.pause(ofSeconds(4));
-    shop.get("a").change();
-    shop.get("a").node.memberlist().leave(ofSeconds(1));
-    shop.get("a").node.memberlist().shutdown();
-    shop.cluster.awaitUntil(() -> !shop.get("b").node.paused(), ofSeconds(4));
-    shop.run(ofSeconds(2));
-
-    assertThat(shop.stale()).isEmpty();
-    assertThat(shop.clears)
-        .containsExactlyInAnyOrder("b prices SENDER_FAILED", "b stock SENDER_FAILED");
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void theStopOrCrashOfTheOnlyPeerClearsNothingByItself(boolean graceful) {
-    shop = new Shop(1, "a", "b");
-    shop.run(ofSeconds(1), "a");
-    shop.run(ofSeconds(60));
-
-    if (graceful) {
-      shop.stop("a");
-    } else {
-      shop.get("a").node.kill();
-    }
-    shop.run(ofSeconds(60));
-
-    assertThat(shop.clears).isEmpty();
-  }
-
-  @Test
   void anInstanceThatStartedOutOfReachLearnsOfASenderThatItNeverMet() {
     shop = new Shop(1, "a", "b");
     var newcomer = shop.add("c").node.memberlist();

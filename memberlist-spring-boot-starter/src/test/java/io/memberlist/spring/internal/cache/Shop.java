@@ -1,6 +1,8 @@
 package io.memberlist.spring.internal.cache;
 
 import io.memberlist.Config;
+import io.memberlist.Delegate;
+import io.memberlist.Tags;
 import io.memberlist.channel.Gap;
 import io.memberlist.test.VirtualCluster;
 import io.memberlist.test.VirtualNode;
@@ -36,6 +38,20 @@ final class Shop implements AutoCloseable {
     var instance = new Instance(cluster.add(name));
     instances.put(name, instance);
     return instance;
+  }
+
+  /** Starts a member that has no caches. */
+  VirtualNode startOther(String name, Map<String, String> tags) {
+    var delegate =
+        new Delegate() {
+          @Override
+          public byte[] nodeMeta(int limit) {
+            return Tags.encode(tags);
+          }
+        };
+    var node = cluster.add(Config.lan().withImprovements().name(name).delegate(delegate).build());
+    node.restart();
+    return node;
   }
 
   void start(String name) {

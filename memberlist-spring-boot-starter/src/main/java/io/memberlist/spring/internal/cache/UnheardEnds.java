@@ -1,0 +1,93 @@
+package io.memberlist.spring.internal.cache;
+
+import io.memberlist.Memberlist;
+import io.memberlist.Node;
+import io.memberlist.NodeState;
+import io.memberlist.spring.discovery.ServiceTags;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Recognises an instance whose last evictions nobody can report: it has ended while this node was
+ * out of touch, and no other instance with the same caches was there. Times are nanoseconds of the
+ * node's clock. Not thread-safe.
+ */
+final class UnheardEnds {
+
+  /** A node may hear of a change before it finds out that it has been out of touch. */
+  private static final long FIND_OUT_NANOS = Duration.ofSeconds(1).toNanos();
+
+  /** When this node first and last noticed that it had been out of touch, close to each other. */
+  private record Absence(long first, long last) {}
+
+  private final Memberlist node;
+  private final long catchUpNanos;
+  private Map<String, Long> knownSince = Map.of();
+  private @Nullable Absence absence;
+
+  /** Takes how long after an absence this node may still learn what happened during it. */
+  UnheardEnds(Memberlist node, Duration catchUp) {
+    this.node = node;
+    this.catchUpNanos = catchUp.toNanos();
+  }
+
+  void started(long now) {
+    knownSince = Map.of();
+    absence = null;
+    membersChanged(now);
+  }
+
+  void membersChanged(long now) {
+    var known = new HashMap<String, Long>();
+    node.members().forEach(m -> known.put(m.name(), knownSince.getOrDefault(m.name(), now)));
+    // One that this node has declared dead may be running on the other side of a cut.
+    node.missing().forEach(m -> known.put(m.name(), knownSince.getOrDefault(m.name(), now)));
+    knownSince = known;
+  }
+
+  void outOfTouch(long now) {
+    var previous = absenceAround(now);
+    absence = new Absence(previous == null ? now : previous.first, now);
+  }
+
+  private @Nullable Absence absenceAround(long time) {
+    return absence != null && time - absence.last <= catchUpNanos ? absence : null;
+  }
+
+  /** Returns whether a member that has never been heard evicting can have caches at all. */
+  boolean mayHaveCaches(Node member) {
+    return member.tags().containsKey(ServiceTags.APP) || isLikeLocal(member);
+  }
+
+  /**
+   * Returns whether the end of a member, which the channel has reported as a gap, went unheard. A
+   * leave is a gap only if something was in the way, but a failure always is one.
+   *
+   * @param missedAt when this node first missed the member
+   */
+  boolean isUnheard(Node member, long missedAt) {
+    var recent = absenceAround(missedAt);
+    if (member.state() == NodeState.ALIVE || (member.state() != NodeState.LEFT && recent == null)) {
+      return false;
+    }
+    long presentBy = recent == null ? missedAt : recent.first - FIND_OUT_NANOS;
+    return node.members().stream()
+        .filter(m -> !m.name().equals(member.name()) && !m.name().equals(node.config().name()))
+        .filter(m -> knownSince.getOrDefault(m.name(), missedAt) - presentBy <= 0)
+        .noneMatch(m -> isSameApplication(m, member) || isLikeLocal(m));
+  }
+
+  private boolean isLikeLocal(Node member) {
+    return node.node(node.config().name()).filter(m -> isSameApplication(m, member)).isPresent();
+  }
+
+  /** Without discovery no application is announced, and the names of the tags have to do. */
+  private static boolean isSameApplication(Node one, Node other) {
+    var application = one.tags().get(ServiceTags.APP);
+    return Objects.equals(application, other.tags().get(ServiceTags.APP))
+        && (application != null || one.tags().keySet().equals(other.tags().keySet()));
+  }
+}
