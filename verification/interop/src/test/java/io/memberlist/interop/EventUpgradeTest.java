@@ -1,20 +1,15 @@
 package io.memberlist.interop;
 
 import static io.memberlist.interop.TwoVersions.awaitLines;
+import static io.memberlist.interop.TwoVersions.get;
 import static io.memberlist.interop.TwoVersions.lines;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Tags;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -29,7 +24,15 @@ import org.junit.jupiter.api.io.TempDir;
 class EventUpgradeTest {
 
   private static final List<String> NAMES = List.of("old-1", "old-2", "new-1", "new-2");
-  private static final HttpClient HTTP = HttpClient.newHttpClient();
+  private static final String SEND_TO_OLD_MEMBERS =
+      "--memberlist.cluster-events.send-to-old-members=";
+
+  /** Discovery and the coordinator each announce the application's name. */
+  private static final String[] UNTAGGED = {
+    "--memberlist.discovery.enabled=false",
+    "--spring.autoconfigure.exclude="
+        + "io.memberlist.spring.autoconfigure.cluster.MemberlistCoordinatorAutoConfiguration"
+  };
 
   @RegisterExtension final Cluster cluster = new Cluster();
 
@@ -84,9 +87,8 @@ class EventUpgradeTest {
 
   @Test
   void goProgramsThatLookLikeAnOldApplicationGetNothing() {
-    var untagged = "--memberlist.discovery.enabled=false";
-    var old = versions.start("old", untagged);
-    var current = versions.start("new", untagged);
+    var old = versions.start("old", UNTAGGED);
+    var current = versions.start("new", UNTAGGED);
     var service = NodeSpec.named("service").meta(Tags.encode(Map.of("boot.app", "search")));
     var programs =
         List.of(
@@ -99,10 +101,8 @@ class EventUpgradeTest {
       int before = manager.log().length();
 
       get(current, "publish-to-application").join();
-      get(current, "publish?text=new&count=100").join();
+      publishAndStop(current, "new");
       awaitLines(old, "heard new", 100);
-      current.terminate(); // A stopping instance first sends what is waiting.
-      Await.until("the end of the publisher", () -> !current.isAlive());
 
       assertThat(programs).allSatisfy(each -> assertThat(each.messages()).isEmpty());
       assertThat(manager.log().substring(before)).doesNotContainPattern("level=(warn|error)");
@@ -113,13 +113,54 @@ class EventUpgradeTest {
     }
   }
 
-  private static Stream<String> notes(String text, int count) {
-    return IntStream.range(0, count).mapToObj(i -> "heard " + text + " " + i);
+  @Test
+  void thePropertyReachesAnOldListenerThatLooksLikeNoApplication() {
+    var old = versions.start("old", UNTAGGED);
+    var guessing = versions.start("guessing");
+    var told = versions.start("told", SEND_TO_OLD_MEMBERS + true);
+    var program = cluster.start(Kind.GO_0_7_0, NodeSpec.named("plain"));
+    program.tryJoin(versions.seed());
+    List.of(old, guessing, told).forEach(each -> awaitLines(each, "ready ", 1));
+    List.of(guessing, told).forEach(each -> awaitLines(each, "joined ", 5));
+
+    publishAndStop(guessing, "guessed");
+    publishAndStop(told, "told");
+    awaitLines(old, "heard told", 100);
+
+    assertThat(guessing.log()).contains("send-to-old-members=true");
+    assertThat(lines(old, "heard "))
+        .containsExactlyInAnyOrderElementsOf(notes("told", 100).toList());
+    assertThat(program.messages()).isEmpty();
   }
 
-  private static CompletableFuture<HttpResponse<Void>> get(ExternalProcess process, String path) {
-    var port = lines(process, "ready ").get(0).substring("ready ".length());
-    var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/" + path));
-    return HTTP.sendAsync(request.timeout(Applications.LIMIT).build(), BodyHandlers.discarding());
+  @Test
+  void thePropertySparesAGoProgramThatAnswersLikeAnOldApplication() {
+    var guessing = versions.start("guessing");
+    var told = versions.start("told", SEND_TO_OLD_MEMBERS + false);
+    var tags = Tags.encode(Map.of("boot.app", "search"));
+    var program = cluster.start(Kind.GO_0_7_0, NodeSpec.named("alike").meta(tags).compress(false));
+    program.tryJoin(versions.seed());
+    for (var each : List.of(guessing, told)) {
+      awaitLines(each, "ready ", 1);
+      awaitLines(each, "joined ", 4);
+    }
+
+    publishAndStop(told, "told");
+    assertThat(program.messages()).isEmpty();
+    publishAndStop(guessing, "guessed");
+
+    Await.until("the events at the Go program", () -> !program.messages().isEmpty());
+    assertThat(guessing.log()).contains("send-to-old-members=false");
+  }
+
+  /** Publishes 100 events, all of which have been sent when the process has ended. */
+  private static void publishAndStop(ExternalProcess process, String text) {
+    get(process, "publish?count=100&text=" + text).join();
+    process.terminate();
+    Await.until("the end of the publisher", () -> !process.isAlive());
+  }
+
+  private static Stream<String> notes(String text, int count) {
+    return IntStream.range(0, count).mapToObj(i -> "heard " + text + " " + i);
   }
 }

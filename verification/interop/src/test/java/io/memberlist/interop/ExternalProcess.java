@@ -77,6 +77,14 @@ final class ExternalProcess implements AutoCloseable {
     process.onExit().orTimeout(Await.LIMIT.toSeconds(), TimeUnit.SECONDS).join();
   }
 
+  /** Sends a POSIX signal, such as {@code STOP}. */
+  static void signal(long pid, String name) {
+    var result = run(List.of("kill", "-" + name, Long.toString(pid)));
+    if (result.exitCode() != 0) {
+      throw new AssertionError("process " + pid + " cannot be signalled: " + result.output());
+    }
+  }
+
   /** Output of a program that ends by itself; what it writes is returned also if it fails. */
   static Result run(List<String> commandLine) {
     try {

@@ -58,10 +58,7 @@ abstract class SoakMember implements AutoCloseable {
   protected abstract long heap();
 
   final void signal(String signal) {
-    var result = ExternalProcess.run(List.of("kill", "-" + signal, Long.toString(pid())));
-    if (result.exitCode() != 0) {
-      throw new AssertionError(name + " cannot be signalled: " + result.output());
-    }
+    ExternalProcess.signal(pid(), signal);
   }
 
   final Usage usage() {

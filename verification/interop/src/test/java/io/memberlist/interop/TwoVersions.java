@@ -5,6 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.memberlist.Memberlist;
 import java.io.File;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.util.concurrent.CompletableFuture;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +27,7 @@ import javax.tools.ToolProvider;
 final class TwoVersions implements AutoCloseable {
 
   private static final String WITHOUT_CHANNELS = "52ba3408";
+  private static final HttpClient HTTP = HttpClient.newHttpClient();
 
   private final Path folder;
   private final String application;
@@ -93,6 +100,13 @@ final class TwoVersions implements AutoCloseable {
         () -> count + " lines '" + start + "' in " + process.logFile(),
         Applications.LIMIT,
         () -> lines(process, start).size() >= count);
+  }
+
+  /** Calls an application that has printed "ready" and its port. */
+  static CompletableFuture<HttpResponse<Void>> get(ExternalProcess process, String path) {
+    var port = lines(process, "ready ").get(0).substring("ready ".length());
+    var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/" + path));
+    return HTTP.sendAsync(request.timeout(Applications.LIMIT).build(), BodyHandlers.discarding());
   }
 
   @Override

@@ -1,0 +1,99 @@
+package io.memberlist.interop;
+
+import static io.memberlist.interop.TwoVersions.awaitLines;
+import static io.memberlist.interop.TwoVersions.get;
+import static io.memberlist.interop.TwoVersions.lines;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.memberlist.Config;
+import io.memberlist.Memberlist;
+import io.memberlist.channel.ChannelHandler;
+import io.memberlist.channel.Gap;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A real application with a heap of 128 MB publishes to ten members that are frozen. */
+@Tag("extended")
+class SilentMembersTest {
+
+  private static final int MEMBERS = 10;
+  private static final int BURST = 100_000;
+
+  @Test
+  void theDefaultBacklogHoldsABurstAndBoundsAFlood(@TempDir Path folder) throws IOException {
+    try (var versions = new TwoVersions(folder, "EventApplication");
+        var members = startMembers(versions.seed())) {
+      var publisher =
+          versions.start("publisher", "--memberlist.cluster-events.publish-locally=false");
+      awaitLines(publisher, "ready ", 1);
+      awaitLines(publisher, "joined silent-", MEMBERS);
+
+      publishWhileFrozen(members, publisher, "small", BURST);
+      awaitLines(members, "got the burst", MEMBERS);
+      assertThat(lines(members, "missed DROPPED")).isEmpty();
+
+      publishWhileFrozen(members, publisher, "x".repeat(1000), 3 * BURST);
+      awaitLines(members, "missed DROPPED", MEMBERS);
+      assertThat(publisher.log()).doesNotContain("OutOfMemoryError");
+    }
+  }
+
+  private static void publishWhileFrozen(
+      ExternalProcess members, ExternalProcess publisher, String text, int count) {
+    ExternalProcess.signal(members.pid(), "STOP");
+    try {
+      var response = get(publisher, "publish?text=" + text + "&count=" + count).join();
+      assertThat(response.statusCode()).isEqualTo(200);
+    } finally {
+      ExternalProcess.signal(members.pid(), "CONT");
+    }
+  }
+
+  private static ExternalProcess startMembers(String seed) {
+    var command = new ArrayList<String>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(ExternalProcess.SHORT_LIVED_JVM);
+    command.addAll(List.of("-cp", Programs.ourClassPath(), Members.class.getName(), seed));
+    return new ExternalProcess("silent", command);
+  }
+
+  /** Runs the ten members, which count cluster events without reading them. */
+  static final class Members {
+
+    private Members() {}
+
+    public static void main(String[] arguments) throws InterruptedException {
+      for (int i = 0; i < MEMBERS; i++) {
+        var config = Config.lan().withImprovements().name("silent-" + i);
+        var node = Memberlist.of(config.bindAddr("127.0.0.1").bindPort(0).build());
+        node.channel("memberlist.events", new Counter());
+        node.start();
+        node.join(List.of(arguments));
+      }
+      new CountDownLatch(1).await();
+    }
+  }
+
+  private static final class Counter implements ChannelHandler {
+
+    private int count;
+
+    @Override
+    public void received(String sender, byte[] message) {
+      if (++count == BURST) {
+        System.out.println("got the burst");
+      }
+    }
+
+    @Override
+    public void missed(Gap gap) {
+      System.out.println("missed " + gap.cause());
+    }
+  }
+}
