@@ -55,6 +55,8 @@ class RestartTest {
   @ValueSource(ints = {1, 10, 100, 400, 1000, 1500, 2000, 2500, 3000, 3500})
   void aGracefulRestartUnderABusySenderIsNoGap(int startsAt) {
     a.learn("b", LEFT);
+    a.send("the last that the old process confirms");
+    network.runSeconds(0.01);
     b.stop();
     Member successor = null;
     for (int i = 0; i < 5000; i++) {

@@ -111,12 +111,13 @@ class ChannelCampaignTest {
   }
 
   /**
-   * In 102 a late member got its gap in the wrong place, 149 has clocks that drift, and in 252 a
-   * new process pauses before its first answer.
+   * In 102 a late member got its gap in the wrong place, 149 has clocks that drift, in 252 a new
+   * process pauses before its first answer, and in 691 one answers slowly after its predecessor has
+   * left.
    */
   @Tag("long")
   @ParameterizedTest
-  @ValueSource(longs = {102, 149, 252})
+  @ValueSource(longs = {102, 149, 252, 691})
   void seedsThatFailedOnceStillPass(long seed) {
     assertThat(stormy(seed, UnaryOperator.identity()).deliveries()).isPositive();
   }
