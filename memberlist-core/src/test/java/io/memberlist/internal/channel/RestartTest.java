@@ -71,6 +71,20 @@ class RestartTest {
   }
 
   @Test
+  void aDistantSuccessorGetsItsFirstMessageIfItsPredecessorHasLongBeenSilent() {
+    a.learn("b", LEFT);
+    b.stop();
+    network.latency = 100_000_000;
+    var successor = network.start("b");
+    network.runSeconds(0.01);
+
+    a.send("x");
+    network.runSeconds(2);
+
+    assertThat(successor.heard).containsExactly("a:x");
+  }
+
+  @Test
   void aNodeThatLeavesAndStartsAgainAtOnceGetsNoMessageTwice() {
     a.learn("b", LEFT);
     network.packetsBlocked = (from, to) -> from.equals("b");
