@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A process in which nodes come and go for months, as in an application server. */
-@Tag("long")
+@Tag("extended")
 class ThousandRestartsTest {
 
   private static final int WARM_UP = 100;
