@@ -7,12 +7,16 @@ import io.memberlist.internal.channel.Recipients.Named;
 import java.util.List;
 
 /**
- * Asks other members to tell a receiver that a link has messages for it, if the link has never got
- * through. The receiver then notices if this node ends first. It runs under the sender's lock.
+ * Asks other members to tell a receiver that a link has messages for it, if the link may never have
+ * got through to it. The receiver then notices if this node ends first. It runs under the sender's
+ * lock.
  */
 final class Introducer {
 
   private static final long CHECK_NANOS = MILLISECONDS.toNanos(100);
+
+  /** A receiver that knew a link, and is then silent for this long, may have been replaced. */
+  private static final long DOUBT_NANOS = MILLISECONDS.toNanos(1000);
 
   /** The member that was asked may end too, so others are asked, at growing intervals. */
   private static final long FIRST_PAUSE_NANOS = MILLISECONDS.toNanos(500);
@@ -30,14 +34,19 @@ final class Introducer {
   /** Introduces a link if that is due, and returns when to call again. */
   long serve(Link link, long now) {
     var peer = link.peer;
-    if (link.oldest() == null
-        || link.flight.answeredAt > peer.aliveAt
+    var oldest = link.oldest();
+    if (oldest == null
         || peer.node == null
         || peer.node.state() == NodeState.LEFT
         || Witness.owns(link.channel)) {
       return Long.MAX_VALUE;
     }
-    if (link.introducedAt < peer.aliveAt) {
+    long answeredAt = link.flight.answeredAt;
+    long doubtedAt = Math.max(answeredAt, oldest.sentAt) + DOUBT_NANOS;
+    if (answeredAt > peer.aliveAt && now < doubtedAt) {
+      return doubtedAt;
+    }
+    if (link.introducedAt < Math.max(peer.aliveAt, answeredAt)) {
       link.introductionPause = 0;
     }
     if (now < link.introducedAt + link.introductionPause) {

@@ -110,6 +110,7 @@ class WitnessTest {
     network.runSeconds(0.6);
     assertThat(away.heard).hasSize(gaps);
 
+    witness.learn("s", ALIVE);
     away.learn("s", DEAD);
     network.runSeconds(120);
     assertThat(away.heard).hasSize(gaps);
@@ -222,15 +223,34 @@ class WitnessTest {
   }
 
   @Test
-  void aLinkThatItsReceiverKnowsIsNotIntroduced() {
+  void aLinkThatItsReceiverKnowsIsNotIntroducedInAShortCut() {
     sender.send("x");
     network.runSeconds(1);
     network.isolate("away");
     sender.send("y");
-    network.runSeconds(5);
+    network.runSeconds(0.9);
 
     assertThat(witnesses)
         .allSatisfy(witness -> assertThat(witness.session.senderIfUsed()).isNull());
+  }
+
+  @Test
+  void aReceiverWhoseRestartTheSenderHasMissedIsTold() {
+    sender.send("x");
+    network.runSeconds(1);
+    network.isolate("away");
+    away.kill();
+    var successor = network.start("away");
+    network.runSeconds(0.1);
+    sender.send("for the successor");
+    network.runSeconds(3);
+    sender.kill();
+    network.heal();
+
+    successor.learn("s", LEFT);
+    network.runSeconds(3);
+
+    assertThat(successor.heard).containsExactly("s!SENDER_FAILED");
   }
 
   @Test
