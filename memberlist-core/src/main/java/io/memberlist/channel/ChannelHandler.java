@@ -33,10 +33,13 @@ public interface ChannelHandler {
   default void missed(Gap gap) {}
 
   /**
-   * Returns whether a member that has never been heard on this channel may have sent on it. It is
-   * asked when that member has failed, or has left while this node was paused or out of reach. If
-   * so, {@link #missed} is the next call, because its first messages may have been lost with it.
-   * Return false for members that you know not to send, such as Go programs.
+   * Returns whether a member that has never been heard on this channel may have sent on it. Return
+   * false for members that you know not to send, such as Go programs.
+   *
+   * <p>It is asked when that member has failed, or has left while this node was paused or out of
+   * reach. If so, {@link #missed} is the next call, because its first messages may have been lost
+   * with it. After such an absence it is also asked for running members, of which only those that
+   * have been restarted meanwhile cause a gap.
    */
   default boolean maySend(Node member) {
     return true;

@@ -24,6 +24,7 @@ public final class ChannelSession {
   final ChannelHost host;
   final Map<String, Lane> lanes = new ConcurrentHashMap<>();
   private final Map<String, OpenChannel> channels = new ConcurrentSkipListMap<>();
+  private final RestartCheck restarts = new RestartCheck(this);
   private @Nullable SessionIds ids;
   private long id;
   private volatile @Nullable Pings pings;
@@ -95,10 +96,15 @@ public final class ChannelSession {
     return current != null && current.knows(link);
   }
 
-  /** Returns whether a link tells, or has just told, how the process behind a name ends. */
-  boolean hasLinkFrom(String sender, String channel) {
+  /** Returns the lanes of the application's channels, in the order of their names. */
+  List<Lane> openLanes() {
+    return channels.keySet().stream().map(lanes::get).filter(Objects::nonNull).toList();
+  }
+
+  /** Returns whether a link, other than a successor's, tells how the process behind a name ends. */
+  boolean hasLinkFrom(String sender, String channel, long successor) {
     var current = receiver;
-    return current != null && current.hasLinkFrom(sender, channel);
+    return current != null && current.hasLinkFrom(sender, channel, successor);
   }
 
   private Witness witness() {
@@ -137,6 +143,7 @@ public final class ChannelSession {
       current.opened(lane);
     }
     if (started) {
+      host.allNodes().forEach(restarts::memberChanged);
       lane.start();
     }
   }
@@ -165,6 +172,7 @@ public final class ChannelSession {
     if (node.state() == NodeState.DEAD || node.state() == NodeState.LEFT) {
       Departures.report(node, this);
     }
+    restarts.memberChanged(node);
     if (witness != null || node.state() != NodeState.ALIVE) {
       witness().memberChanged(node);
     }
@@ -175,6 +183,7 @@ public final class ChannelSession {
   public void outOfTouch() {
     outOfTouchAt = host.uptime();
     channels.values().forEach(OpenChannel::outOfTouch);
+    restarts.outOfTouch();
   }
 
   long outOfTouchAt() {
@@ -187,6 +196,7 @@ public final class ChannelSession {
     if (current != null) {
       current.sessionAnswered(name, session, askedAt);
     }
+    restarts.answered(name);
   }
 
   /** Handles the frame of a ping packet. The reply may come later, or never. */

@@ -2,13 +2,13 @@ package io.memberlist.internal.channel;
 
 import io.memberlist.Node;
 import io.memberlist.NodeState;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Turns the end of a member into a gap on the channels where it has no link, if it may have taken
- * its first messages with it: it has failed, or has left while this node was out of touch.
+ * its first messages with it: it has failed, or has left or been restarted while this node was out
+ * of touch.
  */
 final class Departures {
 
@@ -22,7 +22,7 @@ final class Departures {
 
   /** Takes a member that is dead or has left, after the receiver has. */
   static void report(Node member, ChannelSession session) {
-    var lanes = withoutLink(member.name(), session);
+    var lanes = withoutLink(member.name(), 0, session);
     if (member.state() == NodeState.DEAD) {
       tell(lanes, member, "it has been declared dead, perhaps before it could send any");
     } else if (!lanes.isEmpty()) {
@@ -37,16 +37,21 @@ final class Departures {
     }
   }
 
-  private static List<Lane> withoutLink(String member, ChannelSession session) {
+  /** Takes a member that was restarted during an absence of this node, and its new session. */
+  static void restarted(Node member, long successor, ChannelSession session) {
+    var lanes = withoutLink(member.name(), successor, session);
+    tell(lanes, member, "it has been restarted while this node was paused or out of reach");
+  }
+
+  private static List<Lane> withoutLink(String member, long successor, ChannelSession session) {
     var sender = session.senderIfUsed();
     var peer = sender == null ? null : sender.peer(member);
     if (member.equals(session.host.localName())
         || (peer != null && peer.support == Peer.Support.NONE)) {
       return List.of();
     }
-    return session.lanes.values().stream()
-        .filter(lane -> !Witness.owns(lane.name) && !session.hasLinkFrom(member, lane.name))
-        .sorted(Comparator.comparing(lane -> lane.name))
+    return session.openLanes().stream()
+        .filter(lane -> !session.hasLinkFrom(member, lane.name, successor))
         .toList();
   }
 

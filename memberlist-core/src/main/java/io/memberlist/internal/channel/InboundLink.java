@@ -21,6 +21,9 @@ final class InboundLink {
   private long lastMessageAt;
   long heardAt;
 
+  /** Whether another session than the link's was the last to answer for the sender's name. */
+  boolean superseded;
+
   /** Counts the receiver's ticks without a frame, which stand still while the receiver pauses. */
   int quietTicks;
 

@@ -111,6 +111,11 @@ final class Lane {
         });
   }
 
+  /** Asks the handler, which only a task of this lane may do. */
+  boolean maySend(Node member) {
+    return handler.maySend(member);
+  }
+
   private synchronized void addGap(Runnable tell) {
     if (gaps < MAX_GAPS) {
       gaps++;

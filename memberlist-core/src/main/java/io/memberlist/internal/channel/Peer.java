@@ -35,8 +35,8 @@ final class Peer {
     NONE
   }
 
-  /** The session that has answered a ping, and when that was sent. */
-  private record Answer(long session, long askedAt) {}
+  /** The session that has answered a ping, when that was sent, and its earliest start. */
+  record Answer(long session, long askedAt, long startedAfter) {}
 
   final String name;
   final Map<Outbox, Link> links = new LinkedHashMap<>();
@@ -138,6 +138,11 @@ final class Peer {
     return answer != null && answer.session == bySession && answer.askedAt >= since;
   }
 
+  /** Needs no lock. */
+  @Nullable Answer lastAnswer() {
+    return lastAnswer;
+  }
+
   /** Takes what a receipt says about the peer, and returns whether that is news. */
   boolean identify(Receipt receipt, long sentAt, long now) {
     boolean plain = receipt.status() == Status.NO_CHANNELS;
@@ -155,8 +160,10 @@ final class Peer {
     long stoppedAt = receiptAt + STOPPED_AFTER_NANOS;
     receiptAt = now;
     sessionLeft &= sameSession && !listed; // a node that has left may join again
+    long drift = receipt.uptime() / DRIFT_DIVISOR;
+    long earliestStart = sentAt - receipt.uptime() - drift;
     if (!plain) {
-      lastAnswer = new Answer(receipt.session(), sentAt);
+      lastAnswer = new Answer(receipt.session(), sentAt, earliestStart);
       heardAt = now;
       usedAt = now;
     }
@@ -168,11 +175,12 @@ final class Peer {
     answeredAt = now;
     if (!sameSession) {
       session = receipt.session();
-      long drift = receipt.uptime() / DRIFT_DIVISOR;
-      startedAfter = sentAt - receipt.uptime() - drift;
+      startedAfter = earliestStart;
       startedBefore = now - receipt.uptime() + drift;
+      // Silence alone proves little, since receipts can be lost, so it counts only near the start.
+      long endedBefore = Math.max(stoppedAt, startedBefore - STOPPED_AFTER_NANOS);
       predecessorEndedBefore =
-          handedOver ? Math.min(startedBefore - FASTEST_START_NANOS, stoppedAt) : startedBefore;
+          handedOver ? Math.min(startedBefore - FASTEST_START_NANOS, endedBefore) : startedBefore;
     }
     return true;
   }

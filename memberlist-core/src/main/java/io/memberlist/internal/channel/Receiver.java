@@ -188,10 +188,15 @@ final class Receiver {
             link -> link.senderSession == other.session() && link.channel.equals(other.channel()));
   }
 
-  /** Returns whether a link tells, or has just told, how the process behind a name ends. */
-  synchronized boolean hasLinkFrom(String sender, String channel) {
+  /**
+   * Returns whether a link tells, or has just told, how the process behind a name ends.
+   *
+   * @param successor a session whose links do not count, or 0
+   */
+  synchronized boolean hasLinkFrom(String sender, String channel, long successor) {
     long since = host.uptime() - VERDICT_NANOS;
     return bySender.getOrDefault(sender, Set.of()).stream()
+        .filter(link -> link.senderSession != successor)
         .anyMatch(
             link -> link.channel.equals(channel) && (link.isOpenEnded() || link.endedAt > since));
   }
@@ -200,8 +205,11 @@ final class Receiver {
   void sessionAnswered(String name, long current, long askedAt) {
     synchronized (this) {
       for (var link : bySender.getOrDefault(name, Set.of())) {
-        if (link.senderSession != current && link.heardAt <= askedAt) {
+        link.superseded = link.senderSession != current;
+        if (link.superseded && link.heardAt <= askedAt) {
           fail(link, "it has been restarted");
+        } else if (link.superseded) {
+          awaited.putIfAbsent(link, false);
         }
       }
     }
@@ -228,7 +236,7 @@ final class Receiver {
   }
 
   private boolean isStillAwaited(InboundLink link, boolean senderLeft) {
-    if (!(senderLeft ? link.isOpenEnded() : link.expectsMore())) {
+    if (!link.isOpenEnded() || !(senderLeft || link.expectsMore() || outlivesItsSender(link))) {
       return false;
     }
     if (++link.quietTicks < (senderLeft ? MAX_QUIET_TICKS_AFTER_LEAVE : MAX_QUIET_TICKS)) {
@@ -236,6 +244,12 @@ final class Receiver {
     }
     fail(link, senderLeft ? "it left without confirming its last message" : "it has fallen silent");
     return false;
+  }
+
+  /** A late packet may revive a link and put it to rest, after which no verdict would end it. */
+  private boolean outlivesItsSender(InboundLink link) {
+    return link.superseded
+        || host.node(link.sender).map(Node::state).orElse(NodeState.DEAD) == NodeState.DEAD;
   }
 
   /** Starts the lanes and the timer, which must not happen under the lock. */

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The failure of a member is a gap, even if nobody has heard it send. */
 class FailureTest {
@@ -136,6 +137,31 @@ class FailureTest {
     declareDead("a");
 
     assertThat(b.heard).containsExactly("a!NOT_OPEN", "a!SENDER_FAILED");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLatePacketThatPutsALinkToRestDoesNotHideTheEndOfItsSender(boolean restarted) {
+    a.send("1");
+    network.runSeconds(1.9);
+    network.latency = ofSeconds(5).toNanos();
+    network.runSeconds(0.2); // The packet that says "resting" is on its way.
+    network.latency = Network.LATENCY;
+    network.isolate("a");
+    a.send("lost");
+    a.kill();
+    network.heal();
+    if (restarted) {
+      network.join("a");
+    } else {
+      b.learn("a", DEAD);
+    }
+    network.runSeconds(1);
+    assertThat(b.heard).containsExactly("a:1", "a!SENDER_FAILED");
+
+    network.runSeconds(30);
+
+    assertThat(b.heard).containsExactly("a:1", "a!SENDER_FAILED", "a!SENDER_FAILED");
   }
 
   @ParameterizedTest

@@ -132,6 +132,8 @@ class GapTest {
     b.learn(stranger.name, DEAD);
     b.learn("a", DEAD);
     a.send("back");
+    network.runSeconds(10);
+    b.learn("a", ALIVE);
     network.runSeconds(30);
 
     assertThat(b.heard).containsExactly("a!SENDER_FAILED", "a:back");

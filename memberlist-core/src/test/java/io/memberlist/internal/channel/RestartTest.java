@@ -98,11 +98,12 @@ class RestartTest {
     assertThat(again.heard).containsExactly("b!RESTARTED", "a!DROPPED");
   }
 
-  @Test
-  void aSlowFirstAnswerRepeatsNothingThatAProcessGotWhileItWasLeaving() {
+  @ParameterizedTest
+  @ValueSource(doubles = {0.1, 1})
+  void aSlowFirstAnswerRepeatsNothingThatAProcessGotWhileItWasLeaving(double silentSeconds) {
     a.learn("b", LEFT);
     a.send("confirmed");
-    network.runSeconds(0.1);
+    network.runSeconds(silentSeconds);
     network.packetsBlocked = (from, to) -> from.equals("b");
     network.streamsBlocked = (from, to) -> true;
     a.send("x");

@@ -2,6 +2,7 @@ package io.memberlist.spring.internal.cache;
 
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
+import io.memberlist.NodeState;
 import io.memberlist.channel.Channel;
 import io.memberlist.channel.ChannelHandler;
 import io.memberlist.channel.Gap;
@@ -199,8 +200,8 @@ public final class EvictionChannel implements AutoCloseable {
     /** A node that is already running may deliver before the constructor has set the fields. */
     final CompletableFuture<Boolean> constructed = new CompletableFuture<>();
 
-    /** The member whose gap comes next. By then a successor may have its name. */
-    private @Nullable Node departed;
+    /** The member that has left and whose gap comes next. By then a successor may have its name. */
+    private @Nullable Node left;
 
     @Override
     public void received(String sender, byte[] bytes) {
@@ -235,8 +236,8 @@ public final class EvictionChannel implements AutoCloseable {
     public void missed(Gap gap) {
       constructed.join();
       if (gap.cause() == Gap.Cause.SENDER_FAILED) {
-        var sender = departed != null ? Optional.of(departed) : node.node(gap.sender());
-        departed = null;
+        var sender = left != null ? Optional.of(left) : node.node(gap.sender());
+        left = null;
         senderFailed(gap, sender.filter(EvictionChannel.this::endedUnheard).isPresent());
       } else {
         caches.names().forEach(cache -> clears.add(cache, gap));
@@ -247,8 +248,9 @@ public final class EvictionChannel implements AutoCloseable {
     @Override
     public boolean maySend(Node member) {
       constructed.join();
-      departed = ends.mayHaveCaches(member) && endedUnheard(member) ? member : null;
-      return departed != null;
+      boolean unheard = ends.mayHaveCaches(member) && endedUnheard(member);
+      left = unheard && member.state() == NodeState.LEFT ? member : null;
+      return unheard;
     }
 
     @Override

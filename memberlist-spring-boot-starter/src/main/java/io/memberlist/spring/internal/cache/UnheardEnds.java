@@ -64,13 +64,14 @@ final class UnheardEnds {
 
   /**
    * Returns whether the end of a member, which the channel has reported as a gap, went unheard. A
-   * leave is a gap only if something was in the way, but a failure always is one.
+   * leave is a gap only if something was in the way, but a failure or a restart may be one without
+   * that.
    *
    * @param missedAt when this node first missed the member
    */
   boolean isUnheard(Node member, long missedAt) {
     var recent = absenceAround(missedAt);
-    if (member.state() == NodeState.ALIVE || (member.state() != NodeState.LEFT && recent == null)) {
+    if (member.state() != NodeState.LEFT && recent == null) {
       return false;
     }
     long presentBy = recent == null ? missedAt : recent.first - FIND_OUT_NANOS;

@@ -94,6 +94,27 @@ class UnheardEndsTest {
     assertClearedAll("b");
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anInstanceThatSleepsThroughARestartOfItsOnlyPeerIsCleared(boolean heardBefore) {
+    if (heardBefore) {
+      shop.get("a").change();
+    }
+    shop.run(ofSeconds(30));
+
+    shop.get("b").node.pause(ofSeconds(30));
+    shop.run(ofSeconds(15));
+    shop.get("a").change();
+    stopInAHurry("a");
+    shop.get("a").node.memberlist().start();
+    shop.run(ofSeconds(1));
+    shop.clears.clear();
+    awaitEndOfPause("b");
+    shop.run(ofSeconds(2));
+
+    assertClearedAll("b");
+  }
+
   @Test
   void aSuccessorThatStartedAfterTheEvictionIsNoWitness() {
     shop.run(ofSeconds(5));

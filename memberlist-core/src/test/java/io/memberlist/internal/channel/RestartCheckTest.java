@@ -1,0 +1,140 @@
+package io.memberlist.internal.channel;
+
+import static io.memberlist.NodeState.ALIVE;
+import static io.memberlist.NodeState.LEFT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A member is restarted under its name while this node is away, and hears nothing of it. */
+class RestartCheckTest {
+
+  private final Network network = new Network(1);
+  private final Member a = network.join("a");
+  private final Member b = network.join("b");
+
+  @BeforeEach
+  void expectAnySender() {
+    b.anyMemberMaySend = true;
+    network.runSeconds(60);
+  }
+
+  private void resume() {
+    network.heal();
+    b.session.outOfTouch();
+    network.runSeconds(1);
+  }
+
+  private Member restartUnheard() {
+    network.isolate("b");
+    a.send("lost");
+    a.kill();
+    var successor = network.start("a");
+    network.runSeconds(10);
+    return successor;
+  }
+
+  @Test
+  void aSenderThatWasNeverHeardIsAGap() {
+    restartUnheard();
+
+    resume();
+
+    assertThat(b.heard).containsExactly("a!SENDER_FAILED");
+  }
+
+  @Test
+  void soIsOneWhoseLinkWasResting() {
+    b.anyMemberMaySend = false;
+    a.send("x");
+    network.runSeconds(5);
+    restartUnheard();
+
+    resume();
+
+    assertThat(b.heard).containsExactly("a:x", "a!SENDER_FAILED");
+  }
+
+  @Test
+  void aSuccessorThatIsHeardFirstHidesNothing() {
+    var successor = restartUnheard();
+    network.heal();
+    successor.learn("b", ALIVE);
+    successor.send("new");
+    b.send("x");
+    network.runSeconds(0.01);
+
+    resume();
+
+    assertThat(b.heard).containsExactly("a:new", "a!SENDER_FAILED");
+  }
+
+  @Test
+  void neitherAMemberThatKeptRunningNorANewcomerIsAGap() {
+    network.join("c");
+
+    resume();
+
+    assertThat(b.heard).isEmpty();
+  }
+
+  @Test
+  void norIsAGracefulRestartThatThisNodeHasSeen() {
+    b.learn("a", LEFT);
+    a.stop();
+    network.runSeconds(20);
+    network.join("a");
+
+    resume();
+
+    assertThat(b.heard).isEmpty();
+  }
+
+  @Test
+  void norIsALaterOneWhoseSuccessorAnswersBeforeTheLeaveIsHeard() {
+    resume();
+    network.runSeconds(30);
+
+    a.stop();
+    network.start("a");
+    b.send("x");
+    network.runSeconds(5);
+
+    assertThat(b.heard).isEmpty();
+  }
+
+  @Test
+  void aChannelThatIsOpenedLaterCoversTheMembersOfThatTime() {
+    b.channel.close();
+    var c = network.join("c");
+    network.runSeconds(1);
+    b.channels.open("later", b);
+    network.runSeconds(1);
+    c.kill();
+    network.start("c");
+
+    resume();
+
+    assertThat(b.heard).containsExactly("c!SENDER_FAILED");
+  }
+
+  @Test
+  void aRestartIsReportedOnce() {
+    restartUnheard();
+
+    resume();
+    resume();
+
+    assertThat(b.heard).containsExactly("a!SENDER_FAILED");
+  }
+
+  @Test
+  void nobodyIsAskedIfNobodyMaySend() {
+    b.anyMemberMaySend = false;
+
+    resume();
+
+    assertThat(b.packets).isZero();
+  }
+}
