@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
  */
 final class Departures {
 
-  /** A node may hear of a leave before it finds out that it has been out of touch. */
-  private static final long FIND_OUT_NANOS = TimeUnit.SECONDS.toNanos(1);
+  /** A node may hear of a change before it finds out that it has been out of touch. */
+  static final long FIND_OUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** A leave that is heard of within this time after an absence may have happened during it. */
   private static final long CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(10);

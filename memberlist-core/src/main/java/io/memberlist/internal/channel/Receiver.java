@@ -242,14 +242,16 @@ final class Receiver {
     if (++link.quietTicks < (senderLeft ? MAX_QUIET_TICKS_AFTER_LEAVE : MAX_QUIET_TICKS)) {
       return true;
     }
+    link.superseded = false; // A later frame is no late one, so the answer was outdated.
     fail(link, senderLeft ? "it left without confirming its last message" : "it has fallen silent");
     return false;
   }
 
   /** A late packet may revive a link and put it to rest, after which no verdict would end it. */
   private boolean outlivesItsSender(InboundLink link) {
+    var sender = host.node(link.sender); // It is absent if it is new, or has long been dead.
     return link.superseded
-        || host.node(link.sender).map(Node::state).orElse(NodeState.DEAD) == NodeState.DEAD;
+        || sender.map(node -> node.state() == NodeState.DEAD).orElse(link.revived);
   }
 
   /** Starts the lanes and the timer, which must not happen under the lock. */

@@ -3,6 +3,7 @@ package io.memberlist.internal.channel;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
@@ -23,6 +24,9 @@ final class RestartCheck {
   /** A time by which each listed member had started. It is kept only once a channel is open. */
   private final Map<String, Long> startedBy = new ConcurrentHashMap<>();
 
+  /** The lanes on which a check waits, so that checks cannot pile up behind a slow handler. */
+  private final Set<Lane> asking = ConcurrentHashMap.newKeySet();
+
   private volatile long checkedAt = Link.NEVER;
 
   RestartCheck(ChannelSession session) {
@@ -30,7 +34,7 @@ final class RestartCheck {
   }
 
   void memberChanged(Node member) {
-    if (member.state() == NodeState.DEAD || member.state() == NodeState.LEFT) {
+    if (!isListed(member)) {
       startedBy.remove(member.name());
     } else if (!session.lanes.isEmpty()) {
       startedBy.putIfAbsent(member.name(), session.host.uptime());
@@ -42,34 +46,47 @@ final class RestartCheck {
     long now = session.host.uptime();
     if (checkedAt <= now - INTERVAL_NANOS) {
       checkedAt = now;
-      session.openLanes().forEach(lane -> lane.run(() -> ask(lane)));
+      session.openLanes().stream().filter(asking::add).forEach(lane -> lane.run(() -> ask(lane)));
     }
   }
 
   private void ask(Lane lane) {
+    asking.remove(lane);
     for (var member : session.host.allNodes()) {
       var name = member.name();
-      if (startedBy.containsKey(name)
+      if (isListed(member)
           && !name.equals(session.host.localName())
           && (session.hasLinkFrom(name, lane.name, 0) || lane.maySend(member))) {
         session.sender().askForSession(name);
-        answered(name); // A link may have found the new session already.
       }
     }
   }
 
-  /** Reports a member whose latest answer shows that it has been restarted. */
+  /** Takes a new answer of a member, which may show that it has been restarted. */
   void answered(String name) {
     var known = startedBy.get(name);
     var peer = session.sender().peer(name);
     var answer = peer == null ? null : peer.lastAnswer();
+    long now = session.host.uptime();
     if (known != null
         && answer != null
         && answer.startedAfter() > known
-        && answer.startedAfter() < checkedAt + LATEST_START_NANOS
-        && startedBy.replace(name, known, session.host.uptime())) {
-      var member = session.host.node(name);
+        && startedBy.replace(name, known, now)
+        && !reportIfAbsent(name, answer)) {
+      session.host.scheduleAt(now + Departures.FIND_OUT_NANOS, () -> reportIfAbsent(name, answer));
+    }
+  }
+
+  private boolean reportIfAbsent(String name, Peer.Answer answer) {
+    boolean absent = answer.startedAfter() < checkedAt + LATEST_START_NANOS;
+    if (absent) {
+      var member = session.host.node(name).filter(RestartCheck::isListed);
       member.ifPresent(node -> Departures.restarted(node, answer.session(), session));
     }
+    return absent;
+  }
+
+  private static boolean isListed(Node member) {
+    return member.state() == NodeState.ALIVE || member.state() == NodeState.SUSPECT;
   }
 }

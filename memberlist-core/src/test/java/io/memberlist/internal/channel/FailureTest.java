@@ -164,6 +164,17 @@ class FailureTest {
     assertThat(b.heard).containsExactly("a:1", "a!SENDER_FAILED", "a!SENDER_FAILED");
   }
 
+  @Test
+  void aSenderThatIsNotListedYetMayRest() {
+    var newcomer = network.start("n");
+    newcomer.learn("b", ALIVE);
+    newcomer.send("x");
+
+    network.runSeconds(60);
+
+    assertThat(b.heard).containsExactly("n:x");
+  }
+
   @ParameterizedTest
   @CsvSource({"-10100,false", "-9900,true", "900,true", "1100,false"})
   void aLeaveIsAGapIfThisNodeWasOutOfTouchAtAboutThatTime(int millis, boolean gap) {

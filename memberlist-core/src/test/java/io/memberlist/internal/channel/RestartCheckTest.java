@@ -99,7 +99,8 @@ class RestartCheckTest {
     a.stop();
     network.start("a");
     b.send("x");
-    network.runSeconds(5);
+    network.runSeconds(60);
+    resume();
 
     assertThat(b.heard).isEmpty();
   }

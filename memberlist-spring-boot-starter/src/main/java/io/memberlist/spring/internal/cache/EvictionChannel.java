@@ -239,18 +239,23 @@ public final class EvictionChannel implements AutoCloseable {
         var sender = left != null ? Optional.of(left) : node.node(gap.sender());
         left = null;
         senderFailed(gap, sender.filter(EvictionChannel.this::endedUnheard).isPresent());
+        ends.ended(gap.sender(), channel.nanoTime());
       } else {
         caches.names().forEach(cache -> clears.add(cache, gap));
       }
     }
 
-    /** A member that was never heard evicting causes a clear only if nobody could have heard it. */
+    /**
+     * The end of a member that was never heard evicting matters only if nobody could hear it. The
+     * restart of a listed one always does, because it may have been the last witness.
+     */
     @Override
     public boolean maySend(Node member) {
       constructed.join();
-      boolean unheard = ends.mayHaveCaches(member) && endedUnheard(member);
-      left = unheard && member.state() == NodeState.LEFT ? member : null;
-      return unheard;
+      boolean listed = member.state() == NodeState.ALIVE || member.state() == NodeState.SUSPECT;
+      boolean matters = ends.mayHaveCaches(member) && (listed || endedUnheard(member));
+      left = matters && member.state() == NodeState.LEFT ? member : null;
+      return matters;
     }
 
     @Override

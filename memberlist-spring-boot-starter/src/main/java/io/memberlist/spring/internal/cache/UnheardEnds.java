@@ -25,7 +25,8 @@ final class UnheardEnds {
 
   private final Memberlist node;
   private final long catchUpNanos;
-  private Map<String, Long> knownSince = Map.of();
+  private Map<String, Long> knownSince = new HashMap<>();
+  private final Map<String, Long> leftAt = new HashMap<>();
   private @Nullable Absence absence;
 
   /** Takes how long after an absence this node may still learn what happened during it. */
@@ -35,7 +36,8 @@ final class UnheardEnds {
   }
 
   void started(long now) {
-    knownSince = Map.of();
+    knownSince.clear();
+    leftAt.clear();
     absence = null;
     membersChanged(now);
   }
@@ -45,7 +47,16 @@ final class UnheardEnds {
     node.members().forEach(m -> known.put(m.name(), knownSince.getOrDefault(m.name(), now)));
     // One that this node has declared dead may be running on the other side of a cut.
     node.missing().forEach(m -> known.put(m.name(), knownSince.getOrDefault(m.name(), now)));
+    knownSince.keySet().stream()
+        .filter(name -> !known.containsKey(name))
+        .forEach(name -> leftAt.put(name, now));
+    leftAt.values().removeIf(at -> now - at > catchUpNanos);
     knownSince = known;
+  }
+
+  /** Notes that the process behind a name has ended, so that its successor is no witness. */
+  void ended(String member, long now) {
+    knownSince.computeIfPresent(member, (name, since) -> now);
   }
 
   void outOfTouch(long now) {
@@ -74,7 +85,10 @@ final class UnheardEnds {
     if (member.state() != NodeState.LEFT && recent == null) {
       return false;
     }
-    long presentBy = recent == null ? missedAt : recent.first - FIND_OUT_NANOS;
+    long presentBy =
+        recent == null
+            ? leftAt.getOrDefault(member.name(), missedAt)
+            : recent.first - FIND_OUT_NANOS;
     return node.members().stream()
         .filter(m -> !m.name().equals(member.name()) && !m.name().equals(node.config().name()))
         .filter(m -> knownSince.getOrDefault(m.name(), missedAt) - presentBy <= 0)

@@ -134,6 +134,45 @@ class UnheardEndsTest {
   }
 
   @Test
+  void norIsOneThatJoinsWhileItsPredecessorDrains() {
+    shop.run(ofSeconds(1), "a");
+    shop.run(ofSeconds(60));
+
+    shop.get("a").node.memberlist().leave(ofSeconds(1));
+    shop.run(ofSeconds(1));
+    shop.cluster.partition("a");
+    shop.get("a").change();
+    shop.get("a").node.kill();
+    shop.cluster.heal();
+    var successor = shop.add("c").node.memberlist();
+    successor.start();
+    successor.join(List.of("b"));
+    shop.run(ofSeconds(3));
+
+    assertClearedAll("b");
+  }
+
+  @Test
+  void norIsAThirdInstanceThatHasBeenRestartedToo() {
+    shop.start("c");
+    shop.run(ofSeconds(30));
+
+    shop.get("b").node.pause(ofSeconds(30));
+    shop.run(ofSeconds(15));
+    shop.get("a").change();
+    for (var name : List.of("a", "c")) {
+      stopInAHurry(name);
+      shop.get(name).node.memberlist().start();
+    }
+    shop.run(ofSeconds(1));
+    shop.clears.clear();
+    awaitEndOfPause("b");
+    shop.run(ofSeconds(2));
+
+    assertThat(shop.stale()).doesNotContainKey("b");
+  }
+
+  @Test
   void aThirdInstanceThatHasHeardNoEvictionSparesTheClear() {
     shop.start("c");
     shop.run(ofSeconds(5));
