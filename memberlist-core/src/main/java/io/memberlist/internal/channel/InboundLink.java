@@ -24,9 +24,6 @@ final class InboundLink {
   /** Whether another session than the link's was the last to answer for the sender's name. */
   boolean superseded;
 
-  /** Whether a frame has arrived after the link had ended in a gap. */
-  boolean revived;
-
   /** Counts the receiver's ticks without a frame, which stand still while the receiver pauses. */
   int quietTicks;
 
@@ -79,7 +76,6 @@ final class InboundLink {
     heardAt = now;
     quietTicks = 0;
     endedAt = failureReported ? Link.NEVER : endedAt;
-    revived |= failureReported;
     failureReported = false;
     if (data.end() > end) {
       end = data.end();

@@ -89,6 +89,9 @@ final class Peer {
   /** When a slow answer from a new session was ignored, if no better one has come since. */
   private long ignoredAt = Long.MAX_VALUE;
 
+  /** The latest ignored answer, which still counts if the next one is even slower. */
+  private @Nullable Answer slowAnswer;
+
   Peer(String name, Backlog backlog) {
     this.name = name;
     hello = new Link(this, "", backlog);
@@ -150,7 +153,14 @@ final class Peer {
     if (!sameSession && sentAt < answeredAt) {
       return false; // the answer may be from the predecessor of the process that answered since
     }
+    long drift = receipt.uptime() / DRIFT_DIVISOR;
+    long earliestStart = sentAt - receipt.uptime() - drift;
+    var slow = slowAnswer;
+    if (slow != null && slow.session == receipt.session()) {
+      earliestStart = Math.max(earliestStart, slow.startedAfter);
+    }
     if (!sameSession && !plain && now - sentAt > PROMPT_ANSWER_NANOS && sentAt < ignoredAt) {
+      slowAnswer = new Answer(receipt.session(), sentAt, earliestStart);
       ignoredAt = Math.min(ignoredAt, now);
       return false; // one of the two may have paused, so the next ping gets a chance to do better
     }
@@ -160,8 +170,6 @@ final class Peer {
     long stoppedAt = receiptAt + STOPPED_AFTER_NANOS;
     receiptAt = now;
     sessionLeft &= sameSession && !listed; // a node that has left may join again
-    long drift = receipt.uptime() / DRIFT_DIVISOR;
-    long earliestStart = sentAt - receipt.uptime() - drift;
     if (!plain) {
       lastAnswer = new Answer(receipt.session(), sentAt, earliestStart);
       heardAt = now;

@@ -35,6 +35,11 @@ final class Receiver {
   /** An active sender rests after 2 s, so 10 s of silence mean that its process is gone. */
   private static final int MAX_QUIET_TICKS = 40;
 
+  /**
+   * A live sender whose join this node has missed is listed by a state exchange within a minute.
+   */
+  private static final int MAX_QUIET_TICKS_IF_UNKNOWN = 240;
+
   /** A sender that has left is heard twice a second until it closes its links. */
   private static final int MAX_QUIET_TICKS_AFTER_LEAVE = 7;
 
@@ -239,7 +244,9 @@ final class Receiver {
     if (!link.isOpenEnded() || !(senderLeft || link.expectsMore() || outlivesItsSender(link))) {
       return false;
     }
-    if (++link.quietTicks < (senderLeft ? MAX_QUIET_TICKS_AFTER_LEAVE : MAX_QUIET_TICKS)) {
+    boolean restsUnknown = !link.expectsMore() && host.node(link.sender).isEmpty();
+    int limit = restsUnknown ? MAX_QUIET_TICKS_IF_UNKNOWN : MAX_QUIET_TICKS;
+    if (++link.quietTicks < (senderLeft ? MAX_QUIET_TICKS_AFTER_LEAVE : limit)) {
       return true;
     }
     link.superseded = false; // A later frame is no late one, so the answer was outdated.
@@ -249,9 +256,8 @@ final class Receiver {
 
   /** A late packet may revive a link and put it to rest, after which no verdict would end it. */
   private boolean outlivesItsSender(InboundLink link) {
-    var sender = host.node(link.sender); // It is absent if it is new, or has long been dead.
     return link.superseded
-        || sender.map(node -> node.state() == NodeState.DEAD).orElse(link.revived);
+        || host.node(link.sender).map(Node::state).orElse(NodeState.DEAD) == NodeState.DEAD;
   }
 
   /** Starts the lanes and the timer, which must not happen under the lock. */

@@ -165,14 +165,16 @@ class FailureTest {
   }
 
   @Test
-  void aSenderThatIsNotListedYetMayRest() {
+  void aSenderThatIsNotListedMayRestForAMinute() {
     var newcomer = network.start("n");
     newcomer.learn("b", ALIVE);
     newcomer.send("x");
 
     network.runSeconds(60);
-
     assertThat(b.heard).containsExactly("n:x");
+
+    network.runSeconds(5);
+    assertThat(b.heard).containsExactly("n:x", "n!SENDER_FAILED");
   }
 
   @ParameterizedTest

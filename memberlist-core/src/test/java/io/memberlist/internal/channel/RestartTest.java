@@ -118,6 +118,23 @@ class RestartTest {
   }
 
   @Test
+  void aSecondSlowAnswerReplaysNothingThatTheFirstHasRuledOut() {
+    b.kill();
+    a.learn("b", LEFT);
+    network.runSeconds(10);
+    a.send("before the start");
+    network.runSeconds(3);
+    network.latency = 600_000_000;
+    var successor = network.join("b");
+    a.send("x");
+    network.runSeconds(1.1);
+    network.latency = 4_000_000_000L;
+    network.runSeconds(40);
+
+    assertThat(successor.heard).containsExactly("a:x");
+  }
+
+  @Test
   void aStoppingSenderWaitsForASuccessorThatItHasHeardButDoesNotList() {
     a.learn("b", LEFT);
     b.stop();
