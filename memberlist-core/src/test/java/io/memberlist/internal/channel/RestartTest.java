@@ -123,12 +123,13 @@ class RestartTest {
     a.learn("b", LEFT);
     network.runSeconds(10);
     a.send("before the start");
-    network.runSeconds(3);
+    network.runSeconds(1.5);
+    network.streamsBlocked = (from, to) -> true;
     network.latency = 600_000_000;
     var successor = network.join("b");
     a.send("x");
     network.runSeconds(1.1);
-    network.latency = 4_000_000_000L;
+    network.latency = 2_000_000_000;
     network.runSeconds(40);
 
     assertThat(successor.heard).containsExactly("a:x");
