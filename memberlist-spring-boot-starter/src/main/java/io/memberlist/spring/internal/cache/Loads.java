@@ -2,35 +2,46 @@ package io.memberlist.spring.internal.cache;
 
 import io.memberlist.spring.internal.cache.Proxies.Call;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
+import org.springframework.cache.concurrent.ConcurrentMapCache;
 
 /**
  * Removes entries without waiting for the loads of {@code @Cacheable(sync = true)}. Such a load
- * locks a bucket of its cache, and an eviction that waited for it would hold up all later ones. So
- * the loading thread removes a value that became outdated while it was loaded. Thread-safe.
+ * locks a bucket of its cache: an eviction that waited for it would hold up all later ones, and
+ * Caffeine's clear passes it over. So the loading thread removes a value that became outdated while
+ * it was loaded. Thread-safe.
  */
 final class Loads {
 
-  private final class Load implements Callable<@Nullable Object> {
+  private final class Load {
+    final Cache cache;
     final Object key;
-    final Callable<?> loader;
     volatile boolean started;
     volatile boolean outdated;
 
-    Load(Object key, Callable<?> loader) {
+    Load(Cache cache, Object key) {
+      this.cache = cache;
       this.key = key;
-      this.loader = loader;
     }
 
-    @Override
-    public @Nullable Object call() throws Exception {
+    void start() {
       started = true;
       running.add(this);
-      return loader.call();
+    }
+
+    /** Is called once the cache has stored what was loaded. */
+    void end() {
+      // A hit starts no load, and should not pay for a look into the set.
+      if (started && running.remove(this) && outdated && Stores.isLocal(cache)) {
+        cache.evict(key);
+      }
     }
   }
 
@@ -38,21 +49,50 @@ final class Loads {
 
   /** Proceeds with a call of {@link Cache#get(Object, Callable)} that ends in the given cache. */
   @Nullable Object get(Call call, Cache cache, Object key, Callable<?> loader) throws Throwable {
-    var load = new Load(key, loader);
-    call.arguments()[1] = load;
+    var load = new Load(cache, key);
+    call.arguments()[1] =
+        (Callable<@Nullable Object>)
+            () -> {
+              load.start();
+              return loader.call();
+            };
     try {
       return call.proceed();
     } finally {
-      // A hit starts no load, and should not pay for a look into the set.
-      if (load.started && running.remove(load) && load.outdated && Stores.isPlain(cache)) {
-        cache.evict(key);
-      }
+      load.end();
+    }
+  }
+
+  /** Proceeds with a call of {@link Cache#retrieve(Object, Supplier)} that ends in the cache. */
+  @Nullable Object retrieve(Call call, Cache cache, Object key, Supplier<?> loader)
+      throws Throwable {
+    // Other kinds of cache may start a load at any time, so that nothing would end it.
+    if (!Stores.isLocal(cache)) {
+      return call.proceed();
+    }
+    var load = new Load(cache, key);
+    call.arguments()[1] =
+        (Supplier<?>)
+            () -> {
+              load.start();
+              return loader.get();
+            };
+    // Caffeine stores the future at once. A map cache stores its value, on another thread.
+    if (cache instanceof ConcurrentMapCache) {
+      var loaded = (CompletableFuture<?>) Objects.requireNonNull(call.proceed());
+      // The caller gets a copy, since cancelling the stage itself would skip its action.
+      return loaded.whenComplete((value, failure) -> load.end()).copy();
+    }
+    try {
+      return call.proceed();
+    } finally {
+      load.end();
     }
   }
 
   void evict(Cache cache, Object key) {
     var entries = entriesIfLoading(cache);
-    if (entries != null) {
+    if (!running.isEmpty()) {
       running.stream().filter(load -> load.key.equals(key)).forEach(load -> load.outdated = true);
     }
     // A load that ends without seeing the mark has stored its value by now.
@@ -63,10 +103,10 @@ final class Loads {
 
   void clear(Cache cache) {
     var entries = entriesIfLoading(cache);
+    running.forEach(load -> load.outdated = true);
     if (entries == null) {
       cache.clear();
     } else {
-      running.forEach(load -> load.outdated = true);
       entries.keySet().forEach(cache::evict);
     }
   }

@@ -14,6 +14,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.scope.ScopedObject;
@@ -158,6 +159,10 @@ public final class SharedCaches implements LocalCaches {
           if (call.name().equals("get") && arguments[1] instanceof Callable<?> loader) {
             var cache = Decorators.unwrap((Cache) call.target());
             return cache(name).loads().get(call, cache, key, loader);
+          }
+          if (call.name().equals("retrieve") && arguments[1] instanceof Supplier<?> loader) {
+            var cache = Decorators.unwrap((Cache) call.target());
+            return cache(name).loads().retrieve(call, cache, key, loader);
           }
         }
       }

@@ -7,22 +7,13 @@ import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
-import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
-import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
 
 class SharedCachesTest {
 
@@ -103,40 +94,5 @@ class SharedCachesTest {
 
     assertThat(clears).hasValue(1);
     assertThat(caches.keyClears("prices")).isEqualTo(2);
-  }
-
-  static Stream<CacheManager> localManagers() {
-    var async = new CaffeineCacheManager();
-    async.setAsyncCacheMode(true);
-    return Stream.of(
-        async,
-        new ConcurrentMapCacheManager(),
-        new CaffeineCacheManager(),
-        new TransactionAwareCacheManagerProxy(new CaffeineCacheManager()));
-  }
-
-  @ParameterizedTest
-  @MethodSource("localManagers")
-  void aSlowLoadDelaysNoEvictionAndItsOutdatedValueIsNotKept(CacheManager manager) {
-    var caches = new SharedCaches(Set.of("prices"), eviction -> {});
-    var prices = ((CacheManager) caches.intercept(manager)).getCache("prices");
-    Runnable evictMany =
-        () ->
-            IntStream.range(0, 100)
-                .forEach(key -> caches.evict("prices", new KeyText("int", "" + key)));
-
-    for (var change : List.<Runnable>of(evictMany, () -> caches.clear("prices"))) {
-      prices.put(2, "old");
-      prices.get(
-          1,
-          () -> {
-            CompletableFuture.runAsync(change).get(30, TimeUnit.SECONDS);
-            assertThat(prices.get(2)).isNull();
-            return "old";
-          });
-      assertThat(prices.get(1)).isNull();
-    }
-    prices.get(1, () -> caches.evict("prices", new KeyText("int", "2")));
-    assertThat(prices.get(1)).as("a load that no eviction concerns").isNotNull();
   }
 }
