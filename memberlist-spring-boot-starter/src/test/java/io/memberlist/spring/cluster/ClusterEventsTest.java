@@ -11,6 +11,7 @@ import io.memberlist.spring.test.Peers;
 import io.memberlist.spring.test.TestApplication;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -124,6 +125,41 @@ class ClusterEventsTest {
     for (var each : List.of(a, b, c)) {
       assertThat(listener(each).prices).containsExactly(event);
     }
+  }
+
+  @Test
+  void idleEventsAndEvictionsHoldNoThread() {
+    // Standing connections and state exchanges take threads from the pool that channels use.
+    var unwatched = "memberlist.detection.crash-evidence=false";
+    var rarely = "memberlist.push-pull-interval=1h";
+    var plain =
+        start(List.of(), "plain", unwatched, rarely, "memberlist.cluster-events.enabled=false");
+    var idle =
+        start(
+            "idle",
+            unwatched,
+            rarely,
+            "memberlist.join.seeds=" + plain.seed(),
+            "memberlist.cache-eviction.enabled=true",
+            "memberlist.cache-eviction.caches=prices");
+    await().until(() -> idle.memberlist().numMembers() == 2);
+
+    var patiently = await().atMost(Duration.ofMinutes(1));
+    patiently.until(() -> threadsOf("plain").stream().noneMatch(name -> name.startsWith("stream")));
+    patiently.untilAsserted(
+        () ->
+            assertThat(threadsOf("idle"))
+                .contains("core")
+                .containsExactlyInAnyOrderElementsOf(threadsOf("plain")));
+  }
+
+  private static List<String> threadsOf(String node) {
+    var prefix = "memberlist-" + node + "-";
+    return Thread.getAllStackTraces().keySet().stream()
+        .map(Thread::getName)
+        .filter(name -> name.startsWith(prefix))
+        .map(name -> name.substring(prefix.length()))
+        .toList();
   }
 
   @Test

@@ -152,8 +152,9 @@ class UnheardEndsTest {
     assertClearedAll("b");
   }
 
-  @Test
-  void norIsAThirdInstanceThatHasBeenRestartedToo() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void norIsAThirdInstanceThatHasBeenRestartedToo(boolean afterALeave) {
     shop.start("c");
     shop.run(ofSeconds(30));
 
@@ -161,8 +162,12 @@ class UnheardEndsTest {
     shop.run(ofSeconds(15));
     shop.get("a").change();
     for (var name : List.of("a", "c")) {
-      stopInAHurry(name);
-      shop.get(name).node.memberlist().start();
+      var node = shop.get(name).node.memberlist();
+      if (afterALeave) {
+        node.leave(ofSeconds(1));
+      }
+      node.shutdown();
+      node.start();
     }
     shop.run(ofSeconds(1));
     shop.clears.clear();
