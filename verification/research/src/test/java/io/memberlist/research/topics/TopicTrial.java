@@ -14,7 +14,10 @@ final class TopicTrial {
   private static final int WINDOW = 50_000;
 
   private static final int STRIDE = 500;
-  private static final int WARM_UP_ROUNDS = 10;
+
+  /** The compiler shares the cores with all members, so it needs longer the more there are. */
+  private static final int WARM_UP_ROUNDS_A_MEMBER = 4;
+
   private static final int ROUNDS = 5;
   private static final int SINGLE_MESSAGES_A_SECOND = 50;
 
@@ -23,11 +26,13 @@ final class TopicTrial {
 
   private final Subscribers subscribers = new Subscribers();
   private final Topic topic;
+  private final int members;
   private final long roundNanos;
   private long published;
 
   private TopicTrial(Contender contender, int members, double seconds) throws Exception {
     topic = contender.start(members, subscribers);
+    this.members = members;
     roundNanos = (long) (seconds * 1e9);
   }
 
@@ -42,7 +47,7 @@ final class TopicTrial {
   }
 
   private void measure(List<String> rows) throws Exception {
-    double rate = medianRate(WARM_UP_ROUNDS);
+    double rate = medianRate(WARM_UP_ROUNDS_A_MEMBER * members);
     if (rows.contains("rate")) {
       rate = medianRate(ROUNDS);
       TrialProcess.result("rate", rate);
