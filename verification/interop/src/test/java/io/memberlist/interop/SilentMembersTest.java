@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Config;
 import io.memberlist.Memberlist;
+import io.memberlist.NoSeedReachableException;
 import io.memberlist.channel.ChannelHandler;
 import io.memberlist.channel.Gap;
 import java.io.IOException;
@@ -17,9 +18,11 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A real application with a heap of 128 MB publishes to ten members that are frozen. */
 @Tag("extended")
+@Isolated("a flood takes all processor time there is")
 class SilentMembersTest {
 
   private static final int MEMBERS = 10;
@@ -74,7 +77,14 @@ class SilentMembersTest {
         var node = Memberlist.of(config.bindAddr("127.0.0.1").bindPort(0).build());
         node.channel("memberlist.events", new Counter());
         node.start();
-        node.join(List.of(arguments));
+        while (node.numMembers() == 1) {
+          try {
+            node.join(List.of(arguments));
+          } catch (NoSeedReachableException e) {
+            // The seed waits only a second for a request, which a JVM that starts can miss.
+            System.out.println(e.getMessage());
+          }
+        }
       }
       new CountDownLatch(1).await();
     }
