@@ -39,7 +39,7 @@ final class Loads {
     /** Is called once the cache has stored what was loaded. */
     void end() {
       // A hit starts no load, and should not pay for a look into the set.
-      if (started && running.remove(this) && outdated && Stores.isLocal(cache)) {
+      if (started && running.remove(this) && outdated && Stores.isMapOrCaffeine(cache)) {
         cache.evict(key);
       }
     }
@@ -67,7 +67,7 @@ final class Loads {
   @Nullable Object retrieve(Call call, Cache cache, Object key, Supplier<?> loader)
       throws Throwable {
     // Other kinds of cache may start a load at any time, so that nothing would end it.
-    if (!Stores.isLocal(cache)) {
+    if (!Stores.isMapOrCaffeine(cache)) {
       return call.proceed();
     }
     var load = new Load(cache, key);

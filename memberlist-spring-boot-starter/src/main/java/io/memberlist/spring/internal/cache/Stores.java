@@ -22,15 +22,16 @@ final class Stores {
     return store instanceof Map<?, ?> map ? map : CAFFEINE ? Caffeine.asMap(store) : null;
   }
 
-  /** Returns whether a cache is Spring's own, over a map or over Caffeine. */
-  static boolean isLocal(Cache cache) {
+  /** A subclass does not count, since it may keep entries elsewhere too. */
+  static boolean isMapOrCaffeine(Cache cache) {
     return cache.getClass() == ConcurrentMapCache.class
         || cache.getClass().getName().equals("org.springframework.cache.caffeine.CaffeineCache");
   }
 
   /** Returns whether {@link #entries} is all that a cache holds, and it loads nothing by itself. */
   static boolean isPlain(Cache cache) {
-    return isLocal(cache) && (cache instanceof ConcurrentMapCache || Caffeine.isPlain(cache));
+    return isMapOrCaffeine(cache)
+        && (cache instanceof ConcurrentMapCache || Caffeine.isPlain(cache));
   }
 
   /** Loaded only if Caffeine is present. */
