@@ -143,7 +143,7 @@ public final class ChannelSession {
       current.opened(lane);
     }
     if (started) {
-      host.allNodes().forEach(restarts::memberChanged);
+      restarts.channelOpened();
       lane.start();
     }
   }

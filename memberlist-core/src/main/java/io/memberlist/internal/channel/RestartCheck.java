@@ -3,6 +3,7 @@ package io.memberlist.internal.channel;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -38,6 +39,22 @@ final class RestartCheck {
       startedBy.remove(member.name());
     } else if (!session.lanes.isEmpty()) {
       startedBy.putIfAbsent(member.name(), session.host.uptime());
+    }
+  }
+
+  /**
+   * Notes the members that were there before. Each is looked up again while its entry is locked,
+   * because the node's thread may have reported a change since the list was read.
+   */
+  void channelOpened() {
+    for (var member : session.host.allNodes()) {
+      long now = session.host.uptime();
+      startedBy.compute(
+          member.name(),
+          (name, known) ->
+              session.host.node(name).filter(RestartCheck::isListed).isPresent()
+                  ? Objects.requireNonNullElse(known, now)
+                  : null);
     }
   }
 

@@ -55,6 +55,9 @@ final class Member implements ChannelHost, ChannelHandler, RateLimitedLog.Sink {
   /** Is off in most tests, so that a failure is a gap only through a link or a witness. */
   boolean anyMemberMaySend;
 
+  /** Runs once, as another thread might, between a read of the member table and its use. */
+  Runnable afterListing = () -> {};
+
   long packets;
   long streams;
   long tasks;
@@ -244,7 +247,11 @@ final class Member implements ChannelHost, ChannelHandler, RateLimitedLog.Sink {
 
   @Override
   public List<Node> allNodes() {
-    return List.copyOf(table.values());
+    var nodes = List.copyOf(table.values());
+    var meanwhile = afterListing;
+    afterListing = () -> {};
+    meanwhile.run();
+    return nodes;
   }
 
   @Override

@@ -121,6 +121,35 @@ class RestartCheckTest {
   }
 
   @Test
+  void aMemberThatReturnsWhileAChannelIsBeingOpenedIsCoveredToo() {
+    b.channel.close();
+    b.learn("a", LEFT);
+    b.afterListing = () -> b.learn("a", ALIVE);
+    b.channels.open("later", b);
+    network.runSeconds(1);
+    a.kill();
+    network.start("a");
+
+    resume();
+
+    assertThat(b.heard).containsExactly("a!SENDER_FAILED");
+  }
+
+  @Test
+  void oneThatLeavesMeanwhileIsNoGapAfterItsReturn() {
+    b.channel.close();
+    b.afterListing = () -> b.learn("a", LEFT);
+    b.channels.open("later", b);
+    a.stop();
+    network.runSeconds(20);
+    network.join("a");
+
+    resume();
+
+    assertThat(b.heard).isEmpty();
+  }
+
+  @Test
   void aRestartIsReportedOnce() {
     restartUnheard();
 
