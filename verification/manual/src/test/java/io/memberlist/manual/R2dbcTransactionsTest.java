@@ -237,6 +237,10 @@ class R2dbcTransactionsTest {
                 Flux.defer(() -> flow.apply("deferred flow")),
                 flow.apply("on a worker").subscribeOn(Schedulers.single()),
                 flow.apply("retried").retry(1),
+                flow.apply("marked").checkpoint(),
+                flow.apply("marked and mapped").checkpoint().map(value -> value),
+                flow.apply("marked and retried").checkpoint().retry(1),
+                Flux.defer(() -> flow.apply("marked and deferred").checkpoint()),
                 flow.apply("delayed").delaySubscription(Duration.ofMillis(1)))
             .then();
 
@@ -253,6 +257,10 @@ class R2dbcTransactionsTest {
             "deferred flow",
             "on a worker",
             "retried",
+            "marked",
+            "marked and mapped",
+            "marked and retried",
+            "marked and deferred",
             "delayed");
   }
 

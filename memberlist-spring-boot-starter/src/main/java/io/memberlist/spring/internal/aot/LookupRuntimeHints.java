@@ -56,8 +56,12 @@ final class LookupRuntimeHints implements RuntimeHintsRegistrar {
           "reactor.core.publisher.FluxDefer",
           "reactor.core.publisher.FluxDeferContextual",
           "reactor.core.publisher.FluxSource",
+          "reactor.core.publisher.FluxUsing",
+          "reactor.core.publisher.FluxUsingWhen",
           "reactor.core.publisher.MonoCreate",
           "reactor.core.publisher.MonoDelayUntil",
+          "reactor.core.publisher.MonoUsing",
+          "reactor.core.publisher.MonoUsingWhen",
           "reactor.core.publisher.MonoZip");
 
   @Override
@@ -72,6 +76,8 @@ final class LookupRuntimeHints implements RuntimeHintsRegistrar {
         classLoader,
         "reactor.core.publisher.OptimizableOperator",
         MemberCategory.INVOKE_PUBLIC_METHODS);
+    reflection.registerTypeIfPresent(
+        classLoader, "reactor.core.publisher.Hooks", MemberCategory.INVOKE_DECLARED_METHODS);
     for (var type : OPERATOR_TYPES) {
       if (ClassUtils.isPresent(type, classLoader)) {
         for (var field : ClassUtils.resolveClassName(type, classLoader).getDeclaredFields()) {

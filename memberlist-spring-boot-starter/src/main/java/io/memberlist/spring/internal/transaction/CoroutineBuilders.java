@@ -119,10 +119,8 @@ final class CoroutineBuilders {
   }
 
   private static Publisher<Object> wrapIfFlow(@Nullable Publisher<Object> source) {
-    Objects.requireNonNull(source, "The Publisher returned by the supplier is null");
-    return OperatorKind.of(source) == OperatorKind.FLOW
-        ? Entries.wrap(source, OperatorKind.FLOW)
-        : source;
+    return Entries.wrapIfFlow(
+        Objects.requireNonNull(source, "The Publisher returned by the supplier is null"));
   }
 
   /** Tells the user of an operator that subscribes to a {@code Flow} by itself, past the hooks. */

@@ -26,6 +26,15 @@ final class Entries {
     return source instanceof Flux<Object> flux ? new FluxEntry(flux, kind) : source;
   }
 
+  /** Wraps a {@code Flow}, also one behind a checkpoint, and returns any other source as it is. */
+  static Publisher<Object> wrapIfFlow(Publisher<Object> source) {
+    if (OperatorKind.behindHooks(source) != OperatorKind.FLOW) {
+      return source;
+    }
+    boolean itself = OperatorKind.of(source) == OperatorKind.FLOW;
+    return wrap(source, itself ? OperatorKind.FLOW : OperatorKind.PASSING);
+  }
+
   /** Returns whether a publisher is the wrapper of a callable. */
   static boolean isCallable(Publisher<?> source) {
     return (source instanceof MonoEntry mono && mono.kind == OperatorKind.CALLABLE)

@@ -141,14 +141,28 @@ enum OperatorKind {
         }
       };
 
+  private static final ClassValue<Boolean> HOOK_WRAPPERS =
+      new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+          return type.getName()
+              .matches(PACKAGE + "(Mono|Flux)(Lift|LiftFuseable|OnAssembly|CallableOnAssembly)");
+        }
+      };
+
   static OperatorKind of(Publisher<?> operator) {
     return KINDS.get(operator.getClass());
+  }
+
+  /** Looks through what later hooks and Reactor's debug mode have put around an operator. */
+  static OperatorKind behindHooks(Publisher<?> operator) {
+    return HOOK_WRAPPERS.get(operator.getClass()) ? ofParent(operator) : of(operator);
   }
 
   /** Returns the kind of an operator's source, and {@link #ENTRY} if it has none. */
   static OperatorKind ofParent(Publisher<?> operator) {
     var parent = ReactorInternals.parent(operator);
-    return parent == null ? ENTRY : of(parent);
+    return parent == null ? ENTRY : behindHooks(parent);
   }
 
   /** Returns whether a signal can leave such a source before a transaction has been bound. */

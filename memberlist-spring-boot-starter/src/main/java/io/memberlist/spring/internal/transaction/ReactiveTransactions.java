@@ -14,6 +14,7 @@ import org.springframework.transaction.reactive.AbstractReactiveTransactionManag
 import org.springframework.transaction.reactive.TransactionContext;
 import org.springframework.transaction.reactive.TransactionSynchronization;
 import org.springframework.transaction.reactive.TransactionalOperator;
+import reactor.core.CoreSubscriber;
 import reactor.core.Scannable;
 import reactor.core.publisher.Mono;
 
@@ -21,6 +22,9 @@ import reactor.core.publisher.Mono;
 final class ReactiveTransactions {
 
   private static final TransactionExecutionListener LISTENER = new Savepoints();
+
+  /** Bounds a search through the subscribers of other libraries, which might form a circle. */
+  private static final int MOST_HOOKS = 32;
 
   private ReactiveTransactions() {}
 
@@ -73,7 +77,8 @@ final class ReactiveTransactions {
    * Reactor's debug mode, put their subscribers before it.
    */
   static void watchManagerOf(Subscriber<?> subscriber) {
-    for (Object step = subscriber; step != null; step = next(step)) {
+    Object step = subscriber;
+    for (int i = 0; step != null && i < MOST_HOOKS; i++, step = next(step)) {
       var function = Fields.read(step, Function.class);
       if (function != null) {
         listen(Fields.read(function, AbstractReactiveTransactionManager.class));
@@ -84,7 +89,14 @@ final class ReactiveTransactions {
 
   /** A subscriber of the starter ends the search, since it will search itself. */
   private static @Nullable Object next(Object subscriber) {
-    return subscriber instanceof Scannable known ? known.scanUnsafe(Scannable.Attr.ACTUAL) : null;
+    if (subscriber instanceof ScopedSubscriber) {
+      return null;
+    }
+    if (subscriber instanceof Scannable known) {
+      return known.scanUnsafe(Scannable.Attr.ACTUAL);
+    }
+    var actual = Fields.read(subscriber, CoreSubscriber.class);
+    return actual != null ? actual : Fields.read(subscriber, Subscriber.class);
   }
 
   /** Replaces the list of listeners, because transactions on other threads may be reading it. */

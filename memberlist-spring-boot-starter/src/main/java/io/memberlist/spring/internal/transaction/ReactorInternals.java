@@ -89,11 +89,11 @@ final class ReactorInternals {
    */
   static Publisher<Object> withWrappedFlow(Publisher<Object> operator) {
     var flow = CoroutineBuilders.PRESENT ? parent(operator) : null;
-    if (flow != null && OperatorKind.of(flow) == OperatorKind.FLOW) {
+    if (flow != null && OperatorKind.behindHooks(flow) == OperatorKind.FLOW) {
       var source = ReflectionUtils.findField(operator.getClass(), "source", Flux.class);
       try {
         if (source != null && source.trySetAccessible() && flow.equals(source.get(operator))) {
-          source.set(operator, Entries.wrap(flow, OperatorKind.FLOW));
+          source.set(operator, Entries.wrapIfFlow(flow));
         }
       } catch (IllegalAccessException e) {
         // The operator then warns if it is subscribed in a transaction.
@@ -130,7 +130,7 @@ final class ReactorInternals {
   }
 
   private static boolean isUnwrapped(@Nullable Mono<?> source) {
-    return source != null && OperatorKind.of(source).isUnwrapped();
+    return source != null && OperatorKind.behindHooks(source).isUnwrapped();
   }
 
   @SuppressWarnings("unchecked")

@@ -35,6 +35,7 @@ final class ReactorScope {
     if (users++ == 0) {
       Hooks.onEachOperator(HOOK, ReactorScope::assembled);
       Hooks.onLastOperator(HOOK, ReactorScope::subscribed);
+      HookOrder.putFirst(HOOK);
     }
   }
 
@@ -77,12 +78,12 @@ final class ReactorScope {
   /** Catches up with the sources that were not wrapped when they were assembled. */
   private static Publisher<Object> subscribed(Publisher<Object> source) {
     CallableSteps.beforeSubscribing(source);
-    var kind = OperatorKind.of(source);
+    var kind = OperatorKind.behindHooks(source);
     return switch (kind) {
       case HOT -> Entries.wrap(source, OperatorKind.PASSING);
       case FLATTENED ->
           Entries.wrap(ReactorInternals.withWrappedSources(source), OperatorKind.PASSING);
-      case FLOW -> Entries.wrap(source, kind);
+      case FLOW -> Entries.wrapIfFlow(source);
       default -> source;
     };
   }

@@ -24,6 +24,7 @@ class SinksInTransactionsTest extends HookedReactor {
     var all = new LinkedHashMap<String, Function<Mono<Integer>, Publisher<?>>>();
     all.put("map", reply -> reply.map(this::seen));
     all.put("second operator", reply -> reply.hide().map(this::seen));
+    all.put("checkpoint", reply -> reply.checkpoint().map(this::seen));
     all.put("doOnNext", reply -> reply.doOnNext(this::seen));
     all.put("doOnSuccess", reply -> reply.doOnSuccess(this::seen));
     all.put("flatMap", reply -> reply.flatMap(n -> Mono.just(seen(n))));
