@@ -1,6 +1,7 @@
 package io.memberlist.spring.autoconfigure;
 
 import io.memberlist.spring.cluster.ReceivedClusterEvent;
+import io.memberlist.spring.internal.cache.FinalManagers;
 import io.memberlist.spring.internal.cache.Intercepted;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,8 @@ final class MemberlistRuntimeHints implements RuntimeHintsRegistrar {
       hints.proxies().registerJdkProxy(role, Intercepted.class);
       reflection.registerType(role, MemberCategory.INVOKE_PUBLIC_METHODS);
     }
+    reflection.registerType(
+        FinalManagers.Resolving.class, MemberCategory.INVOKE_PUBLIC_CONSTRUCTORS);
     reflection.registerType(SimpleKey.class, type -> type.withField("params"));
     reflection.registerType(
         CacheAspectSupport.class,

@@ -57,6 +57,7 @@ public final class CacheEvictions
   private final Outbox outbox = new Outbox();
   private final Map<Clear, Long> clears = new ConcurrentHashMap<>();
   private @Nullable BeanFactory beans;
+  private @Nullable FinalManagers finalManagers;
   private @Nullable EvictionChannel channel;
   private @Nullable Memberlist kept;
 
@@ -91,15 +92,20 @@ public final class CacheEvictions
   public void setBeanFactory(BeanFactory beans) {
     this.beans = beans;
     if (beans instanceof ConfigurableListableBeanFactory all) {
-      FinalManagers.makeInjectable(all);
+      finalManagers = FinalManagers.makeInjectable(all);
     }
   }
 
   @Override
   public Object postProcessAfterInitialization(Object bean, String beanName) {
-    return bean instanceof CacheResolver resolver && !(bean instanceof CacheManager)
-        ? annotations.intercept(resolver)
-        : caches.intercept(bean);
+    if (bean instanceof CacheResolver resolver && !(bean instanceof CacheManager)) {
+      return annotations.intercept(resolver);
+    }
+    var proxy = caches.intercept(bean);
+    if (finalManagers != null) {
+      finalManagers.created(beanName, bean, proxy);
+    }
+    return proxy;
   }
 
   /** Runs before the node starts, so that the channel misses nothing. */

@@ -3,6 +3,7 @@ package io.memberlist.spring.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import jakarta.annotation.Resource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.UnsatisfiedDependencyException;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -119,14 +121,77 @@ class FinalCacheManagerTest {
     assertThat(output).doesNotContain("is injected by its class");
   }
 
+  static class Pair {
+    final Extended first = new Extended();
+    final Extended second = new Extended();
+  }
+
+  static class Chooser {
+    @Autowired
+    @Qualifier("second")
+    Extended qualified;
+
+    @Autowired
+    @Qualifier("second")
+    ObjectProvider<Extended> provided;
+
+    @Resource(name = "second")
+    Extended resource;
+
+    @Autowired Extended first;
+  }
+
   @ParameterizedTest
   @ValueSource(classes = {Extended.class, CacheManager.class})
-  <T> void ofTwoWithOneClassNeitherIsGuessed(Class<T> declared, CapturedOutput output) {
+  <T> void ofTwoWithOneClassAQualifierOrANameChooses(Class<T> declared) {
+    var pair = new Pair();
+    context.registerBean("first", Extended.class, () -> pair.first);
+    context.registerBean("second", declared, () -> declared.cast(pair.second));
+
+    start(Chooser.class);
+
+    var chooser = context.getBean(Chooser.class);
+    assertThat(chooser.first).isSameAs(pair.first);
+    assertThat(List.of(chooser.qualified, chooser.provided.getObject(), chooser.resource))
+        .allSatisfy(manager -> assertThat(manager).isSameAs(pair.second));
+    assertThat(context.getBean("second", Extended.class)).isSameAs(pair.second);
+    context.getBean("second", CacheManager.class).getCache("prices").evict("tea");
+    assertThat(sent).containsExactly(new CacheEviction("prices", "text", "tea"));
+  }
+
+  record Constructed(Extended manager) {}
+
+  @Test
+  void orElseThePrimary() {
+    var pair = new Pair();
+    context.registerBean("manager", Extended.class, () -> pair.first);
+    context.registerBean("second", Extended.class, () -> pair.second, it -> it.setPrimary(true));
+
+    start(Constructed.class);
+
+    assertThat(context.getBean(Constructed.class).manager).isSameAs(pair.second);
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {Extended.class, CacheManager.class})
+  <T> void otherwiseNeitherIsGuessed(Class<T> declared, CapturedOutput output) {
     context.registerBean("second", declared, () -> declared.cast(new Extended()));
 
-    assertThatThrownBy(() -> start(User.class, Factory.class, Extended.class))
+    assertThatThrownBy(() -> start(Extended.class, Constructed.class))
         .isInstanceOf(UnsatisfiedDependencyException.class);
-    assertThat(output).contains("Inject a CacheManager with a @Qualifier");
+    assertThat(output).contains("Choose one with a @Qualifier");
+  }
+
+  record Listed(List<Extended> managers) {}
+
+  @Test
+  void aListNeverGetsOnlyThePrimary(CapturedOutput output) {
+    context.registerBean("second", Extended.class, Extended::new, it -> it.setPrimary(true));
+
+    start(Extended.class, Listed.class);
+
+    assertThat(context.getBean(Listed.class).managers).isEmpty();
+    assertThat(output).contains("Choose one with a @Qualifier");
   }
 
   static class Early implements BeanPostProcessor {

@@ -1,19 +1,24 @@
 package io.memberlist.spring.internal.cache;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.LinkedHashMap;
+import static org.springframework.beans.factory.config.AutowireCapableBeanFactory.AUTOWIRE_CONSTRUCTOR;
+
+import java.beans.PropertyEditorSupport;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.PropertyEditorRegistry;
+import org.springframework.beans.factory.InjectionPoint;
 import org.springframework.beans.factory.ObjectFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.DependencyDescriptor;
 import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
 import org.springframework.cache.CacheManager;
+import org.springframework.util.ClassUtils;
 
 /**
  * Lets a cache manager be injected by its class even if its proxy cannot extend that class. Such an
@@ -21,13 +26,16 @@ import org.springframework.cache.CacheManager;
  */
 public final class FinalManagers implements SmartInstantiationAwareBeanPostProcessor {
 
+  /** Spring tells only a constructor or factory method which injection point it is resolving. */
+  public record Resolving(InjectionPoint point) {}
+
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
   /** Spring ignores a resolvable dependency of the wrong type, and looks at the beans instead. */
   private static final Object NO_CANDIDATE = new Object();
 
   private final ConfigurableListableBeanFactory beans;
-  private final Map<Class<?>, List<String>> namesByClass = new LinkedHashMap<>();
+  private final Map<Class<?>, Set<String>> namesByClass = new ConcurrentHashMap<>();
   private final Set<Object> warned = ConcurrentHashMap.newKeySet();
 
   private FinalManagers(ConfigurableListableBeanFactory beans) {
@@ -35,7 +43,7 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
   }
 
   /** Must be called before the managers and their users are created. */
-  public static void makeInjectable(ConfigurableListableBeanFactory beans) {
+  public static FinalManagers makeInjectable(ConfigurableListableBeanFactory beans) {
     var managers = new FinalManagers(beans);
     for (var name : beans.getBeanNamesForType(CacheManager.class, false, false)) {
       var type = beans.getType(name, false);
@@ -43,40 +51,96 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
           && !type.isInterface()
           && !beans.containsSingleton(name)
           && !type.isAssignableFrom(Proxies.typeOf(CacheManager.class, type))) {
-        managers.namesByClass.computeIfAbsent(type, any -> new ArrayList<>()).add(name);
+        managers.add(name, type);
       }
-    }
-    for (var type : managers.namesByClass.keySet()) {
-      beans.registerResolvableDependency(type, (ObjectFactory<?>) () -> managers.itself(type));
     }
     if (!managers.namesByClass.isEmpty()) {
       beans.addBeanPostProcessor(managers);
     }
+    beans.addPropertyEditorRegistrar(managers::addEditors);
+    return managers;
+  }
+
+  /**
+   * Takes a new bean, since one that is declared as a {@code CacheManager} shows its class late.
+   */
+  public void created(String name, Object bean, Object proxy) {
+    var type = ClassUtils.getUserClass(bean);
+    if (bean instanceof CacheManager
+        && !type.isInstance(proxy)
+        && beans.containsBeanDefinition(name)) {
+      add(name, type);
+    }
+  }
+
+  private void add(String name, Class<?> type) {
+    namesByClass.computeIfAbsent(type, any -> new CopyOnWriteArraySet<>()).add(name);
+    beans.registerResolvableDependency(type, (ObjectFactory<?>) () -> autowire(type));
   }
 
   /** Keeps Spring from choosing the bean for an injection point that its proxy does not fit. */
   @Override
   public @Nullable Class<?> predictBeanType(Class<?> type, String name) {
-    return namesByClass.getOrDefault(type, List.of()).contains(name)
+    return namesByClass.getOrDefault(type, Set.of()).contains(name)
         ? Proxies.typeOf(CacheManager.class, type)
         : null;
   }
 
-  private Object itself(Class<?> type) {
-    var name = namesByClass.getOrDefault(type, List.of()).get(0);
-    boolean existed = beans.containsSingleton(name);
-    var bean = beans.getBean(name);
-    if (!(bean instanceof Intercepted proxy)) {
-      return existed ? NO_CANDIDATE : bean; // Spring finds one without a proxy once it exists.
+  /** Spring converts a bean that it has found by name, as for {@code @Resource}, with an editor. */
+  private void addEditors(PropertyEditorRegistry registry) {
+    for (var type : namesByClass.keySet()) {
+      registry.registerCustomEditor(
+          type,
+          new PropertyEditorSupport() {
+            @Override
+            public void setValue(@Nullable Object bean) {
+              super.setValue(bean instanceof Intercepted proxy ? itself(proxy, type) : bean);
+            }
+          });
     }
-    var namesakes = beans.getBeanNamesForType(CacheManager.class, false, false);
-    if (Arrays.stream(namesakes).filter(each -> hasClass(each, type)).count() > 1) {
+  }
+
+  private Object autowire(Class<?> type) {
+    var names = List.copyOf(namesByClass.getOrDefault(type, Set.of()));
+    var chosen = names.size() == 1 ? names : choose(names, type);
+    if (chosen.size() > 1) {
       warnOnce(
           "Several cache managers have the class {}, which cannot be extended, so with"
-              + " memberlist.cache-eviction.enabled=true none can be injected by it. Inject a"
-              + " CacheManager with a @Qualifier, or make the class non-final",
+              + " memberlist.cache-eviction.enabled=true they cannot be injected together by it."
+              + " Choose one with a @Qualifier, inject them as CacheManagers, or make the class"
+              + " non-final",
           type);
+    }
+    if (chosen.size() != 1) {
       return NO_CANDIDATE;
+    }
+    boolean existed = beans.containsSingleton(chosen.get(0));
+    var bean = beans.getBean(chosen.get(0));
+    if (bean instanceof Intercepted proxy) {
+      return itself(proxy, type);
+    }
+    return existed ? NO_CANDIDATE : bean; // Spring finds one without a proxy once it exists.
+  }
+
+  /** Narrows namesakes down as Spring would: by qualifiers, then to the primary, then by name. */
+  private List<String> choose(List<String> names, Class<?> type) {
+    var point = ((Resolving) beans.autowire(Resolving.class, AUTOWIRE_CONSTRUCTOR, false)).point();
+    if (!(point instanceof DependencyDescriptor wanted) || wanted.getDependencyType() != type) {
+      return names; // A collection wants all of them.
+    }
+    var qualified = names.stream().filter(name -> beans.isAutowireCandidate(name, wanted)).toList();
+    if (wanted.getDeclaredType() != type) {
+      return qualified; // A provider may be asked for all of them.
+    }
+    var primary =
+        qualified.stream().filter(name -> beans.getMergedBeanDefinition(name).isPrimary()).toList();
+    var named = qualified.stream().filter(name -> name.equals(wanted.getDependencyName())).toList();
+    return !primary.isEmpty() ? primary : !named.isEmpty() ? named : qualified;
+  }
+
+  private Object itself(Intercepted proxy, Class<?> type) {
+    if (!type.isInstance(proxy.getWrappedObject())) {
+      return proxy;
     }
     warnOnce(
         "A cache manager is injected by its class {}, which cannot be extended, so evictions made"
@@ -84,14 +148,6 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
             + " as a CacheManager, or make the class non-final",
         type);
     return proxy.getWrappedObject();
-  }
-
-  /** A bean that is declared as a {@code CacheManager} shows its class once it exists. */
-  private boolean hasClass(String name, Class<?> type) {
-    return namesByClass.getOrDefault(type, List.of()).contains(name)
-        || (beans.containsSingleton(name)
-            && beans.getSingleton(name) instanceof Intercepted proxy
-            && type.isInstance(proxy.getWrappedObject()));
   }
 
   private void warnOnce(String text, Class<?> type) {
