@@ -7,6 +7,7 @@ import jakarta.annotation.Resource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,7 @@ import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
+import org.springframework.context.event.EventListener;
 
 /** A manager whose class is final, as every Kotlin class is by default, can still be injected. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -180,6 +182,80 @@ class FinalCacheManagerTest {
     assertThatThrownBy(() -> start(Extended.class, Constructed.class))
         .isInstanceOf(UnsatisfiedDependencyException.class);
     assertThat(output).contains("Choose one with a @Qualifier");
+  }
+
+  static class Optionals {
+    @Autowired Optional<Extended> any;
+
+    @Autowired
+    @Qualifier("absent")
+    Optional<Extended> absent;
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anOptionalGetsThePrimaryButNoneWithAnotherQualifier(boolean alone) {
+    var pair = new Pair();
+    context.registerBean("first", Extended.class, () -> pair.first, it -> it.setPrimary(true));
+    if (!alone) {
+      context.registerBean("second", Extended.class, () -> pair.second);
+    }
+
+    start(Optionals.class);
+
+    assertThat(context.getBean(Optionals.class).any).containsSame(pair.first);
+    assertThat(context.getBean(Optionals.class).absent).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aFallbackLosesAndAnAliasWins(boolean fallback) {
+    var pair = new Pair();
+    context.registerBean("first", Extended.class, () -> pair.first, it -> it.setFallback(fallback));
+    context.registerBean("second", Extended.class, () -> pair.second);
+    context.registerAlias("second", fallback ? "other" : "manager");
+
+    start(Constructed.class);
+
+    assertThat(context.getBean(Constructed.class).manager).isSameAs(pair.second);
+  }
+
+  static class Layers {
+    Extended behind;
+
+    @Bean
+    @Primary
+    Extended front(Extended other) {
+      behind = other;
+      return new Extended();
+    }
+
+    @Bean
+    Extended back() {
+      return new Extended();
+    }
+  }
+
+  @Test
+  void aPrimaryInFrontGetsTheOther() {
+    start(Layers.class);
+
+    assertThat(context.getBean(Layers.class).behind)
+        .isSameAs(context.getBean("back", Extended.class));
+  }
+
+  static final class Listening extends CaffeineCacheManager {
+    @EventListener
+    public void on(String event) {}
+  }
+
+  @Test
+  void methodsThatItsProxyHidesFromSpringAreReported(CapturedOutput output) {
+    start(Listening.class, Extended.class);
+
+    assertThat(output.getOut())
+        .containsOnlyOnce("methods are not called")
+        .contains("class " + Listening.class.getName());
   }
 
   record Listed(List<Extended> managers) {}

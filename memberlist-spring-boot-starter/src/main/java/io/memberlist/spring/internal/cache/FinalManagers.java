@@ -3,11 +3,14 @@ package io.memberlist.spring.internal.cache;
 import static org.springframework.beans.factory.config.AutowireCapableBeanFactory.AUTOWIRE_CONSTRUCTOR;
 
 import java.beans.PropertyEditorSupport;
+import java.lang.reflect.Method;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,6 +21,9 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DependencyDescriptor;
 import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
 import org.springframework.cache.CacheManager;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -70,7 +76,19 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
         && !type.isInstance(proxy)
         && beans.containsBeanDefinition(name)) {
       add(name, type);
+      if (Arrays.stream(type.getDeclaredMethods()).anyMatch(FinalManagers::isCalledBySpring)) {
+        warnOnce(
+            "The cache manager class {} cannot be extended, so with"
+                + " memberlist.cache-eviction.enabled=true its @Scheduled and @EventListener"
+                + " methods are not called. Move them to another bean, or make the class non-final",
+            type);
+      }
     }
+  }
+
+  private static boolean isCalledBySpring(Method method) {
+    var annotations = MergedAnnotations.from(method);
+    return annotations.isPresent(Scheduled.class) || annotations.isPresent(EventListener.class);
   }
 
   private void add(String name, Class<?> type) {
@@ -102,7 +120,7 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
 
   private Object autowire(Class<?> type) {
     var names = List.copyOf(namesByClass.getOrDefault(type, Set.of()));
-    var chosen = names.size() == 1 ? names : choose(names, type);
+    var chosen = choose(names, type);
     if (chosen.size() > 1) {
       warnOnce(
           "Several cache managers have the class {}, which cannot be extended, so with"
@@ -122,20 +140,25 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
     return existed ? NO_CANDIDATE : bean; // Spring finds one without a proxy once it exists.
   }
 
-  /** Narrows namesakes down as Spring would: by qualifiers, then to the primary, then by name. */
+  /** Narrows namesakes down as Spring would. A manager in front of another does not get itself. */
   private List<String> choose(List<String> names, Class<?> type) {
     var point = ((Resolving) beans.autowire(Resolving.class, AUTOWIRE_CONSTRUCTOR, false)).point();
     if (!(point instanceof DependencyDescriptor wanted) || wanted.getDependencyType() != type) {
       return names; // A collection wants all of them.
     }
-    var qualified = names.stream().filter(name -> beans.isAutowireCandidate(name, wanted)).toList();
-    if (wanted.getDeclaredType() != type) {
-      return qualified; // A provider may be asked for all of them.
-    }
-    var primary =
-        qualified.stream().filter(name -> beans.getMergedBeanDefinition(name).isPrimary()).toList();
-    var named = qualified.stream().filter(name -> name.equals(wanted.getDependencyName())).toList();
-    return !primary.isEmpty() ? primary : !named.isEmpty() ? named : qualified;
+    var left = names.stream().filter(name -> beans.isAutowireCandidate(name, wanted)).toList();
+    left = prefer(left, name -> !beans.isCurrentlyInCreation(name));
+    left = prefer(left, name -> beans.getMergedBeanDefinition(name).isPrimary());
+    left = prefer(left, name -> !beans.getMergedBeanDefinition(name).isFallback());
+    var called = wanted.getDependencyName();
+    return prefer(
+        left,
+        name -> name.equals(called) || Arrays.asList(beans.getAliases(name)).contains(called));
+  }
+
+  private static List<String> prefer(List<String> names, Predicate<String> better) {
+    var best = names.stream().filter(better).toList();
+    return best.isEmpty() ? names : best;
   }
 
   private Object itself(Intercepted proxy, Class<?> type) {
