@@ -154,9 +154,21 @@ enum OperatorKind {
     return KINDS.get(operator.getClass());
   }
 
-  /** Looks through what later hooks and Reactor's debug mode have put around an operator. */
+  /**
+   * Returns the kind of an assembled operator, whatever later hooks and Reactor's debug mode have
+   * put around it. One that was assembled before the starter's hooks, as in a bean's constructor,
+   * lacks its wrapper and counts as {@link #HOT}.
+   */
   static OperatorKind behindHooks(Publisher<?> operator) {
-    return HOOK_WRAPPERS.get(operator.getClass()) ? ofParent(operator) : of(operator);
+    if (HOOK_WRAPPERS.get(operator.getClass())) {
+      return ReactorScope.hasLifted(operator) ? PASSING : ofParent(operator);
+    }
+    var kind = of(operator);
+    return switch (kind) {
+      case PASSING, ENTRY, BUILDER, USING ->
+          operator.getClass().getName().startsWith(PACKAGE) ? HOT : kind;
+      default -> kind;
+    };
   }
 
   /** Returns the kind of an operator's source, and {@link #ENTRY} if it has none. */

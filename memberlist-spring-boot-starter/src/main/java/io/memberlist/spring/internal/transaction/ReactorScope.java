@@ -1,7 +1,10 @@
 package io.memberlist.spring.internal.transaction;
 
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.reactivestreams.Publisher;
+import reactor.core.CoreSubscriber;
+import reactor.core.Scannable;
 import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Operators;
 
@@ -20,11 +23,17 @@ final class ReactorScope {
   private static final Function<? super Publisher<Object>, ? extends Publisher<Object>> ALWAYS =
       Operators.liftPublisher((source, actual) -> new ScopedSubscriber(actual));
 
+  private static final BiFunction<Publisher<?>, CoreSubscriber<Object>, CoreSubscriber<Object>>
+      LIFTER =
+          (source, actual) ->
+              ScopedSubscriber.isNeededBy(actual) ? new ScopedSubscriber(actual) : actual;
+
+  /** Reactor names a lifted operator after its lifter. */
+  private static final String LIFTER_NAME = LIFTER.toString();
+
+  @SuppressWarnings({"unchecked", "rawtypes"})
   private static final Function<? super Publisher<Object>, ? extends Publisher<Object>>
-      IN_TRANSACTION =
-          Operators.liftPublisher(
-              (source, actual) ->
-                  ScopedSubscriber.isNeededBy(actual) ? new ScopedSubscriber(actual) : actual);
+      IN_TRANSACTION = Operators.<Object, Object>liftPublisher((BiFunction) LIFTER);
 
   /** Reactor's hooks belong to the JVM, which several applications may share. */
   private static int users;
@@ -44,6 +53,11 @@ final class ReactorScope {
       Hooks.resetOnEachOperator(HOOK);
       Hooks.resetOnLastOperator(HOOK);
     }
+  }
+
+  /** Returns whether an operator is the starter's own lift of a usual one. */
+  static boolean hasLifted(Publisher<?> operator) {
+    return LIFTER_NAME.equals(Scannable.from(operator).scanUnsafe(Scannable.Attr.LIFTER));
   }
 
   private static Publisher<Object> assembled(Publisher<Object> source) {

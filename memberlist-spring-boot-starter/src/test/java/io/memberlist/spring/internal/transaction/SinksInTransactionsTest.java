@@ -99,6 +99,23 @@ class SinksInTransactionsTest extends HookedReactor {
     assertThat(sent).hasSize(Boolean.FALSE.equals(waiter) ? 0 : 4);
   }
 
+  /** A bean's constructor runs before the hooks are installed. */
+  @ParameterizedTest
+  @CsvSource({"true,", "false,", "true,false", "false,true", ",false"})
+  void soDoesAPipelineThatIsOlderThanTheHooks(Boolean waiter, Boolean emitter) {
+    transactions.close();
+    var reply = Sinks.<Integer>one();
+    var cached = reply.asMono().cache();
+    var whole = reply.asMono().map(this::seen).doOnNext(this::seen);
+    watch();
+
+    var done = start(waiter, Mono.when(cached.doOnNext(this::seen), whole));
+    start(emitter, Mono.fromRunnable(() -> reply.tryEmitValue(1)));
+
+    assertThat(done).isCompleted();
+    assertThat(sent).hasSize(Boolean.FALSE.equals(waiter) ? 0 : 3);
+  }
+
   @Test
   void eachEndOfUsingWhenKeepsItsOwnCleanUp() {
     var cleanUps = new ArrayList<String>();
