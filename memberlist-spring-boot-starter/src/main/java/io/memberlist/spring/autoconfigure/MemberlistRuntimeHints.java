@@ -56,7 +56,7 @@ final class MemberlistRuntimeHints implements RuntimeHintsRegistrar {
       reflection.registerType(role, MemberCategory.INVOKE_PUBLIC_METHODS);
     }
     reflection.registerType(
-        FinalManagers.Resolving.class, MemberCategory.INVOKE_PUBLIC_CONSTRUCTORS);
+        FinalManagers.CurrentInjection.class, MemberCategory.INVOKE_PUBLIC_CONSTRUCTORS);
     reflection.registerType(SimpleKey.class, type -> type.withField("params"));
     reflection.registerType(
         CacheAspectSupport.class,

@@ -33,7 +33,7 @@ import org.springframework.util.ClassUtils;
 public final class FinalManagers implements SmartInstantiationAwareBeanPostProcessor {
 
   /** Spring tells only a constructor or factory method which injection point it is resolving. */
-  public record Resolving(InjectionPoint point) {}
+  public record CurrentInjection(InjectionPoint point) {}
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
@@ -112,7 +112,7 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
           new PropertyEditorSupport() {
             @Override
             public void setValue(@Nullable Object bean) {
-              super.setValue(bean instanceof Intercepted proxy ? itself(proxy, type) : bean);
+              super.setValue(bean instanceof Intercepted proxy ? unwrap(proxy, type) : bean);
             }
           });
     }
@@ -135,14 +135,16 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
     boolean existed = beans.containsSingleton(chosen.get(0));
     var bean = beans.getBean(chosen.get(0));
     if (bean instanceof Intercepted proxy) {
-      return itself(proxy, type);
+      return unwrap(proxy, type);
     }
     return existed ? NO_CANDIDATE : bean; // Spring finds one without a proxy once it exists.
   }
 
   /** Narrows namesakes down as Spring would. A manager in front of another does not get itself. */
   private List<String> choose(List<String> names, Class<?> type) {
-    var point = ((Resolving) beans.autowire(Resolving.class, AUTOWIRE_CONSTRUCTOR, false)).point();
+    var point =
+        ((CurrentInjection) beans.autowire(CurrentInjection.class, AUTOWIRE_CONSTRUCTOR, false))
+            .point();
     if (!(point instanceof DependencyDescriptor wanted) || wanted.getDependencyType() != type) {
       return names; // A collection wants all of them.
     }
@@ -161,7 +163,7 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
     return best.isEmpty() ? names : best;
   }
 
-  private Object itself(Intercepted proxy, Class<?> type) {
+  private Object unwrap(Intercepted proxy, Class<?> type) {
     if (!type.isInstance(proxy.getWrappedObject())) {
       return proxy;
     }

@@ -28,7 +28,7 @@ final class Entries {
 
   /** Wraps a {@code Flow}, also one behind a checkpoint, and returns any other source as it is. */
   static Publisher<Object> wrapIfFlow(Publisher<Object> source) {
-    if (OperatorKind.behindHooks(source) != OperatorKind.FLOW) {
+    if (OperatorKind.ofAssembled(source) != OperatorKind.FLOW) {
       return source;
     }
     boolean itself = OperatorKind.of(source) == OperatorKind.FLOW;

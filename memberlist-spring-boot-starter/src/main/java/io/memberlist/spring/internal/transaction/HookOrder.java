@@ -26,7 +26,7 @@ final class HookOrder {
           .warn(
               "With this version of Reactor, a cluster event may not wait for its reactive"
                   + " transaction if another library has a hook on every operator. Publish it in"
-                  + " an operator that follows the transaction: {}",
+                  + " an operator outside the transaction, after its commit: {}",
               e.toString());
     }
   }

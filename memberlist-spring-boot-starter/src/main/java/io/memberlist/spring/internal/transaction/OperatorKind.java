@@ -159,7 +159,7 @@ enum OperatorKind {
    * put around it. One that was assembled before the starter's hooks, as in a bean's constructor,
    * lacks its wrapper and counts as {@link #HOT}.
    */
-  static OperatorKind behindHooks(Publisher<?> operator) {
+  static OperatorKind ofAssembled(Publisher<?> operator) {
     if (HOOK_WRAPPERS.get(operator.getClass())) {
       return ReactorScope.hasLifted(operator) ? PASSING : ofParent(operator);
     }
@@ -174,7 +174,7 @@ enum OperatorKind {
   /** Returns the kind of an operator's source, and {@link #ENTRY} if it has none. */
   static OperatorKind ofParent(Publisher<?> operator) {
     var parent = ReactorInternals.parent(operator);
-    return parent == null ? ENTRY : behindHooks(parent);
+    return parent == null ? ENTRY : ofAssembled(parent);
   }
 
   /** Returns whether a signal can leave such a source before a transaction has been bound. */

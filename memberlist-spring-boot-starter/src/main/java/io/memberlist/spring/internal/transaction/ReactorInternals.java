@@ -89,7 +89,7 @@ final class ReactorInternals {
    */
   static Publisher<Object> withWrappedFlow(Publisher<Object> operator) {
     var flow = CoroutineBuilders.PRESENT ? parent(operator) : null;
-    if (flow != null && OperatorKind.behindHooks(flow) == OperatorKind.FLOW) {
+    if (flow != null && OperatorKind.ofAssembled(flow) == OperatorKind.FLOW) {
       var source = ReflectionUtils.findField(operator.getClass(), "source", Flux.class);
       try {
         if (source != null && source.trySetAccessible() && flow.equals(source.get(operator))) {
@@ -130,7 +130,7 @@ final class ReactorInternals {
   }
 
   private static boolean isUnwrapped(@Nullable Mono<?> source) {
-    return source != null && OperatorKind.behindHooks(source).isUnwrapped();
+    return source != null && OperatorKind.ofAssembled(source).isUnwrapped();
   }
 
   @SuppressWarnings("unchecked")

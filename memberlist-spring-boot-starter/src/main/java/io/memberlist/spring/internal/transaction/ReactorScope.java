@@ -92,7 +92,7 @@ final class ReactorScope {
   /** Catches up with the sources that were not wrapped when they were assembled. */
   private static Publisher<Object> subscribed(Publisher<Object> source) {
     CallableSteps.beforeSubscribing(source);
-    var kind = OperatorKind.behindHooks(source);
+    var kind = OperatorKind.ofAssembled(source);
     return switch (kind) {
       case HOT -> Entries.wrap(source, OperatorKind.PASSING);
       case FLATTENED ->

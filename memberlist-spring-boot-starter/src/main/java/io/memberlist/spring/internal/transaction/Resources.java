@@ -21,7 +21,7 @@ final class Resources {
     @Override
     public @Nullable Object apply(Object resource) {
       var source = use.apply(resource);
-      return source != null && OperatorKind.behindHooks(source).isUnwrapped()
+      return source != null && OperatorKind.ofAssembled(source).isUnwrapped()
           ? Entries.wrap(source, OperatorKind.ENTRY)
           : source;
     }
