@@ -6,10 +6,10 @@ import io.memberlist.Node;
 import io.memberlist.channel.Gap;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
 import io.memberlist.spring.internal.cache.CacheAnnotations;
+import io.memberlist.spring.internal.cache.CacheBeans;
 import io.memberlist.spring.internal.cache.CacheNames;
 import io.memberlist.spring.internal.cache.Eviction;
 import io.memberlist.spring.internal.cache.EvictionChannel;
-import io.memberlist.spring.internal.cache.FinalManagers;
 import io.memberlist.spring.internal.cache.Intercepted;
 import io.memberlist.spring.internal.cache.Outbox;
 import io.memberlist.spring.internal.cache.SharedCaches;
@@ -31,14 +31,13 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.AbstractCacheInvoker;
-import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.context.event.EventListener;
 
 /**
- * Repeats cache evictions on all other members, by giving every cache manager, resolver and shared
- * cache a proxy. {@code @CachePut} evicts the key on the others; storing a value after a cache miss
- * does not. Within a transaction the eviction is sent after the commit, so that the others cannot
- * reload the old value.
+ * Repeats cache evictions on all other members, by giving every cache manager and shared cache a
+ * proxy. {@code @CachePut} evicts the key on the others; storing a value after a cache miss does
+ * not. Within a transaction the eviction is sent after the commit, so that the others cannot reload
+ * the old value.
  *
  * @hidden
  */
@@ -54,10 +53,10 @@ public final class CacheEvictions
   private final Supplier<Iterable<CacheManager>> managers;
   private final SharedCaches caches;
   private final CacheAnnotations annotations;
+  private final CacheBeans cacheBeans;
   private final Outbox outbox = new Outbox();
   private final Map<Clear, Long> clears = new ConcurrentHashMap<>();
   private @Nullable BeanFactory beans;
-  private @Nullable FinalManagers finalManagers;
   private @Nullable EvictionChannel channel;
   private @Nullable Memberlist kept;
 
@@ -86,26 +85,20 @@ public final class CacheEvictions
             CacheNames.asMeant(names),
             eviction -> AfterCommit.unlessRolledBack(() -> send(eviction)));
     this.annotations = new CacheAnnotations(caches);
+    this.cacheBeans = new CacheBeans(caches);
   }
 
   @Override
   public void setBeanFactory(BeanFactory beans) {
     this.beans = beans;
     if (beans instanceof ConfigurableListableBeanFactory all) {
-      finalManagers = FinalManagers.makeInjectable(all);
+      cacheBeans.install(all);
     }
   }
 
   @Override
   public Object postProcessAfterInitialization(Object bean, String beanName) {
-    if (bean instanceof CacheResolver resolver && !(bean instanceof CacheManager)) {
-      return annotations.intercept(resolver);
-    }
-    var proxy = caches.intercept(bean);
-    if (finalManagers != null) {
-      finalManagers.created(beanName, bean, proxy);
-    }
-    return proxy;
+    return cacheBeans.initialized(bean, beanName);
   }
 
   /** Runs before the node starts, so that the channel misses nothing. */
@@ -149,6 +142,7 @@ public final class CacheEvictions
       annotations.install(aspect, beans);
     }
     CacheNames.check(caches, beans);
+    cacheBeans.checkUsers();
     var node = beans.getBeanProvider(Memberlist.class).getIfUnique();
     if (node != null && found instanceof ClusterEvents own) {
       channel = new EvictionChannel(node, caches, outbox, new Listener(own));

@@ -4,12 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import jakarta.annotation.Resource;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,18 +22,13 @@ import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
-import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 import org.springframework.context.event.EventListener;
 
 /** A manager whose class is final, as every Kotlin class is by default, can still be injected. */
 @ExtendWith(OutputCaptureExtension.class)
-class FinalCacheManagerTest {
-
-  private final List<Object> sent = new ArrayList<>();
-  private final AnnotationConfigApplicationContext context =
-      new AnnotationConfigApplicationContext();
+class FinalCacheManagerTest extends EvictingContext {
 
   static final class Extended extends CaffeineCacheManager {}
 
@@ -67,24 +59,6 @@ class FinalCacheManagerTest {
     @Autowired CaffeineCacheManager bySuperclass;
     @Autowired CacheManager byInterface;
     @Autowired List<CacheManager> all;
-  }
-
-  private void start(Class<?>... beans) {
-    ClusterEventPublisher recorder = event -> String.valueOf(sent.add(event));
-    context.registerBean(
-        CacheEvictions.class,
-        () ->
-            new CacheEvictions(
-                Set.of("prices"),
-                () -> recorder,
-                () -> context.getBeanProvider(CacheManager.class)));
-    context.register(beans);
-    context.refresh();
-  }
-
-  @AfterEach
-  void close() {
-    context.close();
   }
 
   @ParameterizedTest
@@ -242,6 +216,25 @@ class FinalCacheManagerTest {
 
     assertThat(context.getBean(Layers.class).behind)
         .isSameAs(context.getBean("back", Extended.class));
+  }
+
+  static final class Circular extends CaffeineCacheManager {
+    @Autowired CircularUser user;
+  }
+
+  static class CircularUser {
+    @Autowired Circular manager;
+  }
+
+  @Test
+  void aPrimaryInACircularReferenceIsNotPassedOver() {
+    var primary = new Circular();
+    context.registerBean("first", Circular.class, () -> primary, it -> it.setPrimary(true));
+    context.registerBean("second", Circular.class, Circular::new);
+
+    start(CircularUser.class);
+
+    assertThat(context.getBean(CircularUser.class).manager).isSameAs(primary);
   }
 
   static final class Listening extends CaffeineCacheManager {

@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.AbstractCacheInvoker;
-import org.springframework.cache.interceptor.AbstractCacheResolver;
 import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.cache.interceptor.CacheEvictOperation;
 import org.springframework.cache.interceptor.CacheOperation;
@@ -44,17 +44,8 @@ public final class CacheAnnotations {
   }
 
   /** Returns a proxy of a resolver that hands out the proxies of shared caches. */
-  public CacheResolver intercept(CacheResolver resolver) {
-    if (resolver instanceof Intercepted) {
-      return resolver;
-    }
-    if (resolver instanceof AbstractCacheResolver managed) {
-      try {
-        caches.add(managed.getCacheManager());
-      } catch (IllegalStateException e) {
-        // A resolver without a manager has its caches noted when it returns them.
-      }
-    }
+  private CacheResolver intercept(CacheResolver resolver) {
+    caches.addManagerOf(resolver);
     var proxies = caches.proxies();
     return Proxies.of(
         CacheResolver.class,
@@ -117,6 +108,7 @@ public final class CacheAnnotations {
           return resolver.resolveCaches(context);
         });
     aspect.setCacheOperationSource(operations);
+    aspect.setBeanFactory(new NamedResolvers(beans));
     // An annotated method that ran during the start has remembered the previous resolver.
     var forget =
         Objects.requireNonNull(
@@ -160,6 +152,21 @@ public final class CacheAnnotations {
               ? resolvers.computeIfAbsent(resolver, this::intercept)
               : result;
         });
+  }
+
+  /** Intercepts a resolver when an annotation names it, so that its bean needs no proxy. */
+  @SuppressWarnings("serial")
+  private final class NamedResolvers extends DefaultListableBeanFactory {
+
+    NamedResolvers(BeanFactory beans) {
+      super(beans);
+    }
+
+    @Override
+    public <T> T getBean(String name, Class<T> type) {
+      var bean = super.getBean(name, type);
+      return type == CacheResolver.class ? type.cast(intercept((CacheResolver) bean)) : bean;
+    }
   }
 
   /**

@@ -3,7 +3,7 @@ package io.memberlist.spring.internal.cache;
 import static org.springframework.beans.factory.config.AutowireCapableBeanFactory.AUTOWIRE_CONSTRUCTOR;
 
 import java.beans.PropertyEditorSupport;
-import java.lang.reflect.Method;
+import java.lang.reflect.Member;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -20,10 +20,8 @@ import org.springframework.beans.factory.ObjectFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DependencyDescriptor;
 import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.cache.CacheManager;
-import org.springframework.context.event.EventListener;
-import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -49,7 +47,7 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
   }
 
   /** Must be called before the managers and their users are created. */
-  public static FinalManagers makeInjectable(ConfigurableListableBeanFactory beans) {
+  static FinalManagers makeInjectable(ConfigurableListableBeanFactory beans) {
     var managers = new FinalManagers(beans);
     for (var name : beans.getBeanNamesForType(CacheManager.class, false, false)) {
       var type = beans.getType(name, false);
@@ -70,13 +68,11 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
   /**
    * Takes a new bean, since one that is declared as a {@code CacheManager} shows its class late.
    */
-  public void created(String name, Object bean, Object proxy) {
+  void created(String name, Object bean, Object proxy) {
     var type = ClassUtils.getUserClass(bean);
-    if (bean instanceof CacheManager
-        && !type.isInstance(proxy)
-        && beans.containsBeanDefinition(name)) {
+    if (!type.isInstance(proxy) && beans.containsBeanDefinition(name)) {
       add(name, type);
-      if (Arrays.stream(type.getDeclaredMethods()).anyMatch(FinalManagers::isCalledBySpring)) {
+      if (Arrays.stream(type.getDeclaredMethods()).anyMatch(Proxies::isCalledBySpring)) {
         warnOnce(
             "The cache manager class {} cannot be extended, so with"
                 + " memberlist.cache-eviction.enabled=true its @Scheduled and @EventListener"
@@ -84,11 +80,6 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
             type);
       }
     }
-  }
-
-  private static boolean isCalledBySpring(Method method) {
-    var annotations = MergedAnnotations.from(method);
-    return annotations.isPresent(Scheduled.class) || annotations.isPresent(EventListener.class);
   }
 
   private void add(String name, Class<?> type) {
@@ -149,13 +140,20 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
       return names; // A collection wants all of them.
     }
     var left = names.stream().filter(name -> beans.isAutowireCandidate(name, wanted)).toList();
-    left = prefer(left, name -> !beans.isCurrentlyInCreation(name));
+    left = prefer(left, name -> !isAsking(name, type, wanted.getMember()));
     left = prefer(left, name -> beans.getMergedBeanDefinition(name).isPrimary());
     left = prefer(left, name -> !beans.getMergedBeanDefinition(name).isFallback());
     var called = wanted.getDependencyName();
     return prefer(
         left,
         name -> name.equals(called) || Arrays.asList(beans.getAliases(name)).contains(called));
+  }
+
+  private boolean isAsking(String name, Class<?> type, Member point) {
+    return beans.isCurrentlyInCreation(name)
+        && (point.getDeclaringClass().isAssignableFrom(type)
+            || (beans.getMergedBeanDefinition(name) instanceof RootBeanDefinition definition
+                && point.equals(definition.getResolvedFactoryMethod())));
   }
 
   private static List<String> prefer(List<String> names, Predicate<String> better) {

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.scope.ScopedObject;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.interceptor.AbstractCacheResolver;
+import org.springframework.cache.interceptor.CacheResolver;
 
 /**
  * Notices changes to the shared caches of an application, through proxies of its caches and their
@@ -70,6 +72,16 @@ public final class SharedCaches implements LocalCaches {
     if (!(manager instanceof ScopedObject)) {
       managers.add(
           manager instanceof Intercepted proxy ? (CacheManager) proxy.getWrappedObject() : manager);
+    }
+  }
+
+  void addManagerOf(CacheResolver resolver) {
+    if (resolver instanceof AbstractCacheResolver managed) {
+      try {
+        add(managed.getCacheManager());
+      } catch (IllegalStateException e) {
+        // A resolver without a manager has its caches noted when it returns them.
+      }
     }
   }
 
