@@ -123,6 +123,11 @@ public final class ClusterEvents
   public void setBeanName(String name) {
     beanName = name;
     parts.listeners().hold();
+    if (publisher instanceof ConfigurableApplicationContext context && context.isActive()) {
+      // A bean that gets the publisher may build a pipeline in its constructor.
+      var beans = context.getBeanFactory();
+      transactions.hookReactor(beans, () -> PublisherUsers.areDeclaredIn(beans));
+    }
   }
 
   /** Opens the channel once the listeners exist, which is before the node starts. */

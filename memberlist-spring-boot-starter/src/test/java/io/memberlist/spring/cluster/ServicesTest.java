@@ -2,11 +2,13 @@ package io.memberlist.spring.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
 import io.memberlist.spring.test.ReactiveDatabase;
 import io.memberlist.spring.test.SharedEvent;
+import jakarta.annotation.PostConstruct;
 import java.io.IOException;
 import java.net.URL;
 import java.time.Duration;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration;
@@ -34,10 +37,12 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -344,6 +349,72 @@ class ServicesTest {
               sales.sell(Mono.empty()).block();
               assertThat(sent(context)).isEqualTo(2);
             });
+  }
+
+  interface Sale {
+    Mono<?> get();
+  }
+
+  static class ByConstructor implements Sale {
+    private final Mono<?> sale;
+
+    ByConstructor(ClusterEventPublisher publisher) {
+      sale = Mono.just(SOLD).publishOn(Schedulers.single()).map(publisher::publish);
+    }
+
+    @Override
+    public Mono<?> get() {
+      return sale;
+    }
+  }
+
+  static class ByField implements Sale {
+    @Autowired ClusterEventPublisher publisher;
+    private Sale sale;
+
+    @PostConstruct
+    void build() {
+      sale = new ByConstructor(publisher);
+    }
+
+    @Override
+    public Mono<?> get() {
+      return sale.get();
+    }
+  }
+
+  static class ByMethod {
+    @Bean
+    Sale sale(Memberlist createdFirst, ClusterEventPublisher publisher) {
+      return new ByConstructor(publisher);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {ByConstructor.class, ByField.class, ByMethod.class})
+  void aPipelineThatIsBuiltAtTheStartSendsOnlyIfItCommits(Class<?> user) {
+    var database = new ReactiveDatabase();
+    var transaction = TransactionalOperator.create(database);
+    runner
+        .withBean(ReactiveDatabase.class, () -> database)
+        .withUserConfiguration(user)
+        .run(
+            context -> {
+              var sale = context.getBean(Sale.class).get();
+              var body = Mono.just(1).hide().flatMap(one -> sale);
+              var failing = body.then(Mono.error(new ArithmeticException()));
+              transaction.transactional(failing).onErrorComplete().block();
+              assertThat(sent(context)).isZero();
+              transaction.transactional(body).block();
+              assertThat(sent(context)).isOne();
+            });
+  }
+
+  /** Otherwise every reactive application would pay for the hooks in Reactor. */
+  @Test
+  void noBeanOfTheStarterCountsAsAUserOfThePublisher() {
+    runner.run(
+        context -> assertThat(PublisherUsers.areDeclaredIn(context.getBeanFactory())).isFalse());
   }
 
   @Test

@@ -26,6 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.jta.JtaTransactionManager;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** The section on transactions, with a real JTA coordinator. */
@@ -92,6 +94,30 @@ class JtaTransactionsTest {
     }
 
     assertThat(sent).isEqualTo(commit ? List.of("joined") : List.of());
+  }
+
+  /** Spring calls {@code afterCommit} when it leaves a transaction that it has only joined. */
+  @Test
+  void aTransactionOfItsOwnInACallbackSurvivesTheRollbackOfAJoinedOne() throws Exception {
+    var callback =
+        new TransactionSynchronization() {
+          @Override
+          public void afterCommit() {
+            transaction(PROPAGATION_REQUIRES_NEW, true, () -> send("own"));
+          }
+        };
+
+    coordinator.begin();
+    transaction(
+        PROPAGATION_REQUIRED,
+        true,
+        () -> {
+          send("joined");
+          TransactionSynchronizationManager.registerSynchronization(callback);
+        });
+    coordinator.rollback();
+
+    assertThat(sent).containsExactly("own");
   }
 
   @Test

@@ -10,13 +10,15 @@ import static org.springframework.transaction.TransactionDefinition.PROPAGATION_
 import io.memberlist.spring.internal.transaction.Transactions;
 import io.r2dbc.h2.CloseableConnectionFactory;
 import io.r2dbc.h2.H2ConnectionFactory;
-import io.r2dbc.spi.R2dbcNonTransientResourceException;
+import io.reactivex.rxjava3.core.Flowable;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import kotlin.Unit;
 import kotlin.coroutines.Continuation;
@@ -37,10 +39,12 @@ import org.junit.jupiter.api.Test;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.r2dbc.connection.R2dbcTransactionManager;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.transaction.interceptor.TransactionInterceptor;
 import org.springframework.transaction.reactive.GenericReactiveTransaction;
+import org.springframework.transaction.reactive.TransactionSynchronization;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.reactive.TransactionalOperatorExtensionsKt;
@@ -121,6 +125,70 @@ class R2dbcTransactionsTest {
     assertSentAndStored("own", "beside", "own", "beside", "outer", "nested");
   }
 
+  private static Mono<Void> afterCommit(Mono<Void> callback) {
+    var synchronization =
+        new TransactionSynchronization() {
+          @Override
+          public Mono<Void> afterCommit() {
+            return callback;
+          }
+        };
+    return TransactionSynchronizationManager.forCurrentTransaction()
+        .doOnNext(current -> current.registerSynchronization(synchronization))
+        .then();
+  }
+
+  @Test
+  void aCallbackThatFailsAfterTheCommitLosesNothing() {
+    var failing = afterCommit(Mono.error(new IllegalStateException()));
+    var body = failing.then(change("event")).then(eviction());
+
+    assertThatThrownBy(transaction(PROPAGATION_REQUIRED, true, body)::block)
+        .isInstanceOf(IllegalStateException.class);
+
+    assertThat(sent).containsExactly("event", "eviction");
+  }
+
+  @Test
+  void aTransactionThatJoinsACommittedOneIsNeverCommitted() {
+    var joining = afterCommit(transaction(PROPAGATION_REQUIRED, true, change("joined")));
+
+    transaction(PROPAGATION_REQUIRED, true, change("first").then(joining)).block();
+
+    assertThat(sent).containsExactly("first", "doubt about joined");
+  }
+
+  @Test
+  void whatACallbackPublishesAfterTheCommitKeepsItsOrder() {
+    var own = afterCommit(transaction(PROPAGATION_REQUIRES_NEW, true, change("its own")));
+    var callback =
+        Mono.fromRunnable(() -> send("direct"))
+            .then(transaction(PROPAGATION_REQUIRES_NEW, true, change("own").then(own)))
+            .then(transaction(PROPAGATION_REQUIRES_NEW, false, change("undone")))
+            .then(transaction(PROPAGATION_NOT_SUPPORTED, true, change("beside")))
+            .doOnSuccess(nothing -> send("last"));
+    var body = afterCommit(callback).then(change("first"));
+
+    transaction(PROPAGATION_REQUIRED, true, body).then(change("outside")).block();
+
+    assertThat(sent)
+        .containsExactly("first", "direct", "own", "its own", "beside", "last", "outside");
+  }
+
+  /** RxJava drops Reactor's context, so Spring's transaction does not reach its statements. */
+  @Test
+  void whatRxJavaStoresDespiteARollbackIsSent() {
+    var body =
+        change("undone")
+            .thenMany(Flowable.fromPublisher(change("at once")))
+            .thenMany(Flowable.timer(1, TimeUnit.MILLISECONDS).concatMap(tick -> change("later")))
+            .then();
+
+    transaction(PROPAGATION_REQUIRED, false, body).block();
+
+    assertSentAndStored("at once", "later");
+  }
+
   @Test
   void noChangeOfThreadLeavesTheTransaction() {
     var moment = Duration.ofMillis(1);
@@ -162,12 +230,22 @@ class R2dbcTransactionsTest {
 
   @Test
   void aCommitWithoutAnAnswerSendsOnlyEvictions() {
-    manager.answerIsLost = true;
+    manager.failure = new DataAccessResourceFailureException("connection lost");
     var change = transaction(PROPAGATION_REQUIRED, true, change("event").then(eviction()));
 
     assertThatThrownBy(change::block).hasStackTraceContaining("connection lost");
 
     assertThat(sent).containsExactly("eviction");
+  }
+
+  @Test
+  void aCommitThatTimesOutLeavesDoubt() {
+    manager.failure = new TimeoutException();
+    var change = transaction(PROPAGATION_REQUIRED, true, change("event").then(eviction()));
+
+    assertThatThrownBy(change::block).hasRootCauseInstanceOf(TimeoutException.class);
+
+    assertThat(sent).containsExactly("doubt about event", "eviction");
   }
 
   @Test
@@ -349,7 +427,7 @@ class R2dbcTransactionsTest {
   private final class Manager extends R2dbcTransactionManager {
     private static final long serialVersionUID = 1L;
 
-    boolean answerIsLost;
+    Exception failure;
 
     Manager() {
       super(database);
@@ -358,9 +436,8 @@ class R2dbcTransactionsTest {
     @Override
     protected Mono<Void> doCommit(
         TransactionSynchronizationManager bound, GenericReactiveTransaction status) {
-      var lost = new R2dbcNonTransientResourceException("connection lost");
       return super.doCommit(bound, status)
-          .then(answerIsLost ? Mono.error(translateException("commit", lost)) : Mono.empty());
+          .then(failure == null ? Mono.empty() : Mono.error(failure));
     }
   }
 }

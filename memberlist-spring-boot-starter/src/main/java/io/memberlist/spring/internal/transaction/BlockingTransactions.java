@@ -3,7 +3,7 @@ package io.memberlist.spring.internal.transaction;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
-import org.springframework.core.Ordered;
+import org.springframework.core.PriorityOrdered;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
@@ -23,6 +23,8 @@ final class BlockingTransactions {
    * them all to list them, and an import may register one for each row.
    */
   private static final ThreadLocal<@Nullable HeldTasks> FOUND = new ThreadLocal<>();
+
+  private static final ThreadLocal<@Nullable SuspendedCommit> SUSPENDED = new ThreadLocal<>();
 
   private static final int FEW_SYNCHRONIZATIONS = 16;
 
@@ -48,9 +50,13 @@ final class BlockingTransactions {
         return own.tasks;
       }
     }
-    var tasks = new HeldTasks();
-    TransactionSynchronizationManager.registerSynchronization(new Synchronization(tasks));
-    return tasks;
+    var own = new Synchronization();
+    TransactionSynchronizationManager.registerSynchronization(own);
+    return own.tasks;
+  }
+
+  static @Nullable SuspendedCommit suspendedCommit() {
+    return SUSPENDED.get();
   }
 
   private static @Nullable HeldTasks unsynchronized() {
@@ -90,18 +96,37 @@ final class BlockingTransactions {
     }
   }
 
-  /** Uses {@code afterCompletion}, which also runs if it is registered in {@code afterCommit}. */
-  private record Synchronization(HeldTasks tasks) implements TransactionSynchronization {
+  /**
+   * Releases the tasks in {@code afterCompletion}. By then a transaction-aware cache has evicted
+   * from a store that the receivers may share, which it does in {@code afterCommit}.
+   */
+  private static final class Synchronization
+      implements TransactionSynchronization, PriorityOrdered {
+
+    private final HeldTasks tasks = new HeldTasks();
+    private boolean committed;
 
     /** What a transaction has published precedes what its after-commit listeners publish. */
     @Override
     public int getOrder() {
-      return Ordered.HIGHEST_PRECEDENCE;
+      return HIGHEST_PRECEDENCE;
     }
 
     @Override
     public void suspend() {
       FOUND.remove();
+      // A synchronization that an afterCommit callback has registered misses that call.
+      if (committed || CallStack.isDirectlyInAfterCommit()) {
+        SUSPENDED.set(new SuspendedCommit(tasks, SUSPENDED.get()));
+      }
+    }
+
+    @Override
+    public void resume() {
+      var suspended = SUSPENDED.get();
+      if (suspended != null && suspended.tasks() == tasks) {
+        SUSPENDED.set(suspended.outer());
+      }
     }
 
     /** JTA may call {@code afterCompletion} much later, and on another thread. */
@@ -123,6 +148,11 @@ final class BlockingTransactions {
     @Override
     public void beforeCommit(boolean readOnly) {
       tasks.beforeCommit();
+    }
+
+    @Override
+    public void afterCommit() {
+      committed = true;
     }
 
     @Override

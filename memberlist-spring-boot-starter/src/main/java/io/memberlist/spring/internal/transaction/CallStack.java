@@ -35,6 +35,25 @@ final class CallStack {
     return nesting.indexOf(true) > 0;
   }
 
+  /**
+   * Returns whether the caller is in an {@code afterCommit} callback, with no blocking transaction
+   * in between but the one that is beginning.
+   */
+  static boolean isDirectlyInAfterCommit() {
+    return StackWalker.getInstance()
+        .walk(
+            frames ->
+                frames
+                    .filter(frame -> blocks(frame) || callsAfterCommit(frame))
+                    .limit(2)
+                    .anyMatch(CallStack::callsAfterCommit));
+  }
+
+  private static boolean callsAfterCommit(StackFrame frame) {
+    return frame.getClassName().endsWith(".transaction.support.TransactionSynchronizationUtils")
+        && frame.getMethodName().equals("invokeAfterCommit");
+  }
+
   private static boolean binds(StackFrame frame) {
     var type = frame.getClassName();
     return type.equals(SUBSCRIBER) || type.equals(COROUTINE);

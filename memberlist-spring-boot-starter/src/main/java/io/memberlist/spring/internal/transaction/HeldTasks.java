@@ -14,12 +14,12 @@ final class HeldTasks {
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
   /**
-   * What to do for each outcome but a plain rollback.
+   * What to do for each outcome.
    *
    * @param commitFailed runs for a rollback after a failed commit, which may have reached the
    *     database all the same: JPA reports a connection that broke during the commit in this way
    */
-  record Task(Runnable committed, Runnable inDoubt, Runnable commitFailed) {}
+  record Task(Runnable committed, Runnable inDoubt, Runnable commitFailed, Runnable rolledBack) {}
 
   private final List<Task> tasks = new ArrayList<>();
 
@@ -27,6 +27,7 @@ final class HeldTasks {
   private final Map<Object, Integer> savepoints = new IdentityHashMap<>();
 
   private volatile boolean committing;
+  private volatile boolean decisive;
   private volatile boolean ended;
   private volatile int status;
 
@@ -49,6 +50,17 @@ final class HeldTasks {
     committing = true;
   }
 
+  /** Notes that the commit goes to the database, unlike that of a transaction that has joined. */
+  void beforeDecisiveCommit() {
+    decisive = true;
+  }
+
+  void completeIfDecisive(int status) {
+    if (decisive) {
+      complete(status);
+    }
+  }
+
   synchronized void savepoint(Object savepoint) {
     savepoints.putIfAbsent(savepoint, tasks.size());
   }
@@ -59,12 +71,18 @@ final class HeldTasks {
     tasks.subList(kept, tasks.size()).clear();
   }
 
-  /** Takes a status of {@link TransactionSynchronization}, which its reactive twin shares. */
+  /**
+   * Takes a status of {@link TransactionSynchronization}, which its reactive twin shares. Only the
+   * first call counts.
+   */
   void complete(int status) {
     end(status).forEach(this::run);
   }
 
   private synchronized List<Task> end(int status) {
+    if (ended) {
+      return List.of();
+    }
     this.status = status;
     ended = true;
     return List.copyOf(tasks);
@@ -78,6 +96,8 @@ final class HeldTasks {
         task.inDoubt.run();
       } else if (committing) {
         task.commitFailed.run();
+      } else {
+        task.rolledBack.run();
       }
     } catch (RuntimeException e) {
       log.error("Could not tell the other members of a finished transaction", e);

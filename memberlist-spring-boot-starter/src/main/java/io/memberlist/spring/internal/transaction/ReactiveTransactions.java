@@ -1,11 +1,12 @@
 package io.memberlist.spring.internal.transaction;
 
+import java.util.ConcurrentModificationException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscriber;
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.core.Ordered;
+import org.springframework.core.PriorityOrdered;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.TransactionExecution;
@@ -21,7 +22,7 @@ import reactor.core.publisher.Mono;
 /** Finds the reactive transaction whose operator is running on the calling thread. */
 final class ReactiveTransactions {
 
-  private static final TransactionExecutionListener LISTENER = new Savepoints();
+  private static final TransactionExecutionListener LISTENER = new Listener();
 
   /** Bounds a search through the subscribers of other libraries, which might form a circle. */
   private static final int MOST_HOOKS = 32;
@@ -57,6 +58,21 @@ final class ReactiveTransactions {
     var tasks = transaction.isNested() ? tasks(context) : null;
     if (tasks != null) {
       tasks.savepoint(transaction);
+    }
+  }
+
+  /** Spring tells no synchronization of a commit that fails with a checked exception. */
+  static void failed(TransactionContext context, Throwable failure) {
+    if (failure instanceof RuntimeException || failure instanceof Error) {
+      return;
+    }
+    try {
+      var tasks = tasks(context);
+      if (tasks != null) {
+        tasks.completeIfDecisive(TransactionSynchronization.STATUS_UNKNOWN);
+      }
+    } catch (ConcurrentModificationException e) {
+      // Operators are still registering synchronizations, so the commit has not begun.
     }
   }
 
@@ -109,7 +125,8 @@ final class ReactiveTransactions {
     }
   }
 
-  private record Synchronization(HeldTasks tasks) implements TransactionSynchronization, Ordered {
+  private record Synchronization(HeldTasks tasks)
+      implements TransactionSynchronization, PriorityOrdered {
 
     /** What a transaction has published precedes what its after-commit listeners publish. */
     @Override
@@ -122,14 +139,31 @@ final class ReactiveTransactions {
       return Mono.fromRunnable(tasks::beforeCommit);
     }
 
+    /**
+     * Does not wait for {@code afterCompletion}, which Spring skips if another {@code afterCommit}
+     * fails. Those callbacks also run outside the transaction, and would publish first.
+     */
+    @Override
+    public Mono<Void> afterCommit() {
+      return Mono.fromRunnable(() -> tasks.completeIfDecisive(STATUS_COMMITTED));
+    }
+
     @Override
     public Mono<Void> afterCompletion(int status) {
       return Mono.fromRunnable(() -> tasks.complete(status));
     }
   }
 
-  /** Spring tells a reactive synchronization nothing about nested transactions. */
-  private static final class Savepoints implements TransactionExecutionListener {
+  /** Spring tells a reactive synchronization nothing about nested or joined transactions. */
+  private static final class Listener implements TransactionExecutionListener {
+
+    @Override
+    public void beforeCommit(TransactionExecution transaction) {
+      var tasks = transaction.isNested() ? null : current();
+      if (tasks != null) {
+        tasks.beforeDecisiveCommit();
+      }
+    }
 
     @Override
     public void beforeRollback(TransactionExecution transaction) {

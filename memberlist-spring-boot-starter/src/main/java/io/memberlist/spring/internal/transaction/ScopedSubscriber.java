@@ -122,6 +122,9 @@ class ScopedSubscriber implements CoreSubscriber<Object>, Fuseable.QueueSubscrip
   public void onError(Throwable failure) {
     var outer = bind();
     try {
+      if (transaction != null) {
+        ReactiveTransactions.failed(transaction, failure);
+      }
       actual.onError(failure);
     } finally {
       restore(outer);

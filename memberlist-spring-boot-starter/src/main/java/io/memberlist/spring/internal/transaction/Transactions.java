@@ -17,23 +17,28 @@ public final class Transactions implements AutoCloseable {
   private static final boolean PRESENT =
       isPresent("org.springframework.transaction.TransactionManager");
 
+  private static final Runnable NOTHING = () -> {};
+
   /** Whether Reactor has been hooked in this JVM, and so is on the class path. */
   private static volatile boolean reactive;
 
   private boolean watching;
   private boolean hooked;
+  private boolean advising;
 
   /**
    * Runs {@code committed} now or, within a transaction, after its commit. If the outcome is
    * unknown, {@code inDoubt} runs instead. After a rollback, also to a savepoint, neither does.
    */
   public static void afterCommit(Runnable committed, Runnable inDoubt) {
-    hold(new Task(committed, inDoubt, () -> {}));
+    var earlier = PRESENT ? BlockingTransactions.suspendedCommit() : null;
+    var inOrder = earlier == null ? committed : earlier.behind(committed);
+    hold(new Task(inOrder, inDoubt, NOTHING, NOTHING));
   }
 
   /** Runs a task now or, within a transaction, at its end if it may have committed. */
   public static void unlessRolledBack(Runnable task) {
-    hold(new Task(task, task, task));
+    hold(new Task(task, task, task, NOTHING));
   }
 
   private static void hold(Task task) {
@@ -63,17 +68,30 @@ public final class Transactions implements AutoCloseable {
       watching = true;
       Managers.watchBlocking(beans);
     }
-    if (!hooked
+    hookReactor(beans, needed);
+    if (hooked && !advising) {
+      advising = true;
+      Coroutines.follow(beans);
+    }
+    if (hooked) {
+      ReactiveTransactions.watch(beans);
+    }
+  }
+
+  /**
+   * Does the part of {@link #watch} that must precede the building of a pipeline. It creates no
+   * bean, so it may be called while others are being created.
+   */
+  public synchronized void hookReactor(
+      ConfigurableListableBeanFactory beans, BooleanSupplier needed) {
+    if (PRESENT
+        && !hooked
         && isPresent("reactor.core.publisher.Mono")
         && Managers.mayBeReactive(beans)
         && needed.getAsBoolean()) {
       hooked = true;
       ReactorScope.install();
       reactive = true;
-      Coroutines.follow(beans);
-    }
-    if (hooked) {
-      ReactiveTransactions.watch(beans);
     }
   }
 

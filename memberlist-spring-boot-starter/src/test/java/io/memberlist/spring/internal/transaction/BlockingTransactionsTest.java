@@ -3,6 +3,7 @@ package io.memberlist.spring.internal.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_NESTED;
+import static org.springframework.transaction.TransactionDefinition.PROPAGATION_NOT_SUPPORTED;
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRED;
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRES_NEW;
 import static org.springframework.transaction.support.AbstractPlatformTransactionManager.SYNCHRONIZATION_ALWAYS;
@@ -124,6 +125,114 @@ class BlockingTransactionsTest {
         .isSameAs(manager.failure);
 
     assertThat(sent).containsExactly("eviction");
+  }
+
+  private static void afterCommit(Runnable callback) {
+    TransactionSynchronizationManager.registerSynchronization(
+        new TransactionSynchronization() {
+          @Override
+          public void afterCommit() {
+            callback.run();
+          }
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void whatACallbackPublishesAfterTheCommitKeepsItsOrder(boolean firstInCallback) {
+    Runnable own =
+        () -> {
+          send("own");
+          afterCommit(() -> transaction(PROPAGATION_REQUIRES_NEW, true, () -> send("its own")));
+        };
+    Runnable callback =
+        () -> {
+          if (firstInCallback) {
+            send("first");
+          }
+          transaction(PROPAGATION_REQUIRES_NEW, true, own);
+          transaction(PROPAGATION_REQUIRES_NEW, false, () -> send("undone"));
+          transaction(PROPAGATION_NOT_SUPPORTED, true, () -> send("beside"));
+          send("last");
+        };
+
+    transaction(
+        PROPAGATION_REQUIRED,
+        true,
+        () -> {
+          afterCommit(callback);
+          if (!firstInCallback) {
+            send("first");
+          }
+        });
+    send("outside");
+
+    assertThat(sent).containsExactly("first", "own", "its own", "beside", "last", "outside");
+  }
+
+  @Test
+  void notEvenTheFirstListenerOvertakesItsTransaction() {
+    var listener =
+        new TransactionSynchronization() {
+          @Override
+          public int getOrder() {
+            return HIGHEST_PRECEDENCE;
+          }
+
+          @Override
+          public void afterCompletion(int status) {
+            send("listener");
+          }
+        };
+
+    transaction(
+        PROPAGATION_REQUIRED,
+        true,
+        () -> {
+          TransactionSynchronizationManager.registerSynchronization(listener);
+          send("first");
+        });
+
+    assertThat(sent).containsExactly("first", "listener");
+  }
+
+  @Test
+  void transactionsWithinACallbackSendInTheOrderOfTheirCommits() {
+    Runnable outer =
+        () -> {
+          send("outer");
+          transaction(PROPAGATION_REQUIRES_NEW, true, () -> send("inner"));
+        };
+
+    transaction(
+        PROPAGATION_REQUIRED,
+        true,
+        () -> afterCommit(() -> transaction(PROPAGATION_REQUIRES_NEW, true, outer)));
+
+    assertThat(sent).containsExactly("inner", "outer");
+  }
+
+  /** A callback may still have to evict from a store that the receivers share. */
+  @Test
+  void theEvictionsOfATransactionWaitForItsOwnCallbacksOnly() {
+    Runnable callback =
+        () -> {
+          transaction(
+              PROPAGATION_REQUIRES_NEW,
+              true,
+              () -> Transactions.unlessRolledBack(() -> sent.add("inner")));
+          sent.add("callback");
+        };
+
+    transaction(
+        PROPAGATION_REQUIRED,
+        true,
+        () -> {
+          Transactions.unlessRolledBack(() -> sent.add("outer"));
+          afterCommit(callback);
+        });
+
+    assertThat(sent).containsExactly("inner", "callback", "outer");
   }
 
   @Test
