@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -50,13 +51,22 @@ final class Needy {
     long end = System.nanoTime() + SHORTAGE_NANOS;
     while (System.nanoTime() - end < 0) {
       var requests = new ArrayList<Thread>();
+      // The main thread must allocate nothing once the shortage has begun, or it ends the process.
+      var started = new Phaser(1);
       for (int i = 0; i < 4; i++) {
-        var request = new Thread(shortage);
+        var request =
+            new Thread(
+                () -> {
+                  started.awaitAdvance(0);
+                  shortage.run();
+                });
         requests.add(request);
         request.start();
       }
-      for (var request : requests) {
-        request.join();
+      var all = requests.iterator();
+      started.arrive();
+      while (all.hasNext()) {
+        all.next().join();
       }
     }
     say("done");
