@@ -142,7 +142,6 @@ public final class CacheEvictions
       annotations.install(aspect, beans);
     }
     CacheNames.check(caches, beans);
-    cacheBeans.checkUsers();
     var node = beans.getBeanProvider(Memberlist.class).getIfUnique();
     if (node != null && found instanceof ClusterEvents own) {
       channel = new EvictionChannel(node, caches, outbox, new Listener(own));

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -70,19 +71,42 @@ class CacheBeansTest extends EvictingContext {
 
     assertThat(cache.get("tea")).isNull();
     assertThat(sent).containsExactly(TEA);
-    assertThat(output).doesNotContain("cannot have a proxy");
+    assertThat(output.getOut()).containsOnlyOnce("The cache bean 'prices' cannot have a proxy");
   }
 
-  record CacheUser(FinalCache cache) {}
+  static class DeclaredAsCaches {
+    private static final class Plain extends ConcurrentMapCache {
+      Plain() {
+        super("prices");
+      }
+    }
+
+    @Bean
+    Cache plain() {
+      return new Plain();
+    }
+
+    @Bean
+    Cache advised() {
+      return (Cache) new ProxyFactory(new Plain()).getProxy();
+    }
+
+    @Bean
+    Cache listening() {
+      return new FinalCache();
+    }
+  }
 
   @Test
-  void aBeanThatCouldEvictFromItUnnoticedIsReported(CapturedOutput output) {
-    context.registerBean("user", CacheUser.class);
+  void aFinalCacheThatIsDeclaredAsACacheHasAProxyUnlessThatHidesItsListeners() {
+    start(DeclaredAsCaches.class, CaffeineCacheManager.class);
 
-    start(WithFinalCache.class);
+    context.getBean("plain", Cache.class).evict("tea");
+    context.getBean("advised", Cache.class).evict("tea");
+    context.publishEvent("rum");
 
-    assertThat(output.getOut())
-        .containsOnlyOnce("The cache bean 'prices' cannot have a proxy, so evictions that 'user'");
+    assertThat(sent).containsExactly(TEA, TEA);
+    assertThat(context.getBean("listening", Cache.class).get("rum")).isNotNull();
   }
 
   static class Counting extends ConcurrentMapCache {

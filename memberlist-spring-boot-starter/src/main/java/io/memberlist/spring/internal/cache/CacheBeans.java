@@ -1,6 +1,6 @@
 package io.memberlist.spring.internal.cache;
 
-import java.util.Arrays;
+import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -9,6 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.CacheResolver;
@@ -59,7 +60,7 @@ public final class CacheBeans implements SmartInstantiationAwareBeanPostProcesso
     if (given instanceof Intercepted proxy) {
       Proxies.copyFields(proxy);
     } else if (caches.intercept(bean) != bean) {
-      cachesWithoutProxy.add(name); // The cache got its name only after it was injected.
+      warnOfMissingProxy(name); // The cache got its name only after it was injected.
     }
     return bean; // Spring puts the early reference in its place.
   }
@@ -74,13 +75,13 @@ public final class CacheBeans implements SmartInstantiationAwareBeanPostProcesso
     }
     var type = ClassUtils.getUserClass(bean);
     if (!(bean instanceof CacheManager)) {
-      if (type.isInstance(proxy) && !Proxies.mayReadStaleFields(type)) {
+      if (standsIn(proxy, type, name)) {
         return proxy;
       }
-      cachesWithoutProxy.add(name);
+      warnOfMissingProxy(name);
       return bean;
     }
-    if (type.isInstance(proxy) && Proxies.mayReadStaleFields(type)) {
+    if (type.isInstance(proxy) && ProxyLimits.mayReadStaleFields(type)) {
       log.warn(
           "With memberlist.cache-eviction.enabled=true the cache manager '{}' has a proxy, on which"
               + " final and private methods of {} use a copy of its fields. Make those methods"
@@ -94,28 +95,31 @@ public final class CacheBeans implements SmartInstantiationAwareBeanPostProcesso
     return proxy;
   }
 
-  /** Warns of the beans that could evict unnoticed. Call it once all beans exist. */
-  public void checkUsers() {
-    var all = beans;
-    if (all == null) {
-      return;
+  /** A cache that is declared as a {@code Cache} is injected as one, whatever its class. */
+  private boolean standsIn(Object proxy, Class<?> type, String name) {
+    if (type.isInstance(proxy)) {
+      return !ProxyLimits.mayReadStaleFields(type);
     }
-    for (var cache : cachesWithoutProxy) {
-      Arrays.stream(all.getDependentBeans(cache))
-          .filter(user -> !all.containsBean(user) || !providesCaches(all, user))
-          .forEach(
-              user ->
-                  log.warn(
-                      "The cache bean '{}' cannot have a proxy, so evictions that '{}' makes through"
-                          + " it are not sent to other members. Take the cache from a CacheManager,"
-                          + " or make its class and methods non-final",
-                      cache,
-                      user));
-    }
+    return Proxy.isProxyClass(type)
+        || (declaredType(name, type).isInstance(proxy) && !ProxyLimits.hasMethodsForSpring(type));
   }
 
-  private static boolean providesCaches(ConfigurableListableBeanFactory beans, String name) {
-    return beans.isTypeMatch(name, CacheManager.class)
-        || beans.isTypeMatch(name, CacheResolver.class);
+  private Class<?> declaredType(String name, Class<?> actual) {
+    return beans != null
+            && beans.containsBeanDefinition(name)
+            && beans.getMergedBeanDefinition(name) instanceof RootBeanDefinition definition
+            && definition.getResolvedFactoryMethod() != null
+        ? definition.getResolvedFactoryMethod().getReturnType()
+        : actual;
+  }
+
+  private void warnOfMissingProxy(String name) {
+    if (cachesWithoutProxy.add(name)) {
+      log.warn(
+          "The cache bean '{}' cannot have a proxy, so an evict on the bean itself is not sent to"
+              + " other members; those of annotations are. Take the cache from its CacheManager to"
+              + " evict, or make its class and methods non-final",
+          name);
+    }
   }
 }

@@ -72,7 +72,7 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
     var type = ClassUtils.getUserClass(bean);
     if (!type.isInstance(proxy) && beans.containsBeanDefinition(name)) {
       add(name, type);
-      if (Arrays.stream(type.getDeclaredMethods()).anyMatch(Proxies::isCalledBySpring)) {
+      if (ProxyLimits.hasMethodsForSpring(type)) {
         warnOnce(
             "The cache manager class {} cannot be extended, so with"
                 + " memberlist.cache-eviction.enabled=true its @Scheduled and @EventListener"

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.cglib.proxy.Callback;
@@ -18,12 +17,9 @@ import org.springframework.cglib.proxy.Enhancer;
 import org.springframework.cglib.proxy.Factory;
 import org.springframework.cglib.proxy.MethodInterceptor;
 import org.springframework.cglib.proxy.NoOp;
-import org.springframework.context.event.EventListener;
 import org.springframework.core.InfrastructureProxy;
 import org.springframework.core.NativeDetector;
-import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.objenesis.SpringObjenesis;
-import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -116,37 +112,6 @@ final class Proxies {
       var target = proxy.getWrappedObject();
       SUBCLASSES.get(target.getClass()).ifPresent(subclass -> subclass.copy(target, proxy));
     }
-  }
-
-  /**
-   * Returns whether a class of the application has fields that can change, and methods that a proxy
-   * cannot pass on: final ones, and private ones that Spring calls.
-   */
-  static boolean mayReadStaleFields(Class<?> type) {
-    var own =
-        Stream.<Class<?>>iterate(type, Proxies::isOfApplication, Class::getSuperclass).toList();
-    return own.stream()
-            .flatMap(each -> Arrays.stream(each.getDeclaredFields()))
-            .anyMatch(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.FINAL)) == 0)
-        && own.stream()
-            .flatMap(each -> Arrays.stream(each.getDeclaredMethods()))
-            .anyMatch(Proxies::runsOnProxy);
-  }
-
-  private static boolean isOfApplication(Class<?> type) {
-    return !type.getName().startsWith("java.")
-        && !type.getName().startsWith("org.springframework.cache.");
-  }
-
-  private static boolean runsOnProxy(Method method) {
-    int modifiers = method.getModifiers();
-    return !Modifier.isStatic(modifiers)
-        && (Modifier.isPrivate(modifiers) ? isCalledBySpring(method) : Modifier.isFinal(modifiers));
-  }
-
-  static boolean isCalledBySpring(Method method) {
-    var annotations = MergedAnnotations.from(method);
-    return annotations.isPresent(Scheduled.class) || annotations.isPresent(EventListener.class);
   }
 
   /** Returns the type that a proxy for an instance of the class has. */

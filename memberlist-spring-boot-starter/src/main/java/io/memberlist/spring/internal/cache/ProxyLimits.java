@@ -1,0 +1,51 @@
+package io.memberlist.spring.internal.cache;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.stream.Stream;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.scheduling.annotation.Scheduled;
+
+/** Finds the members of a class that would behave differently behind a proxy. */
+final class ProxyLimits {
+
+  private ProxyLimits() {}
+
+  /**
+   * Returns whether a class of the application has fields that can change, and methods that a proxy
+   * cannot pass on: final ones, and private ones that Spring calls.
+   */
+  static boolean mayReadStaleFields(Class<?> type) {
+    var own =
+        Stream.<Class<?>>iterate(type, ProxyLimits::isOfApplication, Class::getSuperclass).toList();
+    return own.stream()
+            .flatMap(each -> Arrays.stream(each.getDeclaredFields()))
+            .anyMatch(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.FINAL)) == 0)
+        && own.stream()
+            .flatMap(each -> Arrays.stream(each.getDeclaredMethods()))
+            .anyMatch(ProxyLimits::runsOnProxy);
+  }
+
+  private static boolean isOfApplication(Class<?> type) {
+    return !type.getName().startsWith("java.")
+        && !type.getName().startsWith("org.springframework.cache.");
+  }
+
+  private static boolean runsOnProxy(Method method) {
+    int modifiers = method.getModifiers();
+    return !Modifier.isStatic(modifiers)
+        && (Modifier.isPrivate(modifiers) ? isCalledBySpring(method) : Modifier.isFinal(modifiers));
+  }
+
+  /** Returns whether a class itself declares scheduled methods or event listeners. */
+  static boolean hasMethodsForSpring(Class<?> type) {
+    return Arrays.stream(type.getDeclaredMethods()).anyMatch(ProxyLimits::isCalledBySpring);
+  }
+
+  private static boolean isCalledBySpring(Method method) {
+    var annotations = MergedAnnotations.from(method);
+    return annotations.isPresent(Scheduled.class) || annotations.isPresent(EventListener.class);
+  }
+}
