@@ -15,7 +15,7 @@ public final class AfterCommit {
 
   /** Runs the task now or, within a transaction, once that is known to have committed. */
   public static void run(Runnable task) {
-    Transactions.afterCommit(task, () -> {});
+    Transactions.afterCommit(task, () -> {}, () -> {});
   }
 
   /** Like {@link #run}, but also runs the task if the outcome of the transaction is unknown. */

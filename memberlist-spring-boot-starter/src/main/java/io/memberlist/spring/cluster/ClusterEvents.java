@@ -192,7 +192,8 @@ public final class ClusterEvents
     }
     Transactions.afterCommit(
         () -> send(open, event, message, bytes, member),
-        () -> unsent(message, "it is unknown whether its transaction committed"));
+        () -> unsent(message, "it is unknown whether its transaction committed"),
+        () -> commitFailed(message));
     return message.id().toString();
   }
 
@@ -213,6 +214,14 @@ public final class ClusterEvents
 
   private void unsent(EventMessage message, String why) {
     losses.lost(Outcome.UNSENT, 1, "Cluster event '{}' was not sent: {}", message.name(), why);
+  }
+
+  /** Counts no loss, since most failed commits are conflicts that have stored nothing. */
+  private void commitFailed(EventMessage message) {
+    losses.warn(
+        "Cluster event '{}' was not sent, because its commit failed. If the connection broke, the"
+            + " database may have the change all the same",
+        message.name());
   }
 
   /** Keeps the events of other members from listeners that are about to be destroyed. */

@@ -9,6 +9,8 @@ final class NoDatabase extends AbstractPlatformTransactionManager {
 
   private static final long serialVersionUID = 1L;
 
+  RuntimeException failure;
+
   @Override
   protected Object doGetTransaction() {
     return "transaction";
@@ -18,7 +20,11 @@ final class NoDatabase extends AbstractPlatformTransactionManager {
   protected void doBegin(Object transaction, TransactionDefinition definition) {}
 
   @Override
-  protected void doCommit(DefaultTransactionStatus status) {}
+  protected void doCommit(DefaultTransactionStatus status) {
+    if (failure != null) {
+      throw failure;
+    }
+  }
 
   @Override
   protected void doRollback(DefaultTransactionStatus status) {}

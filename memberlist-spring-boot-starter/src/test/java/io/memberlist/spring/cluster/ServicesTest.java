@@ -1,6 +1,7 @@
 package io.memberlist.spring.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
@@ -35,6 +36,7 @@ import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
+import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.reactive.TransactionalOperator;
@@ -446,6 +448,23 @@ class ServicesTest {
               });
           assertThat(output).contains("unknown whether its transaction committed");
           assertThat(events(context).counts().get(Outcome.UNSENT)).isOne();
+          assertThat(sent(context)).isZero();
+        });
+  }
+
+  /** JPA reports a connection that breaks during the commit like this. */
+  @Test
+  void theEventOfAFailedCommitIsLoggedButNotCountedAsLost(CapturedOutput output) {
+    var database = new NoDatabase();
+    database.failure = new DataAccessResourceFailureException("connection lost");
+    var transaction = new TransactionTemplate(database);
+    runner.run(
+        context -> {
+          assertThatThrownBy(() -> transaction.execute(status -> events(context).publish(SOLD)))
+              .isSameAs(database.failure);
+
+          assertThat(output).contains("was not sent, because its commit failed");
+          assertThat(events(context).counts().get(Outcome.UNSENT)).isZero();
           assertThat(sent(context)).isZero();
         });
   }

@@ -66,7 +66,7 @@ class JdbcTransactionsTest {
   }
 
   private void send(String name) {
-    Transactions.afterCommit(() -> sent.add(name), () -> sent.add("doubt about " + name));
+    Transactions.afterCommit(() -> sent.add(name), () -> sent.add("doubt about " + name), () -> {});
   }
 
   private void transaction(int propagation, boolean commit, Runnable body) {

@@ -48,7 +48,7 @@ class JtaTransactionsTest {
   }
 
   private void send(String name) {
-    Transactions.afterCommit(() -> sent.add(name), () -> sent.add("doubt about " + name));
+    Transactions.afterCommit(() -> sent.add(name), () -> sent.add("doubt about " + name), () -> {});
   }
 
   private void transaction(int propagation, boolean commit, Runnable body) {

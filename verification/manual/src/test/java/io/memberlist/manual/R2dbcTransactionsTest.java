@@ -80,7 +80,7 @@ class R2dbcTransactionsTest {
   }
 
   private void send(String name) {
-    Transactions.afterCommit(() -> sent.add(name), () -> sent.add("doubt about " + name));
+    Transactions.afterCommit(() -> sent.add(name), () -> sent.add("doubt about " + name), () -> {});
   }
 
   private Mono<Void> change(String name) {
@@ -230,7 +230,7 @@ class R2dbcTransactionsTest {
 
   @Test
   void aCommitWithoutAnAnswerSendsOnlyEvictions() {
-    manager.failure = new DataAccessResourceFailureException("connection lost");
+    manager.answer = Mono.error(new DataAccessResourceFailureException("connection lost"));
     var change = transaction(PROPAGATION_REQUIRED, true, change("event").then(eviction()));
 
     assertThatThrownBy(change::block).hasStackTraceContaining("connection lost");
@@ -240,12 +240,59 @@ class R2dbcTransactionsTest {
 
   @Test
   void aCommitThatTimesOutLeavesDoubt() {
-    manager.failure = new TimeoutException();
+    manager.answer = Mono.error(new TimeoutException());
     var change = transaction(PROPAGATION_REQUIRED, true, change("event").then(eviction()));
 
     assertThatThrownBy(change::block).hasRootCauseInstanceOf(TimeoutException.class);
 
     assertThat(sent).containsExactly("doubt about event", "eviction");
+  }
+
+  @Test
+  void aTimeOutThatTheDriverHandlesLeavesNoDoubt() {
+    manager.answer =
+        Mono.error(new TimeoutException())
+            .onErrorResume(late -> Mono.delay(Duration.ofMillis(1)))
+            .then();
+
+    transaction(PROPAGATION_REQUIRED, true, change("event")).block();
+
+    assertSentAndStored("event");
+  }
+
+  /** With a driver that answers at once, the transaction has ended before these callbacks run. */
+  @Test
+  void aCallbackAfterTheLastSignalSharesTheOutcome() {
+    var query = client.sql("select 1").then();
+    var body =
+        query
+            .doFinally(signal -> send("finally"))
+            .then(query.doAfterTerminate(() -> send("terminated")))
+            .then(Mono.using(() -> 1, one -> query, one -> send("cleaned up"), false));
+    var failing = Mono.error(new ArithmeticException()).doFinally(signal -> send("failed"));
+
+    transaction(PROPAGATION_REQUIRED, false, body).block();
+    transaction(PROPAGATION_REQUIRED, true, failing).block();
+    assertThat(sent).isEmpty();
+    transaction(PROPAGATION_REQUIRED, true, body).block();
+
+    assertThat(sent).containsExactlyInAnyOrder("finally", "terminated", "cleaned up");
+  }
+
+  @Test
+  void whatFollowsARollbackIsOutsideIt() {
+    var failing = change("undone").then(Mono.error(new ArithmeticException()));
+    var own =
+        TransactionalOperator.create(
+                manager, new DefaultTransactionDefinition(PROPAGATION_REQUIRES_NEW))
+            .transactional(failing)
+            .doOnError(failure -> send("noticed"))
+            .onErrorComplete();
+
+    own.block();
+    transaction(PROPAGATION_REQUIRED, true, own.then(change("outer"))).block();
+
+    assertThat(sent).containsExactly("noticed", "noticed", "outer");
   }
 
   @Test
@@ -427,7 +474,7 @@ class R2dbcTransactionsTest {
   private final class Manager extends R2dbcTransactionManager {
     private static final long serialVersionUID = 1L;
 
-    Exception failure;
+    Mono<Void> answer = Mono.empty();
 
     Manager() {
       super(database);
@@ -436,8 +483,7 @@ class R2dbcTransactionsTest {
     @Override
     protected Mono<Void> doCommit(
         TransactionSynchronizationManager bound, GenericReactiveTransaction status) {
-      return super.doCommit(bound, status)
-          .then(failure == null ? Mono.empty() : Mono.error(failure));
+      return super.doCommit(bound, status).then(answer);
     }
   }
 }

@@ -56,7 +56,13 @@ final class BlockingTransactions {
   }
 
   static @Nullable SuspendedCommit suspendedCommit() {
-    return SUSPENDED.get();
+    var suspended = SUSPENDED.get();
+    if (suspended == null || CallStack.isInAfterCommit(Integer.MAX_VALUE)) {
+      return suspended;
+    }
+    SUSPENDED.remove();
+    suspended.abandon();
+    return null;
   }
 
   private static @Nullable HeldTasks unsynchronized() {
@@ -104,7 +110,9 @@ final class BlockingTransactions {
       implements TransactionSynchronization, PriorityOrdered {
 
     private final HeldTasks tasks = new HeldTasks();
-    private boolean committed;
+
+    /** One that an {@code afterCommit} callback registers misses that call itself. */
+    private boolean committed = CallStack.isInAfterCommit(0);
 
     /** What a transaction has published precedes what its after-commit listeners publish. */
     @Override
@@ -115,8 +123,8 @@ final class BlockingTransactions {
     @Override
     public void suspend() {
       FOUND.remove();
-      // A synchronization that an afterCommit callback has registered misses that call.
-      if (committed || CallStack.isDirectlyInAfterCommit()) {
+      // A callback may also have published through a method that joined its transaction.
+      if (committed || CallStack.isInAfterCommit(1)) {
         SUSPENDED.set(new SuspendedCommit(tasks, SUSPENDED.get()));
       }
     }

@@ -36,16 +36,17 @@ final class CallStack {
   }
 
   /**
-   * Returns whether the caller is in an {@code afterCommit} callback, with no blocking transaction
-   * in between but the one that is beginning.
+   * Returns whether the caller is in an {@code afterCommit} callback.
+   *
+   * @param boundaries how many transactional methods and templates may be in between
    */
-  static boolean isDirectlyInAfterCommit() {
+  static boolean isInAfterCommit(int boundaries) {
     return StackWalker.getInstance()
         .walk(
             frames ->
                 frames
                     .filter(frame -> blocks(frame) || callsAfterCommit(frame))
-                    .limit(2)
+                    .limit(boundaries + 1L)
                     .anyMatch(CallStack::callsAfterCommit));
   }
 

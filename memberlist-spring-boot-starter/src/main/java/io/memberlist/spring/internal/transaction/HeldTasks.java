@@ -14,12 +14,14 @@ final class HeldTasks {
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
   /**
-   * What to do for each outcome.
+   * What to do for each outcome but a plain rollback.
    *
    * @param commitFailed runs for a rollback after a failed commit, which may have reached the
    *     database all the same: JPA reports a connection that broke during the commit in this way
+   * @param foreign whether it is of another transaction, which has committed, so that {@code
+   *     committed} runs whatever becomes of this one
    */
-  record Task(Runnable committed, Runnable inDoubt, Runnable commitFailed, Runnable rolledBack) {}
+  record Task(Runnable committed, Runnable inDoubt, Runnable commitFailed, boolean foreign) {}
 
   private final List<Task> tasks = new ArrayList<>();
 
@@ -68,7 +70,7 @@ final class HeldTasks {
   /** A savepoint that is unknown here was set before the first task. */
   synchronized void rollBackTo(Object savepoint) {
     int kept = Math.min(savepoints.getOrDefault(savepoint, 0), tasks.size());
-    tasks.subList(kept, tasks.size()).clear();
+    tasks.subList(kept, tasks.size()).removeIf(task -> !task.foreign);
   }
 
   /**
@@ -90,14 +92,12 @@ final class HeldTasks {
 
   private void run(Task task) {
     try {
-      if (status == TransactionSynchronization.STATUS_COMMITTED) {
+      if (status == TransactionSynchronization.STATUS_COMMITTED || task.foreign) {
         task.committed.run();
       } else if (status != TransactionSynchronization.STATUS_ROLLED_BACK) {
         task.inDoubt.run();
       } else if (committing) {
         task.commitFailed.run();
-      } else {
-        task.rolledBack.run();
       }
     } catch (RuntimeException e) {
       log.error("Could not tell the other members of a finished transaction", e);

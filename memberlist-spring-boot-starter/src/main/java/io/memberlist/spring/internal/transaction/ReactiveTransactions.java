@@ -1,6 +1,5 @@
 package io.memberlist.spring.internal.transaction;
 
-import java.util.ConcurrentModificationException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -37,42 +36,37 @@ final class ReactiveTransactions {
   static @Nullable HeldTasks tasks(TransactionContext context) {
     // The operators of one transaction may run on several threads, and Spring's set has no lock.
     synchronized (context) {
-      // Spring's synchronization manager would copy and sort the set for each row of an import.
+      var tasks = registered(context);
       var all = context.getSynchronizations();
-      if (all == null || !context.isActualTransactionActive()) {
-        return null;
+      if (tasks == null && all != null && context.isActualTransactionActive()) {
+        tasks = new HeldTasks();
+        all.add(new Synchronization(tasks));
       }
-      for (var each : all) {
-        if (each instanceof Synchronization own) {
-          return own.tasks;
-        }
-      }
-      var tasks = new HeldTasks();
-      all.add(new Synchronization(tasks));
       return tasks;
     }
   }
 
-  /** Notes the start of a nested transaction, for which Spring calls no listener. */
-  static void begun(TransactionContext context, TransactionExecution transaction) {
-    var tasks = transaction.isNested() ? tasks(context) : null;
-    if (tasks != null) {
-      tasks.savepoint(transaction);
+  /** Registers nothing, since Spring empties the set for a moment when it resumes a transaction. */
+  static @Nullable HeldTasks registered(TransactionContext context) {
+    synchronized (context) {
+      // Spring's synchronization manager would copy and sort the set for each row of an import.
+      var all = context.getSynchronizations();
+      if (all != null && context.isActualTransactionActive()) {
+        for (var each : all) {
+          if (each instanceof Synchronization own) {
+            return own.tasks;
+          }
+        }
+      }
+      return null;
     }
   }
 
-  /** Spring tells no synchronization of a commit that fails with a checked exception. */
-  static void failed(TransactionContext context, Throwable failure) {
-    if (failure instanceof RuntimeException || failure instanceof Error) {
-      return;
-    }
-    try {
-      var tasks = tasks(context);
-      if (tasks != null) {
-        tasks.completeIfDecisive(TransactionSynchronization.STATUS_UNKNOWN);
-      }
-    } catch (ConcurrentModificationException e) {
-      // Operators are still registering synchronizations, so the commit has not begun.
+  /** Notes the start of a transaction. Spring calls no listener for a nested one. */
+  static void begun(TransactionContext context, TransactionExecution transaction) {
+    var tasks = transaction.isNewTransaction() ? tasks(context) : null;
+    if (tasks != null && transaction.isNested()) {
+      tasks.savepoint(transaction);
     }
   }
 

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscription;
 import org.springframework.transaction.reactive.GenericReactiveTransaction;
 import org.springframework.transaction.reactive.TransactionContext;
+import org.springframework.transaction.reactive.TransactionSynchronization;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 import reactor.core.CorePublisher;
 import reactor.core.CoreSubscriber;
@@ -25,7 +26,7 @@ class ScopedSubscriber implements CoreSubscriber<Object>, Fuseable.QueueSubscrip
   private final Context context;
   private final @Nullable TransactionContext transaction;
   private Subscription upstream = Operators.emptySubscription();
-  private volatile @Nullable HeldTasks cancelledIn;
+  private volatile @Nullable HeldTasks endedIn;
 
   ScopedSubscriber(CoreSubscriber<Object> actual) {
     this.actual = actual;
@@ -39,20 +40,32 @@ class ScopedSubscriber implements CoreSubscriber<Object>, Fuseable.QueueSubscrip
 
   /** Returns the tasks of the transaction to which the code around this subscriber belongs. */
   @Nullable HeldTasks tasks() {
-    var tasks = cancelledIn;
+    var tasks = endedIn;
     return tasks != null || transaction == null ? tasks : ReactiveTransactions.tasks(transaction);
   }
 
-  /** Cancelled code may run on, and publish, after a time-out has ended its transaction. */
-  private void rememberTransaction() {
-    if (transaction == null) {
-      return;
+  /**
+   * Code may publish after the last signal has ended its transaction: a {@code doFinally}, or
+   * cancelled code that runs on after a time-out.
+   */
+  private @Nullable HeldTasks rememberTransaction() {
+    var tasks = endedIn;
+    if (tasks == null) {
+      tasks = registeredTasks();
+      endedIn = tasks;
     }
-    try {
-      cancelledIn = tasks();
-    } catch (ConcurrentModificationException e) {
-      // Spring's synchronizations have no lock, and a cancellation must not fail for that.
+    return tasks;
+  }
+
+  private @Nullable HeldTasks registeredTasks() {
+    while (transaction != null) {
+      try {
+        return ReactiveTransactions.registered(transaction);
+      } catch (ConcurrentModificationException e) {
+        // Spring's synchronizations have no lock, and a signal must not fail for that.
+      }
     }
+    return null;
   }
 
   /** Returns the value of {@link #CURRENT} for the code around this subscriber. */
@@ -122,10 +135,12 @@ class ScopedSubscriber implements CoreSubscriber<Object>, Fuseable.QueueSubscrip
   public void onError(Throwable failure) {
     var outer = bind();
     try {
-      if (transaction != null) {
-        ReactiveTransactions.failed(transaction, failure);
-      }
+      var tasks = rememberTransaction();
       actual.onError(failure);
+      // Spring drops the synchronizations of a commit that fails with a checked exception.
+      if (tasks != null && tasks != registeredTasks()) {
+        tasks.completeIfDecisive(TransactionSynchronization.STATUS_UNKNOWN);
+      }
     } finally {
       restore(outer);
     }
@@ -135,6 +150,7 @@ class ScopedSubscriber implements CoreSubscriber<Object>, Fuseable.QueueSubscrip
   public void onComplete() {
     var outer = bind();
     try {
+      rememberTransaction();
       actual.onComplete();
     } finally {
       restore(outer);

@@ -2,6 +2,7 @@ package io.memberlist.spring.internal.transaction;
 
 import io.memberlist.spring.internal.transaction.HeldTasks.Task;
 import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.support.TransactionSynchronization;
 
 /**
  * A transaction that one of its own {@code afterCommit} callbacks has suspended. Its events are
@@ -17,6 +18,14 @@ record SuspendedCommit(HeldTasks tasks, @Nullable SuspendedCommit outer) {
    */
   Runnable behind(Runnable task) {
     var next = outer == null ? task : outer.behind(task);
-    return () -> tasks.add(new Task(next, next, next, next));
+    return () -> tasks.add(new Task(next, next, next, true));
+  }
+
+  /** Ends the transactions that Spring has failed to resume, and so will never complete. */
+  void abandon() {
+    tasks.complete(TransactionSynchronization.STATUS_UNKNOWN);
+    if (outer != null) {
+      outer.abandon();
+    }
   }
 }

@@ -17,8 +17,6 @@ public final class Transactions implements AutoCloseable {
   private static final boolean PRESENT =
       isPresent("org.springframework.transaction.TransactionManager");
 
-  private static final Runnable NOTHING = () -> {};
-
   /** Whether Reactor has been hooked in this JVM, and so is on the class path. */
   private static volatile boolean reactive;
 
@@ -28,17 +26,18 @@ public final class Transactions implements AutoCloseable {
 
   /**
    * Runs {@code committed} now or, within a transaction, after its commit. If the outcome is
-   * unknown, {@code inDoubt} runs instead. After a rollback, also to a savepoint, neither does.
+   * unknown, {@code inDoubt} runs instead, and {@code commitFailed} if Spring reports a failed
+   * commit as a rollback. After any other rollback, also to a savepoint, none does.
    */
-  public static void afterCommit(Runnable committed, Runnable inDoubt) {
+  public static void afterCommit(Runnable committed, Runnable inDoubt, Runnable commitFailed) {
     var earlier = PRESENT ? BlockingTransactions.suspendedCommit() : null;
     var inOrder = earlier == null ? committed : earlier.behind(committed);
-    hold(new Task(inOrder, inDoubt, NOTHING, NOTHING));
+    hold(new Task(inOrder, inDoubt, commitFailed, false));
   }
 
   /** Runs a task now or, within a transaction, at its end if it may have committed. */
   public static void unlessRolledBack(Runnable task) {
-    hold(new Task(task, task, task, NOTHING));
+    hold(new Task(task, task, task, false));
   }
 
   private static void hold(Task task) {

@@ -44,7 +44,7 @@ class BlockingTransactionsTest {
   }
 
   private void send(String name) {
-    Transactions.afterCommit(() -> sent.add(name), () -> sent.add("doubt about " + name));
+    Transactions.afterCommit(() -> sent.add(name), () -> sent.add("doubt about " + name), () -> {});
   }
 
   private void transaction(int propagation, boolean commit, Runnable body) {
@@ -170,6 +170,62 @@ class BlockingTransactionsTest {
     assertThat(sent).containsExactly("first", "own", "its own", "beside", "last", "outside");
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aCallbackKeepsItsOrderThroughAMethodThatJoins(boolean joinsFirst) {
+    Runnable first = () -> send("first");
+    Runnable second = () -> transaction(PROPAGATION_REQUIRES_NEW, true, () -> send("second"));
+    Runnable callback =
+        () -> {
+          if (joinsFirst) {
+            transaction(PROPAGATION_REQUIRED, true, first);
+            second.run();
+          } else {
+            first.run();
+            transaction(PROPAGATION_REQUIRED, true, second);
+          }
+        };
+
+    transaction(PROPAGATION_REQUIRED, true, () -> afterCommit(callback));
+
+    assertThat(sent).containsExactly("first", "second");
+  }
+
+  private void commitFirstAndThen(Runnable callback) {
+    transaction(
+        PROPAGATION_REQUIRED,
+        true,
+        () -> {
+          send("first");
+          afterCommit(callback);
+        });
+  }
+
+  @Test
+  void aSavepointInACallbackDoesNotUndoATransactionOfItsOwn() {
+    Runnable own = () -> transaction(PROPAGATION_REQUIRES_NEW, true, () -> send("own"));
+
+    commitFirstAndThen(() -> transaction(PROPAGATION_NESTED, false, own));
+
+    assertThat(sent).containsExactly("first", "own");
+  }
+
+  @Test
+  void aTransactionThatIsNeverResumedDoesNotSilenceItsThread() {
+    Runnable own =
+        () -> {
+          send("own");
+          manager.cleanUpFails = true;
+        };
+
+    assertThatThrownBy(
+            () -> commitFirstAndThen(() -> transaction(PROPAGATION_REQUIRES_NEW, true, own)))
+        .isInstanceOf(IllegalStateException.class);
+    send("next");
+
+    assertThat(sent).containsExactly("doubt about first", "own", "next");
+  }
+
   @Test
   void notEvenTheFirstListenerOvertakesItsTransaction() {
     var listener =
@@ -287,6 +343,7 @@ class BlockingTransactionsTest {
     private static final long serialVersionUID = 1L;
 
     RuntimeException failure;
+    boolean cleanUpFails;
     private boolean open;
 
     @Override
@@ -325,6 +382,13 @@ class BlockingTransactionsTest {
     @Override
     protected void doRollback(DefaultTransactionStatus status) {
       open = false;
+    }
+
+    @Override
+    protected void doCleanupAfterCompletion(Object transaction) {
+      if (cleanUpFails) {
+        throw new IllegalStateException("the pool is closed");
+      }
     }
 
     @Override

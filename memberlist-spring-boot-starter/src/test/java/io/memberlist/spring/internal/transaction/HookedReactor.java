@@ -35,7 +35,7 @@ abstract class HookedReactor {
   }
 
   void send(String name) {
-    Transactions.afterCommit(() -> sent.add(name), () -> {});
+    Transactions.afterCommit(() -> sent.add(name), () -> {}, () -> {});
   }
 
   Mono<Void> sending(String name) {
