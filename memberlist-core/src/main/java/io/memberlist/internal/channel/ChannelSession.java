@@ -85,7 +85,9 @@ public final class ChannelSession {
         lane.start();
         lanes.put(name, lane);
       }
-      receiver = new Receiver(host, id(), lanes, witness()::linkEnded);
+      receiver =
+          new Receiver(
+              host, id(), lanes, witness()::linkEnded, name -> sender().askForSession(name));
     }
     return receiver;
   }

@@ -54,7 +54,7 @@ final class Receiver {
   private final Reassembly.Budget budget;
   private final Map<Long, InboundLink> links = new LinkedHashMap<>();
 
-  /** The links of each sender's latest start. */
+  /** The links of each sender's latest start, and earlier ones that a frame has revived. */
   private final Map<String, Set<InboundLink>> bySender = new HashMap<>();
 
   /** The links that owe a frame, each with whether its sender has left. */
@@ -62,15 +62,23 @@ final class Receiver {
 
   private final Set<Lane> lanesToWake = new LinkedHashSet<>();
   private final List<LinkReport> justEnded = new ArrayList<>();
+  private final Set<String> sendersInDoubt = new LinkedHashSet<>();
   private final Consumer<LinkReport> onEnded;
+  private final Consumer<String> askForSession;
   private boolean ticking;
   private long forgotAt;
 
-  Receiver(ChannelHost host, long session, Map<String, Lane> lanes, Consumer<LinkReport> onEnded) {
+  Receiver(
+      ChannelHost host,
+      long session,
+      Map<String, Lane> lanes,
+      Consumer<LinkReport> onEnded,
+      Consumer<String> askForSession) {
     this.host = host;
     this.session = session;
     this.lanes = lanes;
     this.onEnded = onEnded;
+    this.askForSession = askForSession;
     budget = new Reassembly.Budget(host.backlogBytes());
   }
 
@@ -111,10 +119,22 @@ final class Receiver {
     if (wasOpenEnded && !link.isOpenEnded() && !Witness.owns(link.channel)) {
       justEnded.add(link.asReport());
     }
+    if (!wasOpenEnded && link.isOpenEnded()) {
+      revived(link);
+    }
     if (!wasOpenEnded || !awaited.containsKey(link)) {
       awaited.put(link, hasLeft(link.sender));
     }
     return new Receipt(status, session, now, data.link(), link.next());
+  }
+
+  /**
+   * A relay that was stalled may deliver a frame long after its sender has been replaced. The link
+   * must then end in a gap again, and only an answer tells whether its sender still runs.
+   */
+  private void revived(InboundLink link) {
+    bySender.computeIfAbsent(link.sender, sender -> new LinkedHashSet<>()).add(link);
+    sendersInDoubt.add(link.sender);
   }
 
   private boolean hasLeft(String sender) {
@@ -130,9 +150,13 @@ final class Receiver {
       return null;
     }
     var siblings = bySender.computeIfAbsent(data.sender(), sender -> new LinkedHashSet<>());
-    if (!siblings.isEmpty() && siblings.iterator().next().senderSession != data.session()) {
-      siblings.forEach(other -> fail(other, "it has been restarted"));
-      siblings.clear();
+    var others = siblings.stream().filter(each -> each.senderSession != data.session()).toList();
+    for (var other : others) {
+      if (other.isOpenEnded()) {
+        sendersInDoubt.add(data.sender()); // The new link may be the late one.
+      }
+      fail(other, "it has been restarted");
+      siblings.remove(other);
     }
     var link = new InboundLink(data, budget);
     links.put(data.link(), link);
@@ -264,12 +288,15 @@ final class Receiver {
   private void afterChange() {
     Lane[] toWake;
     List<LinkReport> ended;
+    List<String> inDoubt;
     boolean startTicking;
     synchronized (this) {
       toWake = lanesToWake.toArray(new Lane[0]);
       lanesToWake.clear();
       ended = List.copyOf(justEnded);
       justEnded.clear();
+      inDoubt = List.copyOf(sendersInDoubt);
+      sendersInDoubt.clear();
       startTicking = !ticking && !awaited.isEmpty();
       ticking |= startTicking;
     }
@@ -277,6 +304,7 @@ final class Receiver {
       lane.wake();
     }
     ended.forEach(onEnded);
+    inDoubt.forEach(askForSession);
     if (startTicking) {
       host.scheduleAt(host.uptime() + TICK_NANOS, this::tick);
     }

@@ -112,12 +112,12 @@ class ChannelCampaignTest {
 
   /**
    * In 102 a late member got its gap in the wrong place, 149 has clocks that drift, in 252 a new
-   * process pauses before its first answer, and in 691 one answers slowly after its predecessor has
-   * left.
+   * process pauses before its first answer, in 691 one answers slowly after its predecessor has
+   * left, and in 3300 a stalled relay delivers the frames of a process that has been replaced.
    */
   @Tag("long")
   @ParameterizedTest
-  @ValueSource(longs = {102, 149, 252, 691})
+  @ValueSource(longs = {102, 149, 252, 691, 3300})
   void seedsThatFailedOnceStillPass(long seed) {
     assertThat(stormy(seed, UnaryOperator.identity()).deliveries()).isPositive();
   }

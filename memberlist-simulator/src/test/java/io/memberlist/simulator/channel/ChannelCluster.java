@@ -6,8 +6,6 @@ import io.memberlist.simulator.SimClusterBuilder;
 import io.memberlist.simulator.campaign.Deployment;
 import io.memberlist.simulator.campaign.Instance;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 
 /** A settled cluster whose first node publishes on a channel that a {@link Ledger} checks. */
 final class ChannelCluster {
@@ -17,7 +15,7 @@ final class ChannelCluster {
   final SimCluster sim;
   final Ledger ledger;
   final Deployment deployment;
-  private final List<Channel> channels = new ArrayList<>();
+  private Channel publisher;
 
   ChannelCluster(SimClusterBuilder builder) {
     sim = builder.improved().off();
@@ -33,11 +31,14 @@ final class ChannelCluster {
   }
 
   private void open(Instance instance) {
-    channels.add(instance.memberlist().channel(CHANNEL, ledger.handler(instance.machine())));
+    var channel = instance.memberlist().channel(CHANNEL, ledger.handler(instance.machine()));
+    if (instance.machine().number() == 0) {
+      publisher = channel;
+    }
   }
 
   Channel publisher() {
-    return channels.get(0);
+    return publisher;
   }
 
   void publish(int count, int size) {

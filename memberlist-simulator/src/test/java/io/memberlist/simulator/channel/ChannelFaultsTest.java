@@ -237,6 +237,36 @@ class ChannelFaultsTest {
         .containsOnly(new Gap(cluster.sim.node(0).name(), Gap.Cause.SENDER_FAILED));
   }
 
+  /** The late message may undo what the application has reloaded after the first gap. */
+  @Test
+  void aMessageThatARelayDeliversAfterItsSenderWasReplacedIsFollowedByAGap() {
+    var cluster = ChannelCluster.of(3);
+    var network = cluster.sim.network();
+    cluster.deliver(1, 100);
+    network.isolate(2);
+    cluster.publish(1, 100);
+    cluster.sim.run(ofMillis(2100)); // The link rests, so its silence will be no gap.
+    cluster.sim.node(1).pause(ofSeconds(60));
+    network.heal();
+    network.partition(List.of(0), List.of(2));
+    cluster.sim.run(ofSeconds(2));
+    cluster.publish(1, 100);
+    cluster.deployment.powerOff(cluster.deployment.instances().get(0));
+    network.heal();
+    cluster.sim.runUntil(() -> !cluster.ledger.gaps().isEmpty(), ofSeconds(50));
+
+    cluster.deployment.launch(cluster.sim.node(0));
+    cluster.sim.run(ofSeconds(15));
+    cluster.deliver(1, 100, 1);
+    long early = cluster.ledger.deliveries();
+    cluster.sim.run(ofSeconds(70));
+
+    assertThat(cluster.ledger.deliveries())
+        .as("one at the relay, one through it")
+        .isEqualTo(early + 2);
+    cluster.check();
+  }
+
   private static Delegate withMeta(String text) {
     return new Delegate() {
       @Override
