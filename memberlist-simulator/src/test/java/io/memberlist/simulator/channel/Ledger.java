@@ -45,6 +45,8 @@ final class Ledger implements NodeObserver {
     final Map<Life, Progress> progress = new HashMap<>();
     final Map<String, Moment> lastGapByName = new HashMap<>();
     final Map<String, Long> lastEventByName = new HashMap<>();
+    boolean left;
+    boolean crashedAfterLeave;
     boolean ended;
     long endedAt;
     long stalledAt;
@@ -122,8 +124,17 @@ final class Ledger implements NodeObserver {
   @Override
   public void event(long now, SimNode node, MemberEvent event) {
     if (event instanceof MemberEvent.Change change) {
-      current.get(node).lastEventByName.put(change.node().name(), now);
+      var life = current.get(node);
+      life.lastEventByName.put(change.node().name(), now);
+      life.left |=
+          change.node().name().equals(node.name()) && change.node().state() == NodeState.LEFT;
     }
+  }
+
+  /** Tells the end of a process by a fault from that of one which has stopped by itself. */
+  void crashed(SimNode machine) {
+    var life = current.get(machine);
+    life.crashedAfterLeave = life.left;
   }
 
   @Override
@@ -247,10 +258,11 @@ final class Ledger implements NodeObserver {
    * Checks that nothing is missing without a report, when the cluster has come to rest.
    *
    * <p>A sender that has ended takes with it what it had not delivered. A receiver that expects any
-   * member to send must be told if the two listed each other when the message was sent. Any other
-   * can know if it has heard from the sender, and its member list has shown some change of that
-   * name since, or if it has a witness. It may have been told before the last messages, when the
-   * sender fell silent. Without faults, the sender must have reached all whom it listed.
+   * member to send must be told if the two listed each other when the message was sent, unless the
+   * sender crashed after its leave, which hides the failure. Any other can know if it has heard
+   * from the sender, and its member list has shown some change of that name since, or if it has a
+   * witness. It may have been told before the last messages, when the sender fell silent. Without
+   * faults, the sender must have reached all whom it listed.
    */
   void checkAtEnd(boolean faultless) {
     skipped.forEach(each -> fail("silent loss: " + describe(each.receiver, each.sent)));
@@ -267,7 +279,10 @@ final class Ledger implements NodeObserver {
                     >= sender.endedAt;
         int number = receiver.machine.number();
         boolean members =
-            anyMemberMaySend && missing.listed.get(number) && missing.listedBy.get(number);
+            anyMemberMaySend
+                && !sender.crashedAfterLeave
+                && missing.listed.get(number)
+                && missing.listedBy.get(number);
         if (!sender.ended || known || noticed || members || hasWitness(receiver, sender)) {
           fail("silent loss at the end: " + describe(receiver, missing));
         }

@@ -172,6 +172,13 @@ final class Publishers implements Scenario {
     }
   }
 
+  @Override
+  public void exited(Instance instance) {
+    if (instance.crashed()) {
+      ledgers.forEach(ledger -> ledger.crashed(instance.machine()));
+    }
+  }
+
   private void publish(Instance instance) {
     var outlet = outlets.get(instance).get(random.nextInt(CHANNELS.size()));
     if (!publishing || instance.stalled() || !outlet.channel.isRunning()) {
