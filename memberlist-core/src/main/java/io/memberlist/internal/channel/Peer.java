@@ -16,7 +16,7 @@ final class Peer {
   /** How long a node that is dead or has left is still sent to after it was last heard. */
   private static final long IN_TOUCH_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** An answer that took longer says too little about when its session began. */
+  /** A first answer that took longer says too little about when its session began. */
   private static final long PROMPT_ANSWER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** Two clocks are taken to differ in speed by at most one part in this many. */
@@ -65,6 +65,9 @@ final class Peer {
   /** When to ask for the peer's session. */
   long helloAt = Long.MAX_VALUE;
 
+  /** When the session was last doubted, until a ping from that time or later is answered. */
+  long doubtedAt = Link.NEVER;
+
   /** When the ping whose answer decided {@link #support} was sent, and when the answer came. */
   long askedAt = Link.NEVER;
 
@@ -88,6 +91,9 @@ final class Peer {
 
   /** When a slow answer from a new session was ignored, if no better one has come since. */
   private long ignoredAt = Long.MAX_VALUE;
+
+  /** How long an answer may take. It doubles with each round trip that took longer. */
+  private long patience = PROMPT_ANSWER_NANOS;
 
   /** The latest ignored answer, which still counts if the next one is even slower. */
   private @Nullable Answer slowAnswer;
@@ -146,7 +152,7 @@ final class Peer {
     return lastAnswer;
   }
 
-  /** Takes what a receipt says about the peer, and returns whether that is news. */
+  /** Takes what a receipt says about the peer, and returns whether that is news or ends a doubt. */
   boolean identify(Receipt receipt, long sentAt, long now) {
     boolean plain = receipt.status() == Status.NO_CHANNELS;
     boolean sameSession = !plain && receipt.session() == session;
@@ -159,13 +165,22 @@ final class Peer {
     if (slow != null && slow.session == receipt.session()) {
       earliestStart = Math.max(earliestStart, slow.startedAfter);
     }
-    if (!sameSession && !plain && now - sentAt > PROMPT_ANSWER_NANOS && sentAt < ignoredAt) {
+    if (sentAt >= ignoredAt) {
+      ignoredAt = Long.MAX_VALUE;
+      patience *= 2;
+    }
+    if (!sameSession && !plain && now - sentAt > patience) {
       slowAnswer = new Answer(receipt.session(), sentAt, earliestStart);
       ignoredAt = Math.min(ignoredAt, now);
       return false; // one of the two may have paused, so the next ping gets a chance to do better
     }
     ignoredAt = Long.MAX_VALUE;
-    helloAt = Long.MAX_VALUE;
+    patience = PROMPT_ANSWER_NANOS;
+    boolean endsDoubt = doubtedAt != Link.NEVER && sentAt >= doubtedAt;
+    if (sentAt >= doubtedAt) { // an earlier ping may have reached a process that is gone by now
+      doubtedAt = Link.NEVER;
+      helloAt = Long.MAX_VALUE;
+    }
     boolean handedOver = sessionLeft && !SessionIds.ofOneNode(session, receipt.session());
     long stoppedAt = receiptAt + STOPPED_AFTER_NANOS;
     receiptAt = now;
@@ -175,7 +190,7 @@ final class Peer {
       heardAt = now;
       usedAt = now;
     }
-    if (sameSession && support == Support.CHANNELS) {
+    if (sameSession && support == Support.CHANNELS && !endsDoubt) {
       return false;
     }
     support = plain ? Support.NONE : Support.CHANNELS;

@@ -106,6 +106,7 @@ final class Receiver {
 
   private synchronized @Nullable Receipt receiveOnLink(Data data, long now) {
     var link = links.get(data.link());
+    boolean isNew = link == null;
     if (link == null && (link = open(data, now)) == null) {
       return null;
     }
@@ -119,8 +120,8 @@ final class Receiver {
     if (wasOpenEnded && !link.isOpenEnded() && !Witness.owns(link.channel)) {
       justEnded.add(link.asReport());
     }
-    if (!wasOpenEnded && link.isOpenEnded()) {
-      revived(link);
+    if ((isNew || !wasOpenEnded) && link.isOpenEnded()) {
+      verifySender(link);
     }
     if (!wasOpenEnded || !awaited.containsKey(link)) {
       awaited.put(link, hasLeft(link.sender));
@@ -129,12 +130,14 @@ final class Receiver {
   }
 
   /**
-   * A relay that was stalled may deliver a frame long after its sender has been replaced. The link
-   * must then end in a gap again, and only an answer tells whether its sender still runs.
+   * A stalled relay may deliver the frame that begins or revives a link long after its sender has
+   * been replaced. The link must then end in a gap, and only an answer tells whether that is so.
    */
-  private void revived(InboundLink link) {
+  private void verifySender(InboundLink link) {
     bySender.computeIfAbsent(link.sender, sender -> new LinkedHashSet<>()).add(link);
-    sendersInDoubt.add(link.sender);
+    if (!link.superseded && !Witness.owns(link.channel)) {
+      sendersInDoubt.add(link.sender);
+    }
   }
 
   private boolean hasLeft(String sender) {
@@ -152,9 +155,6 @@ final class Receiver {
     var siblings = bySender.computeIfAbsent(data.sender(), sender -> new LinkedHashSet<>());
     var others = siblings.stream().filter(each -> each.senderSession != data.session()).toList();
     for (var other : others) {
-      if (other.isOpenEnded()) {
-        sendersInDoubt.add(data.sender()); // The new link may be the late one.
-      }
       fail(other, "it has been restarted");
       siblings.remove(other);
     }

@@ -91,7 +91,8 @@ final class Sender {
         () -> {
           var peer = peers.find(name);
           if (peer != null) {
-            dispatcher.ask(peer, host.uptime());
+            peer.doubtedAt = host.uptime();
+            dispatcher.ask(peer, peer.doubtedAt);
           }
         });
   }

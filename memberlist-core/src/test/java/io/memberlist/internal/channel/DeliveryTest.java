@@ -45,7 +45,9 @@ class DeliveryTest {
 
     assertThat(b.heard).containsExactly("a:x");
     assertThat(a.heard).isEmpty();
-    assertThat(a.packets).as("a question, the message and a rest, for each of two").isEqualTo(6);
+    assertThat(a.packets)
+        .as("a hello, the message, an answer and a rest, for each of two")
+        .isEqualTo(8);
     assertThat(network.isIdle()).isTrue();
   }
 

@@ -136,6 +136,24 @@ class RestartTest {
   }
 
   @Test
+  void twoVerySlowAnswersInARowReplayNothing() {
+    b.kill();
+    a.learn("b", LEFT);
+    network.runSeconds(10);
+    a.send("before the start");
+    network.runSeconds(1.5);
+    network.streamsBlocked = (from, to) -> true;
+    network.latency = 2_200_000_000L;
+    var successor = network.join("b");
+    a.send("x");
+    network.runSeconds(10);
+    network.latency = Network.LATENCY;
+    network.runSeconds(10);
+
+    assertThat(successor.heard).containsExactly("a:x");
+  }
+
+  @Test
   void aStoppingSenderWaitsForASuccessorThatItHasHeardButDoesNotList() {
     a.learn("b", LEFT);
     b.stop();

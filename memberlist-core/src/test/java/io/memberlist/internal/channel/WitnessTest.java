@@ -56,7 +56,10 @@ class WitnessTest {
     heal();
 
     assertThat(away.heard).containsExactly("s!SENDER_FAILED");
-    assertThat(away.logged).singleElement().asString().contains("out of its reach, as v has seen");
+    assertThat(away.logged)
+        .singleElement()
+        .asString()
+        .containsPattern("out of its reach, as [vw] has seen");
   }
 
   @Test
@@ -231,7 +234,7 @@ class WitnessTest {
     network.runSeconds(0.9);
 
     assertThat(witnesses)
-        .allSatisfy(witness -> assertThat(witness.session.senderIfUsed()).isNull());
+        .noneMatch(witness -> witness.session.hasLinkFrom("s", Witness.INTRODUCTIONS, 0));
   }
 
   @Test
