@@ -45,8 +45,8 @@ final class Ledger implements NodeObserver {
     final Map<Life, Progress> progress = new HashMap<>();
     final Map<String, Moment> lastGapByName = new HashMap<>();
     final Map<String, Long> lastEventByName = new HashMap<>();
-    boolean left;
-    boolean crashedAfterLeave;
+    final Map<String, Long> lastVerdictByName = new HashMap<>();
+    boolean crashed;
     boolean ended;
     long endedAt;
     long stalledAt;
@@ -126,15 +126,15 @@ final class Ledger implements NodeObserver {
     if (event instanceof MemberEvent.Change change) {
       var life = current.get(node);
       life.lastEventByName.put(change.node().name(), now);
-      life.left |=
-          change.node().name().equals(node.name()) && change.node().state() == NodeState.LEFT;
+      if (change.node().state() == NodeState.DEAD) {
+        life.lastVerdictByName.put(change.node().name(), now);
+      }
     }
   }
 
   /** Tells the end of a process by a fault from that of one which has stopped by itself. */
   void crashed(SimNode machine) {
-    var life = current.get(machine);
-    life.crashedAfterLeave = life.left;
+    current.get(machine).crashed = true;
   }
 
   @Override
@@ -259,10 +259,10 @@ final class Ledger implements NodeObserver {
    *
    * <p>A sender that has ended takes with it what it had not delivered. A receiver that expects any
    * member to send must be told if the two listed each other when the message was sent, unless the
-   * sender crashed after its leave, which hides the failure. Any other can know if it has heard
-   * from the sender, and its member list has shown some change of that name since, or if it has a
-   * witness. It may have been told before the last messages, when the sender fell silent. Without
-   * faults, the sender must have reached all whom it listed.
+   * sender crashed unseen. Any other can know if it has heard from the sender, and its member list
+   * has shown some change of that name since, or if it has a witness. It may have been told before
+   * the last messages, when the sender fell silent. Without faults, the sender must have reached
+   * all whom it listed.
    */
   void checkAtEnd(boolean faultless) {
     skipped.forEach(each -> fail("silent loss: " + describe(each.receiver, each.sent)));
@@ -280,15 +280,28 @@ final class Ledger implements NodeObserver {
         int number = receiver.machine.number();
         boolean members =
             anyMemberMaySend
-                && !sender.crashedAfterLeave
                 && missing.listed.get(number)
-                && missing.listedBy.get(number);
+                && missing.listedBy.get(number)
+                && !crashedUnseen(receiver, sender);
         if (!sender.ended || known || noticed || members || hasWitness(receiver, sender)) {
           fail("silent loss at the end: " + describe(receiver, missing));
         }
       }
     }
     cluster.run(Duration.ofSeconds(1)); // The clock throws a failure after its next event.
+  }
+
+  /**
+   * Returns whether a sender crashed right after its first message for a receiver, and a leave or a
+   * restart kept the receiver from declaring it dead. The manual names this limit.
+   */
+  private static boolean crashedUnseen(Life receiver, Life sender) {
+    return sender.crashed
+        && !receiver.progress.containsKey(sender)
+        && receiver.lastVerdictByName.getOrDefault(sender.machine.name(), 0L) < sender.endedAt
+        && sender.sent.stream()
+            .filter(sent -> sent.at.nanos > receiver.startedAt && sent.to.test(receiver.machine))
+            .allMatch(sent -> sent.at.nanos > sender.endedAt - INTRODUCTION_TIME.toNanos());
   }
 
   /** Returns whether a sender that never reached a receiver could leave word with a member. */
