@@ -20,6 +20,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
 
 /** Cluster events between whole applications. */
@@ -134,32 +138,48 @@ class ClusterEventsTest {
     var rarely = "memberlist.push-pull-interval=1h";
     var plain =
         start(List.of(), "plain", unwatched, rarely, "memberlist.cluster-events.enabled=false");
+    var before = Thread.getAllStackTraces().keySet();
     var idle =
         start(
+            List.of(Listener.class, Caches.class),
             "idle",
             unwatched,
             rarely,
             "memberlist.join.seeds=" + plain.seed(),
+            "memberlist.keep-alive=false",
             "memberlist.cache-eviction.enabled=true",
             "memberlist.cache-eviction.caches=prices");
-    await().until(() -> idle.memberlist().numMembers() == 2);
+    var patiently = await().pollInSameThread().atMost(Duration.ofMinutes(1));
+    patiently.until(() -> idle.memberlist().numMembers() == 2);
+    assertThatThrownBy(() -> idle.memberlist().channel("memberlist.caches", (from, bytes) -> {}))
+        .as("evictions are on")
+        .hasMessageContaining("already open");
 
-    var patiently = await().atMost(Duration.ofMinutes(1));
-    patiently.until(() -> threadsOf("plain").stream().noneMatch(name -> name.startsWith("stream")));
+    patiently.until(() -> threadsOfPlain().stream().noneMatch(name -> name.contains("stream")));
     patiently.untilAsserted(
         () ->
-            assertThat(threadsOf("idle"))
-                .contains("core")
-                .containsExactlyInAnyOrderElementsOf(threadsOf("plain")));
+            assertThat(Thread.getAllStackTraces().keySet())
+                .filteredOn(thread -> !before.contains(thread))
+                .map(Thread::getName)
+                .filteredOn(name -> !name.startsWith("memberlist-plain-"))
+                .map(name -> name.replace("idle", "plain"))
+                .contains("memberlist-plain-core")
+                .containsExactlyInAnyOrderElementsOf(threadsOfPlain()));
   }
 
-  private static List<String> threadsOf(String node) {
-    var prefix = "memberlist-" + node + "-";
+  private static List<String> threadsOfPlain() {
     return Thread.getAllStackTraces().keySet().stream()
         .map(Thread::getName)
-        .filter(name -> name.startsWith(prefix))
-        .map(name -> name.substring(prefix.length()))
+        .filter(name -> name.startsWith("memberlist-plain-"))
         .toList();
+  }
+
+  @EnableCaching
+  static class Caches {
+    @Bean
+    CacheManager cacheManager() {
+      return new ConcurrentMapCacheManager("prices");
+    }
   }
 
   @Test
