@@ -148,7 +148,8 @@ final class Peers {
     for (var peer : inOrder.values()) {
       if (peer.support == Support.UNKNOWN && peer.candidateAt > now - CANDIDATE_NANOS) {
         asked++;
-      } else if (peer.listed && (!peer.route.isSilent(now) || peer.route.lastStreamSucceeded)) {
+      } else if (peer.isAwaited(now)
+          && (!peer.route.isSilent(now) || peer.route.lastStreamSucceeded)) {
         if (peer.support == Support.CHANNELS) {
           relays.add(peer);
         } else if (peer.support == Support.UNKNOWN && peer != target) {

@@ -174,6 +174,24 @@ class RestartTest {
     assertThat(successor.heard).containsExactly("a:1", "a:2");
   }
 
+  /** Gossip no longer reaches a sender that has left, so it may never list the successor. */
+  @Test
+  void aSuccessorThatIsHeardButNotListedServesAsARelay() {
+    var c = network.join("c");
+    a.learn("b", LEFT);
+    b.stop();
+    network.runSeconds(0.01);
+    var successor = network.start("b");
+    successor.learn("a", ALIVE);
+    successor.learn("c", ALIVE);
+    network.cut((from, to) -> from.equals("a") && to.equals("c"));
+
+    a.send("x");
+    network.runSeconds(1);
+
+    assertThat(c.heard).containsExactly("a:x");
+  }
+
   @Test
   void aStoppingSenderDoesNotWaitForASuccessorThatFirstAnsweredAfterItsOwnLeave() {
     a.learn("b", LEFT);
