@@ -117,14 +117,18 @@ class RestartTest {
     assertThat(successor.heard).containsExactly("a!DROPPED");
   }
 
-  @Test
-  void aSecondSlowAnswerReplaysNothingThatTheFirstHasRuledOut() {
+  private void sendBeforeASuccessorStarts() {
     b.kill();
     a.learn("b", LEFT);
     network.runSeconds(10);
     a.send("before the start");
     network.runSeconds(1.5);
     network.streamsBlocked = (from, to) -> true;
+  }
+
+  @Test
+  void aSecondSlowAnswerReplaysNothingThatTheFirstHasRuledOut() {
+    sendBeforeASuccessorStarts();
     network.latency = 600_000_000;
     var successor = network.join("b");
     a.send("x");
@@ -137,12 +141,7 @@ class RestartTest {
 
   @Test
   void twoVerySlowAnswersInARowReplayNothing() {
-    b.kill();
-    a.learn("b", LEFT);
-    network.runSeconds(10);
-    a.send("before the start");
-    network.runSeconds(1.5);
-    network.streamsBlocked = (from, to) -> true;
+    sendBeforeASuccessorStarts();
     network.latency = 2_200_000_000L;
     var successor = network.join("b");
     a.send("x");
