@@ -184,7 +184,8 @@ final class Peer {
     boolean handedOver = sessionLeft && !SessionIds.ofOneNode(session, receipt.session());
     long stoppedAt = receiptAt + STOPPED_AFTER_NANOS;
     receiptAt = now;
-    sessionLeft &= sameSession && !listed; // a node that has left may join again
+    boolean firstHeardAfterNews = session == 0 && now - receipt.uptime() + drift < newsAt;
+    sessionLeft &= (sameSession || firstHeardAfterNews) && !listed; // it may join again
     if (!plain) {
       lastAnswer = new Answer(receipt.session(), sentAt, earliestStart);
       heardAt = now;

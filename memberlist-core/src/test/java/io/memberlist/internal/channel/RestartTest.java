@@ -71,6 +71,24 @@ class RestartTest {
   }
 
   @Test
+  void norIsItUnderASenderThatFirstReachedThePredecessorAfterItsLeave() {
+    network.runSeconds(1);
+    var late = network.join("c");
+    late.learn("b", LEFT);
+    b.learn("c", ALIVE);
+    b.send("while it drains");
+    network.runSeconds(0.5);
+    b.stop();
+    network.runSeconds(0.5);
+
+    var successor = network.start("b");
+    late.send("at its start");
+    network.runSeconds(1);
+
+    assertThat(successor.heard).containsExactly("c:at its start");
+  }
+
+  @Test
   void aDistantSuccessorGetsItsFirstMessageIfItsPredecessorHasLongBeenSilent() {
     a.learn("b", LEFT);
     b.stop();
