@@ -229,7 +229,8 @@ final class Publishers implements Scenario {
   @Override
   public void checkAtEnd() {
     publishing = false;
-    cluster.run(Duration.ofSeconds(5));
+    // The gap of a resting link takes a minute if its sender is no longer in the member table.
+    cluster.run(Duration.ofSeconds(65));
     ledgers.forEach(ledger -> ledger.checkAtEnd(calm));
   }
 
