@@ -38,8 +38,8 @@ public interface ChannelHandler {
    *
    * <p>It is asked when that member has failed, or has left while this node was paused or out of
    * reach. If so, {@link #missed} is the next call, because its first messages may have been lost
-   * with it. After such an absence it is also asked for running members, of which only those that
-   * have been restarted meanwhile cause a gap.
+   * with it. After such an absence it is also asked for running members, and after a suspicion for
+   * the suspect. Of those, only one that has been restarted meanwhile causes a gap.
    */
   default boolean maySend(Node member) {
     return true;

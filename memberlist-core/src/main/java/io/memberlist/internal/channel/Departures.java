@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Turns the end of a member into a gap on the channels where it has no link, if it may have taken
- * its first messages with it: it has failed, or has left or been restarted while this node was out
- * of touch.
+ * its first messages with it: it has failed, has been restarted while suspected, or has left or
+ * been restarted while this node was out of touch.
  */
 final class Departures {
 
@@ -37,10 +37,10 @@ final class Departures {
     }
   }
 
-  /** Takes a member that was restarted during an absence of this node, and its new session. */
+  /** Takes a member that was restarted while one of the two was absent, and its new session. */
   static void restarted(Node member, long successor, ChannelSession session) {
     var lanes = withoutLink(member.name(), successor, session);
-    tell(lanes, member, "it has been restarted while this node was paused or out of reach");
+    tell(lanes, member, "it has been restarted while it or this node was paused or out of reach");
   }
 
   private static List<Lane> withoutLink(String member, long successor, ChannelSession session) {

@@ -6,6 +6,7 @@ import io.memberlist.internal.channel.Frame.Activity;
 import io.memberlist.internal.channel.Frame.Data;
 import io.memberlist.internal.channel.Frame.Status;
 import io.memberlist.internal.log.LogEvent.Level;
+import java.util.List;
 
 /** The receiving end of a link: what has arrived from one start of one sender on one channel. */
 final class InboundLink {
@@ -23,6 +24,9 @@ final class InboundLink {
 
   /** Whether another session than the link's was the last to answer for the sender's name. */
   boolean superseded;
+
+  /** The channels on which this link's first frame has ended a link of another session. */
+  List<String> endedChannels = List.of();
 
   /** Counts the receiver's ticks without a frame, which stand still while the receiver pauses. */
   int quietTicks;

@@ -154,11 +154,17 @@ final class Receiver {
     }
     var siblings = bySender.computeIfAbsent(data.sender(), sender -> new LinkedHashSet<>());
     var others = siblings.stream().filter(each -> each.senderSession != data.session()).toList();
+    var link = new InboundLink(data, budget);
+    link.endedChannels =
+        others.stream()
+            .filter(InboundLink::isOpenEnded)
+            .map(other -> other.channel)
+            .distinct()
+            .toList();
     for (var other : others) {
       fail(other, "it has been restarted");
       siblings.remove(other);
     }
-    var link = new InboundLink(data, budget);
     links.put(data.link(), link);
     siblings.add(link);
     return link;
@@ -220,14 +226,16 @@ final class Receiver {
   /**
    * Returns whether a link tells, or has just told, how the process behind a name ends.
    *
-   * @param successor a session whose links do not count, or 0
+   * @param successor a session whose links count only for those that they have ended, or 0
    */
   synchronized boolean hasLinkFrom(String sender, String channel, long successor) {
     long since = host.uptime() - VERDICT_NANOS;
     return bySender.getOrDefault(sender, Set.of()).stream()
-        .filter(link -> link.senderSession != successor)
         .anyMatch(
-            link -> link.channel.equals(channel) && (link.isOpenEnded() || link.endedAt > since));
+            link ->
+                link.senderSession == successor
+                    ? link.endedChannels.contains(channel)
+                    : link.channel.equals(channel) && (link.isOpenEnded() || link.endedAt > since));
   }
 
   /** Notes which session answered for a name, to a ping that was sent at the given time. */

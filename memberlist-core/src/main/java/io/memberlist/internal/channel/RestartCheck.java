@@ -7,10 +7,12 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the members that were restarted under their names while this node was out of touch. The
- * member list shows nothing of that, although the old process may have had messages for this node.
+ * Finds the members that were restarted under their names while this node was out of touch or
+ * suspected them. The member list shows no end of the old process, which may have had messages for
+ * this node.
  */
 final class RestartCheck {
 
@@ -20,13 +22,24 @@ final class RestartCheck {
   /** A successor that starts later than this after an absence follows a leave or a verdict. */
   private static final long LATEST_START_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+  private static final long STILL_SUSPECTED = Long.MAX_VALUE;
+
+  /** A check that waits on a lane, of one member or, if that is null, of all. */
+  private record Check(Lane lane, @Nullable String member) {}
+
   private final ChannelSession session;
 
   /** A time by which each listed member had started. It is kept only once a channel is open. */
   private final Map<String, Long> startedBy = new ConcurrentHashMap<>();
 
-  /** The lanes on which a check waits, so that checks cannot pile up behind a slow handler. */
-  private final Set<Lane> asking = ConcurrentHashMap.newKeySet();
+  /** When the latest suspicion of a listed member ended. */
+  private final Map<String, Long> suspectedUntil = new ConcurrentHashMap<>();
+
+  /** The session of a listed member that was last reported for having replaced a suspect. */
+  private final Map<String, Long> reportedSuccessors = new ConcurrentHashMap<>();
+
+  /** Keeps checks from piling up behind a slow handler. */
+  private final Set<Check> waiting = ConcurrentHashMap.newKeySet();
 
   private volatile long checkedAt = Link.NEVER;
 
@@ -35,10 +48,19 @@ final class RestartCheck {
   }
 
   void memberChanged(Node member) {
+    var name = member.name();
     if (!isListed(member)) {
-      startedBy.remove(member.name());
+      startedBy.remove(name);
+      suspectedUntil.remove(name);
+      reportedSuccessors.remove(name);
     } else if (!session.lanes.isEmpty()) {
-      startedBy.putIfAbsent(member.name(), session.host.uptime());
+      long now = session.host.uptime();
+      startedBy.putIfAbsent(name, now);
+      if (member.state() == NodeState.SUSPECT) {
+        suspectedUntil.put(name, STILL_SUSPECTED);
+      } else if (suspectedUntil.replace(name, STILL_SUSPECTED, now)) {
+        check(name);
+      }
     }
   }
 
@@ -63,16 +85,29 @@ final class RestartCheck {
     long now = session.host.uptime();
     if (checkedAt <= now - INTERVAL_NANOS) {
       checkedAt = now;
-      session.openLanes().stream().filter(asking::add).forEach(lane -> lane.run(() -> ask(lane)));
+      check(null);
     }
   }
 
-  private void ask(Lane lane) {
-    asking.remove(lane);
-    for (var member : session.host.allNodes()) {
+  private void check(@Nullable String member) {
+    for (var lane : session.openLanes()) {
+      var check = new Check(lane, member);
+      if (waiting.add(check)) {
+        lane.run(() -> ask(check));
+      }
+    }
+  }
+
+  private void ask(Check check) {
+    waiting.remove(check);
+    var lane = check.lane;
+    var host = session.host;
+    var members =
+        check.member == null ? host.allNodes() : host.node(check.member).stream().toList();
+    for (var member : members) {
       var name = member.name();
       if (isListed(member)
-          && !name.equals(session.host.localName())
+          && !name.equals(host.localName())
           && (session.hasLinkFrom(name, lane.name, 0) || lane.maySend(member))) {
         session.sender().askForSession(name);
       }
@@ -84,23 +119,43 @@ final class RestartCheck {
     var known = startedBy.get(name);
     var peer = session.sender().peer(name);
     var answer = peer == null ? null : peer.lastAnswer();
+    if (known == null || answer == null || answer.startedAfter() <= known) {
+      return;
+    }
+    if (!wasAbsent(answer) && reportIfSuspected(name, answer)) {
+      return; // startedBy stays, because some handlers care only once an absence is found out too
+    }
     long now = session.host.uptime();
-    if (known != null
-        && answer != null
-        && answer.startedAfter() > known
-        && startedBy.replace(name, known, now)
-        && !reportIfAbsent(name, answer)) {
-      session.host.scheduleAt(now + Departures.FIND_OUT_NANOS, () -> reportIfAbsent(name, answer));
+    if (startedBy.replace(name, known, now) && !reportIfUnseen(name, answer)) {
+      session.host.scheduleAt(now + Departures.FIND_OUT_NANOS, () -> reportIfUnseen(name, answer));
     }
   }
 
-  private boolean reportIfAbsent(String name, Peer.Answer answer) {
-    boolean absent = answer.startedAfter() < checkedAt + LATEST_START_NANOS;
-    if (absent) {
-      var member = session.host.node(name).filter(RestartCheck::isListed);
-      member.ifPresent(node -> Departures.restarted(node, answer.session(), session));
+  private boolean wasAbsent(Peer.Answer answer) {
+    return answer.startedAfter() < checkedAt + LATEST_START_NANOS;
+  }
+
+  private boolean reportIfUnseen(String name, Peer.Answer answer) {
+    if (!wasAbsent(answer)) {
+      return reportIfSuspected(name, answer);
     }
-    return absent;
+    report(name, answer);
+    return true;
+  }
+
+  private boolean reportIfSuspected(String name, Peer.Answer answer) {
+    boolean news =
+        answer.startedAfter() < suspectedUntil.getOrDefault(name, Link.NEVER)
+            && !Objects.equals(reportedSuccessors.put(name, answer.session()), answer.session());
+    if (news) {
+      report(name, answer);
+    }
+    return news;
+  }
+
+  private void report(String name, Peer.Answer answer) {
+    var member = session.host.node(name).filter(RestartCheck::isListed);
+    member.ifPresent(node -> Departures.restarted(node, answer.session(), session));
   }
 
   private static boolean isListed(Node member) {

@@ -2,12 +2,13 @@ package io.memberlist.internal.channel;
 
 import static io.memberlist.NodeState.ALIVE;
 import static io.memberlist.NodeState.LEFT;
+import static io.memberlist.NodeState.SUSPECT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A member is restarted under its name while this node is away, and hears nothing of it. */
+/** A member is restarted under its name while this node is away or suspects it. */
 class RestartCheckTest {
 
   private final Network network = new Network(1);
@@ -159,11 +160,75 @@ class RestartCheckTest {
     assertThat(b.heard).containsExactly("a!SENDER_FAILED");
   }
 
+  private void suspectInVain() {
+    b.learn("a", SUSPECT);
+    b.learn("a", ALIVE);
+    network.runSeconds(5);
+  }
+
+  private void restartUnderSuspicion() {
+    b.learn("a", SUSPECT);
+    restartUnheard();
+    network.heal();
+    b.learn("a", ALIVE);
+    network.runSeconds(3);
+  }
+
+  @Test
+  void aSuspectThatReturnsAsANewProcessIsAGapOnce() {
+    restartUnderSuspicion();
+    assertThat(b.heard).containsExactly("a!SENDER_FAILED");
+
+    suspectInVain();
+    assertThat(b.heard).containsExactly("a!SENDER_FAILED");
+  }
+
+  /** A cache cares for a restart only once it knows that its own node was away. */
+  @Test
+  void anAbsenceThatIsFoundOutLaterStillReportsIt() {
+    restartUnderSuspicion();
+    b.heard.clear();
+
+    resume();
+
+    assertThat(b.heard).containsExactly("a!SENDER_FAILED");
+  }
+
+  @Test
+  void itIsOneGapIfItsLinkHasEndedInOne() {
+    a.send("x");
+    network.runSeconds(5);
+    b.learn("a", SUSPECT);
+    a.kill();
+    var successor = network.start("a");
+    successor.learn("b", ALIVE);
+
+    successor.send("new");
+    network.runSeconds(1);
+    b.learn("a", ALIVE);
+    network.runSeconds(5);
+
+    assertThat(b.heard).containsExactly("a:x", "a!SENDER_FAILED", "a:new");
+  }
+
+  @Test
+  void aRefutedSuspicionIsNoGapAndMakesNoneOfALaterRestart() {
+    suspectInVain();
+
+    a.stop();
+    network.start("a");
+    b.send("x");
+    network.runSeconds(60);
+
+    assertThat(b.heard).isEmpty();
+  }
+
   @Test
   void nobodyIsAskedIfNobodyMaySend() {
     b.anyMemberMaySend = false;
 
     resume();
+    suspectInVain();
 
     assertThat(b.packets).isZero();
   }

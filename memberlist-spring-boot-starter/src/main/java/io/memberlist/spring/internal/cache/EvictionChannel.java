@@ -247,13 +247,16 @@ public final class EvictionChannel implements AutoCloseable {
 
     /**
      * The end of a member that was never heard evicting matters only if nobody could hear it. The
-     * restart of a listed one always does, because it may have been the last witness.
+     * restart of a listed one does after any absence of this node, because it may have been the
+     * last witness.
      */
     @Override
     public boolean maySend(Node member) {
       constructed.join();
       boolean listed = member.state() == NodeState.ALIVE || member.state() == NodeState.SUSPECT;
-      boolean matters = ends.mayHaveCaches(member) && (listed || endedUnheard(member));
+      boolean unseen =
+          listed ? ends.wasAbsentAround(witness.awaySince(member.name())) : endedUnheard(member);
+      boolean matters = unseen && ends.mayHaveCaches(member);
       left = matters && member.state() == NodeState.LEFT ? member : null;
       return matters;
     }

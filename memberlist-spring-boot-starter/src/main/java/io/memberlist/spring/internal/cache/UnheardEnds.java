@@ -64,6 +64,10 @@ final class UnheardEnds {
     absence = new Absence(previous == null ? now : previous.first, now);
   }
 
+  boolean wasAbsentAround(long time) {
+    return absenceAround(time) != null;
+  }
+
   private @Nullable Absence absenceAround(long time) {
     return absence != null && time - absence.last <= catchUpNanos ? absence : null;
   }

@@ -4,6 +4,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.memberlist.NodeState;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
@@ -170,6 +171,27 @@ class EvictionChannelTest {
     shop.run(ofSeconds(90));
 
     assertThat(shop.clears).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void norDoesOneWhoseSuccessorEvictsAtOnce(long seed) {
+    start(seed);
+    shop.run(ofSeconds(15), "b");
+    shop.get("a").node.powerOff();
+    shop.cluster.awaitUntil(() -> isSuspected("a", "b") && isSuspected("a", "c"), ofSeconds(30));
+
+    shop.get("a").node.restart();
+    shop.get("a").change();
+    shop.run(ofSeconds(5), "a");
+
+    assertThat(shop.clears)
+        .as("seed %d", seed)
+        .containsExactlyInAnyOrder("a prices RESTARTED", "a stock RESTARTED");
+  }
+
+  private boolean isSuspected(String name, String by) {
+    return shop.get(by).node.memberlist().node(name).orElseThrow().state() == NodeState.SUSPECT;
   }
 
   private void end(String name, boolean machineStays) {
