@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The sender's copy of the member table. It keeps nodes that are dead or have left for as long as
- * their messages last, so that one which returns misses nothing.
+ * their messages last, so that one which returns misses nothing. A node that only listens copies
+ * just the members that it asks or has news of, until it needs a relay.
  */
 final class Peers {
 
@@ -38,6 +39,7 @@ final class Peers {
   private final Map<String, Peer> byName = new ConcurrentHashMap<>();
   private final List<Peer> relays = new ArrayList<>();
   private long candidatesAt = Link.NEVER;
+  private boolean copiedAll;
   private long version;
   private long nextExpiry = Long.MAX_VALUE;
 
@@ -60,6 +62,29 @@ final class Peers {
   /** Finds a peer without the sender's lock. */
   @Nullable Peer find(String name) {
     return byName.get(name);
+  }
+
+  @Nullable Peer findOrCopy(String name, long now) {
+    if (!copiedAll) {
+      host.node(name).ifPresent(node -> copy(node, now));
+    }
+    return find(name);
+  }
+
+  /** Copies the rest of the member table, once. From then on, news keeps the copy complete. */
+  void copyAll(long now) {
+    if (!copiedAll) {
+      copiedAll = true;
+      host.allNodes().forEach(node -> copy(node, now));
+    }
+  }
+
+  private void copy(Node node, long now) {
+    var peer = named(node.name(), now);
+    if (peer.node == null) {
+      update(peer, node, now);
+      peer.listedAt = Link.NEVER;
+    }
   }
 
   /** Returns the peer that a message is addressed to, which need not be a member. */
@@ -142,6 +167,7 @@ final class Peers {
   }
 
   private void findRelays(Peer target, long now, Consumer<Peer> ask) {
+    copyAll(now);
     relays.clear();
     var unknown = new ArrayList<Peer>();
     int asked = 0;

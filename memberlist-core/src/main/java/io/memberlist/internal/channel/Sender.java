@@ -71,6 +71,7 @@ final class Sender {
 
   /** Brings the peers up to date first, so that a message reaches every member the caller saw. */
   private void seal(Outbox outbox, long now) {
+    peers.copyAll(now);
     updatePeers(now);
     host.count(Metric.CHANNEL_SENT, outbox.seal(now));
   }
@@ -89,7 +90,7 @@ final class Sender {
   void askForSession(String name) {
     rounds.submit(
         () -> {
-          var peer = peers.find(name);
+          var peer = peers.findOrCopy(name, host.uptime());
           if (peer != null) {
             peer.doubtedAt = host.uptime();
             dispatcher.ask(peer, peer.doubtedAt);
@@ -133,9 +134,7 @@ final class Sender {
 
   private void updatePeers(long now) {
     var name = host.localName();
-    if (localName == null) {
-      host.allNodes().forEach(node -> updatePeer(node, now).listedAt = Link.NEVER);
-    } else if (!localName.equals(name)) { // The member table has had the new name first.
+    if (!name.equals(localName)) { // The member table has had the new name first.
       host.node(name).ifPresent(node -> updatePeer(node, now));
     }
     localName = name;
@@ -150,7 +149,7 @@ final class Sender {
     nodes.forEach(node -> updatePeer(node, now));
   }
 
-  private Peer updatePeer(Node node, long now) {
+  private void updatePeer(Node node, long now) {
     var peer = peers.named(node.name(), now);
     boolean newcomer = peer.node == null && peer != peers.local;
     peers.update(peer, node, now);
@@ -158,7 +157,6 @@ final class Sender {
       outboxes.values().forEach(outbox -> outbox.welcome(peer));
     }
     dispatcher.changed(peer);
-    return peer;
   }
 
   private void dropped(Link link, Chunk chunk, Metric reason) {

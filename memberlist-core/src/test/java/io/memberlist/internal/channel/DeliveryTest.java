@@ -52,6 +52,34 @@ class DeliveryTest {
   }
 
   @Test
+  void aListenerKeepsNoStateForOtherListenersUntilItSends() {
+    a.send("x");
+    network.runSeconds(75);
+    assertThat(b.session.sender().peer("c")).isNull();
+
+    b.send("y");
+    network.runSeconds(1);
+    assertThat(a.heard).containsExactly("b:y");
+    assertThat(c.heard).containsExactly("a:x", "b:y");
+  }
+
+  @Test
+  void aListenerFindsARelayToAskWhetherItsSenderHasBeenReplaced() {
+    a.send("x");
+    network.runSeconds(75);
+    network.packetsBlocked = (from, to) -> !from.equals("c") && !to.equals("c");
+    network.streamsBlocked = network.packetsBlocked;
+
+    a.kill();
+    var successor = network.start("a");
+    successor.learn("c", ALIVE);
+    b.learn("a", ALIVE);
+    network.runSeconds(1);
+
+    assertThat(b.heard).containsExactly("a:x", "a!SENDER_FAILED");
+  }
+
+  @Test
   void aMessageToAKnownMemberTakesOneTrip() {
     a.send("first");
     network.runSeconds(1);
