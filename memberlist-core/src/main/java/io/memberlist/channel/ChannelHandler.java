@@ -33,6 +33,12 @@ public interface ChannelHandler {
   default void missed(Gap gap) {}
 
   /**
+   * Says that the node of a sender has stopped, after its last message. The member list need not
+   * show that, for example if another process has taken its name at once.
+   */
+  default void senderStopped(String sender) {}
+
+  /**
    * Returns whether a member that has never been heard on this channel may have sent on it. Return
    * false for members that you know not to send, such as Go programs.
    *

@@ -188,6 +188,13 @@ public final class ChannelSession {
     restarts.outOfTouch();
   }
 
+  /** Notes that this node hears another one again, after it has heard nobody for so long. */
+  public void backInTouch(long silentNanos) {
+    outOfTouch();
+    long silentSince = host.uptime() - silentNanos;
+    channels.values().forEach(channel -> channel.backInTouch(silentSince));
+  }
+
   long outOfTouchAt() {
     return outOfTouchAt;
   }

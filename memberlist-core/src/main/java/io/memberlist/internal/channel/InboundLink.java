@@ -61,6 +61,9 @@ final class InboundLink {
     if (data.end() == end && next() == end && data.activity().compareTo(activity) > 0) {
       activity = data.activity();
       endedAt = activity == Activity.CLOSED ? now : Link.NEVER;
+      if (activity == Activity.CLOSED) {
+        lane.addStop(sender);
+      }
     }
     return room ? Status.ACCEPTED : Status.BUSY;
   }

@@ -111,6 +111,11 @@ final class Lane {
         });
   }
 
+  /** Queues the end of a sender's link, which is bounded as gaps are. */
+  void addStop(String sender) {
+    addGap(() -> handler.senderStopped(sender));
+  }
+
   /** Asks the handler, which only a task of this lane may do. */
   boolean maySend(Node member) {
     return handler.maySend(member);

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -31,8 +32,15 @@ final class OpenChannel implements Channel {
   /** Longer delays are cut to this, so that adding one to the node's time cannot overflow. */
   private static final Duration LONGEST_DELAY = Duration.ofDays(36_500);
 
+  /** Says that no silence waits to be told. */
+  private static final long NO_SILENCE = Long.MAX_VALUE;
+
   private record Attachment(
-      ChannelSession session, Lane lane, AtomicBoolean changeQueued, AtomicBoolean absenceQueued) {}
+      ChannelSession session,
+      Lane lane,
+      AtomicBoolean changeQueued,
+      AtomicBoolean absenceQueued,
+      AtomicLong silentSince) {}
 
   private final String name;
   private final ChannelHandler handler;
@@ -59,7 +67,9 @@ final class OpenChannel implements Channel {
       if (watcher != null) {
         lane.addTask(watcher::started);
       }
-      attachment = new Attachment(session, lane, new AtomicBoolean(), new AtomicBoolean());
+      attachment =
+          new Attachment(
+              session, lane, new AtomicBoolean(), new AtomicBoolean(), new AtomicLong(NO_SILENCE));
     }
     session.add(this, lane);
   }
@@ -95,6 +105,20 @@ final class OpenChannel implements Channel {
     var current = attachment;
     if (watcher != null && current != null) {
       tellWatcherUnless(current.absenceQueued, NodeWatcher::outOfTouch);
+    }
+  }
+
+  /** Tells the watcher of a silence, or adds it to the one that waits behind a slow handler. */
+  void backInTouch(long silentSince) {
+    var current = attachment;
+    if (watcher != null
+        && current != null
+        && current.silentSince.getAndAccumulate(silentSince, Math::min) == NO_SILENCE) {
+      tellWatcher(
+          target -> {
+            long since = current.silentSince.getAndSet(NO_SILENCE);
+            target.backInTouch(Duration.ofNanos(current.session.host.uptime() - since));
+          });
     }
   }
 

@@ -74,6 +74,9 @@ public interface Output {
   /** This node has been paused, or has been accused by members that could not reach it. */
   default void outOfTouch() {}
 
+  /** This node hears another one again, after it has heard none of several for so long. */
+  default void backInTouch(long silentNanos) {}
+
   /** Whether the application wants to know of every successful probe. */
   default boolean hasPingDelegate() {
     return true;

@@ -286,6 +286,9 @@ final class Probe implements AckHandlers.AckHandler {
   }
 
   private void end(Outcome result, long now) {
+    if (result != Outcome.NOT_SENT) {
+      prober.silence.heard(now);
+    }
     record(result, now);
     finish(now);
   }

@@ -22,6 +22,7 @@ final class Prober {
   final Broadcasts broadcasts;
   final PeriodicTask task;
   final PauseLimit pauseLimit;
+  final Silence silence;
   final long intervalNanos;
   final long timeoutNanos;
   private final NeighbourWatch neighbours;
@@ -38,6 +39,7 @@ final class Prober {
     this.broadcasts = broadcasts;
     this.task = task;
     pauseLimit = new PauseLimit(this);
+    silence = new Silence(context);
     neighbours = new NeighbourWatch(this);
     intervalNanos = context.config.probeInterval().toNanos();
     timeoutNanos = context.config.probeTimeout().toNanos();

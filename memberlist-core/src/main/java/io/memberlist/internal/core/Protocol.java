@@ -147,6 +147,7 @@ public final class Protocol {
     if (stopped) {
       return;
     }
+    prober.silence.onMessage(message, now);
     if (message instanceof Ping ping) {
       nameConflict.onPing(ping, now);
       relay.answer(ping, source);
@@ -181,6 +182,7 @@ public final class Protocol {
     gossip.arm(now);
     pushPulls.arm(now);
     rejoin.arm(now);
+    prober.silence.afterInput(now);
   }
 
   /** Runs all timers that are due. */

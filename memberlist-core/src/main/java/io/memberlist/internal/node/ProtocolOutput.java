@@ -205,6 +205,11 @@ final class ProtocolOutput implements Output {
   }
 
   @Override
+  public void backInTouch(long silentNanos) {
+    runner.afterPublish((protocol, now) -> localNode.channels.backInTouch(silentNanos));
+  }
+
+  @Override
   public boolean hasPingDelegate() {
     return localNode.config().ping() != null;
   }

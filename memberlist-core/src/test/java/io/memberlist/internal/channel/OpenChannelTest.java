@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.memberlist.channel.Channel;
+import io.memberlist.channel.ChannelHandler;
 import io.memberlist.channel.NodeWatcher;
 import io.memberlist.metrics.Metric;
 import java.time.Duration;
@@ -125,6 +126,53 @@ class OpenChannelTest {
     a.session.outOfTouch();
     network.runSeconds(1);
     assertThat(calls).hasSize(2);
+  }
+
+  @Test
+  void aWatcherIsToldOfSilencesThatWaitForItFromTheStartOfTheFirst() {
+    a.channel.watch(
+        new NodeWatcher() {
+          @Override
+          public void backInTouch(Duration silence) {
+            calls.add(silence.toSeconds() + " s");
+          }
+        });
+    network.runSeconds(20);
+    a.withoutWorkers = true;
+    a.session.backInTouch(ofSeconds(10).toNanos());
+    network.runSeconds(5);
+    a.session.backInTouch(ofSeconds(4).toNanos());
+    a.withoutWorkers = false;
+    network.runSeconds(5);
+    a.session.backInTouch(ofSeconds(3).toNanos());
+    network.runSeconds(1);
+
+    assertThat(calls).containsExactly("15 s", "3 s");
+  }
+
+  @Test
+  void aHandlerIsToldOnceThatASenderHasStoppedAfterItsLastMessage() {
+    b.channels.open(
+        "other",
+        new ChannelHandler() {
+          @Override
+          public void received(String sender, byte[] message) {
+            calls.add("message");
+          }
+
+          @Override
+          public void senderStopped(String sender) {
+            calls.add(sender + " stopped");
+          }
+        });
+    var channel = a.channels.open("other", ChannelHandler.NONE);
+    channel.send(new byte[1]);
+    network.runSeconds(5);
+    channel.send(new byte[1]);
+    a.stop();
+    network.runSeconds(5);
+
+    assertThat(calls).containsExactly("message", "message", "a stopped");
   }
 
   @Test

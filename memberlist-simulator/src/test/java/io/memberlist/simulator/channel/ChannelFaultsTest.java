@@ -198,6 +198,27 @@ class ChannelFaultsTest {
         .containsExactly(new Gap(sender.name(), Gap.Cause.SENDER_FAILED));
   }
 
+  /** Nobody is left to accuse the member, or to be its witness. */
+  @Test
+  void aMemberThatStallsWhileAllOthersAreReplacedIsToldOfARestingSender() {
+    var cluster = ChannelCluster.of(3);
+    cluster.deliver(1, 100);
+    cluster.sim.run(ofSeconds(5));
+    cluster.sim.node(2).block(ofSeconds(10));
+    cluster.sim.network().isolate(2);
+    cluster.publish(1, 100);
+    var replaced = List.copyOf(cluster.deployment.instances().subList(0, 2));
+    replaced.forEach(cluster.deployment::powerOff);
+    cluster.sim.run(ofSeconds(9));
+
+    cluster.sim.network().heal();
+    replaced.forEach(instance -> cluster.deployment.launch(instance.machine()));
+    cluster.sim.run(ofSeconds(3));
+
+    assertThat(cluster.ledger.gaps())
+        .containsExactly(new Gap(cluster.sim.node(0).name(), Gap.Cause.SENDER_FAILED));
+  }
+
   @ParameterizedTest
   @CsvSource({"kill, 5", "stop, 5", "kill, 90", "stop, 90"})
   void aMemberThatReturnsIsToldOfASenderThatNeverReachedIt(String end, int seconds) {
