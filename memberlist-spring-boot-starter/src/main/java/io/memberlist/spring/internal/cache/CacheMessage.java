@@ -26,7 +26,7 @@ sealed interface CacheMessage {
   /**
    * Identifies an eviction among those of its sender.
    *
-   * @param run is random, and differs between processes of the same name
+   * @param run is random, and differs between the starts of nodes of the same name
    * @param number grows with each eviction of the run
    */
   record Id(long run, long number) {}

@@ -73,6 +73,7 @@ public final class EvictionChannel implements AutoCloseable {
   private final Channel channel;
   private final Channel reports;
   private final Witness witness;
+  private final RollCall rollCall;
   private final Batches<Gap> clears;
   private final Batches<Eviction> sentClears;
   private final Batches<KeyText> searches;
@@ -97,6 +98,7 @@ public final class EvictionChannel implements AutoCloseable {
       this.channel = node.channel("memberlist.caches", handler);
       this.reports = node.channel("memberlist.caches.reports", new Reports(handler));
       this.witness = new Witness(node, channel, reports, senders, shortly.multipliedBy(6));
+      this.rollCall = new RollCall(node, channel, ends::isLikeLocal, this::clearAllFor);
       this.clears = new Batches<>(channel, GATHER, BETWEEN_CLEARS, this::clear);
       this.sentClears =
           new Batches<>(channel, Duration.ZERO, BETWEEN_SCANS, (cache, all) -> caches.clear(cache));
@@ -137,8 +139,9 @@ public final class EvictionChannel implements AutoCloseable {
         });
   }
 
+  /** After a cut, the member list may show the end of an instance before its witness is back. */
   private boolean endedUnheard(Node member) {
-    return ends.isUnheard(member, witness.awaySince(member.name()));
+    return !rollCall.isUnderWay() && ends.isUnheard(member, witness.awaySince(member.name()));
   }
 
   private void senderFailed(Gap gap, boolean anyCache) {
@@ -146,6 +149,10 @@ public final class EvictionChannel implements AutoCloseable {
         anyCache ? caches.names() : senders.evictingBeforeFailure(gap.sender(), channel.nanoTime());
     affected.forEach(cache -> clears.add(cache, gap));
     witness.senderFailed(gap.sender());
+  }
+
+  private void clearAllFor(String gone) {
+    caches.names().forEach(cache -> clears.add(cache, new Gap(gone, Gap.Cause.SENDER_FAILED)));
   }
 
   /** Clears a cache that lacks the reported eviction, and was not empty since. */
@@ -173,6 +180,7 @@ public final class EvictionChannel implements AutoCloseable {
   public void close() {
     channel.close();
     reports.close();
+    rollCall.close();
   }
 
   /** Hands the reports of witnesses to the thread of the evictions. */
@@ -245,6 +253,12 @@ public final class EvictionChannel implements AutoCloseable {
       }
     }
 
+    @Override
+    public void senderStopped(String sender) {
+      constructed.join();
+      witness.senderStopped(sender);
+    }
+
     /**
      * The end of a member that was never heard evicting matters only if nobody could hear it. The
      * restart of a listed one does after any absence of this node, because it may have been the
@@ -282,22 +296,36 @@ public final class EvictionChannel implements AutoCloseable {
       senders.clear();
       caches.names().forEach(cache -> freshAt.put(cache, channel.nanoTime() + TRAVEL.toNanos()));
       witness.started();
+      rollCall.started();
       ends.started(channel.nanoTime());
       clears.restart();
       sentClears.restart();
       searches.restart();
+      outbox.endRun();
       listener.replaced(outbox.flush());
     }
 
     @Override
     public void membersChanged() {
       witness.membersChanged();
+      rollCall.membersChanged();
       ends.membersChanged(channel.nanoTime());
     }
 
     @Override
     public void outOfTouch() {
       ends.outOfTouch(channel.nanoTime());
+    }
+
+    @Override
+    public void backInTouch(Duration silence) {
+      rollCall.begin(silence);
+    }
+
+    /** The next start may send before it has told this watcher. */
+    @Override
+    public void stopping() {
+      outbox.endRun();
     }
   }
 }

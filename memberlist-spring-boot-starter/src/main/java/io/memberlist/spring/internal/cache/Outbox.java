@@ -37,6 +37,13 @@ public final class Outbox {
     this.channel = channel;
   }
 
+  /**
+   * Numbers anew, so that an eviction after a restart of the node hides no lost one from before.
+   */
+  synchronized void endRun() {
+    number = 0;
+  }
+
   /** Sends an eviction to all other members, without blocking. */
   public synchronized void send(Eviction eviction) {
     if (!trySend(eviction)) {

@@ -30,11 +30,18 @@ final class Senders {
     final Map<Source, Last> evictions = new LinkedHashMap<>(4, 0.75f, true);
     long run;
 
+    /** Whether that run has stopped or failed. Its name may be alive as a process that is quiet. */
+    boolean ended;
+
     /** When the sender was first suspected, which is closer to its failure than the verdict. */
     @Nullable Long doubtedAt;
 
     /** When it was found alive again, perhaps as a new process of the same name. */
     @Nullable Long aliveAt;
+
+    boolean mayBeGone(Last last, Set<String> alive) {
+      return ended || last.id.run() != run || !alive.contains(last.sender);
+    }
   }
 
   private final Map<String, Sender> senders = new LinkedHashMap<>(16, 0.75f, true);
@@ -48,9 +55,18 @@ final class Senders {
   void heard(String name, String cache, Id id, long now) {
     var sender = senders.computeIfAbsent(name, unused -> new Sender());
     sender.run = id.run();
+    sender.ended = false;
     sender.evictions.put(new Source(id.run(), cache), new Last(name, cache, id, now));
     trim(sender.evictions, MOST_SOURCES);
     trim(senders, MOST_SENDERS);
+  }
+
+  /** Notes that the process which was last heard under a name has stopped or failed. */
+  void ended(String name) {
+    var sender = senders.get(name);
+    if (sender != null) {
+      sender.ended = true;
+    }
   }
 
   private static void trim(Map<?, ?> leastRecentFirst, int most) {
@@ -104,13 +120,21 @@ final class Senders {
     return ofEnded(alive).stream().filter(last -> last.at - since >= 0).toList();
   }
 
+  /** Returns the same for the processes of one name. */
+  List<Last> ofEnded(String name, Set<String> alive, long since) {
+    var sender = senders.get(name);
+    return sender == null
+        ? List.of()
+        : of(name, since).stream().filter(last -> sender.mayBeGone(last, alive)).toList();
+  }
+
   private List<Last> ofEnded(Set<String> alive) {
     var ended = new ArrayList<Last>();
-    senders.forEach(
-        (name, sender) ->
-            sender.evictions.values().stream()
-                .filter(last -> !alive.contains(name) || last.id.run() != sender.run)
-                .forEach(ended::add));
+    for (var sender : senders.values()) {
+      sender.evictions.values().stream()
+          .filter(last -> sender.mayBeGone(last, alive))
+          .forEach(ended::add);
+    }
     return ended;
   }
 

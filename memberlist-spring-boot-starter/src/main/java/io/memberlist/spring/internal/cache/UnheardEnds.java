@@ -99,7 +99,7 @@ final class UnheardEnds {
         .noneMatch(m -> isSameApplication(m, member) || isLikeLocal(m));
   }
 
-  private boolean isLikeLocal(Node member) {
+  boolean isLikeLocal(Node member) {
     return node.node(node.config().name()).filter(m -> isSameApplication(m, member)).isPresent();
   }
 

@@ -85,12 +85,16 @@ final class Witness {
         });
     away.keySet().retainAll(doubted);
     doubted.forEach(name -> away.putIfAbsent(name, now));
-    before.forEach(name -> reportIfGone(name, now - unnoticedNanos));
+    before.stream()
+        .filter(name -> !alive.contains(name))
+        .forEach(name -> reportIfGone(name, now - unnoticedNanos));
   }
 
   /** Takes note of an eviction, since a member that has left still evicts while it drains. */
   void heard(String sender, long at) {
-    reportIfGone(sender, at);
+    if (!alive.contains(sender)) {
+      reportIfGone(sender, at);
+    }
   }
 
   /** Returns since when a member is suspected or has failed, or else the present time. */
@@ -98,12 +102,21 @@ final class Witness {
     return away.getOrDefault(member, reports.nanoTime());
   }
 
+  /** Reports a sender whose name is still listed, because it has not left or has a successor. */
+  void senderStopped(String sender) {
+    senders.ended(sender);
+    if (alive.contains(sender)) {
+      reportIfGone(sender, reports.nanoTime() - unnoticedNanos);
+    }
+  }
+
   void senderFailed(String sender) {
+    senders.ended(sender);
     report(senders.of(sender, reports.nanoTime() - unnoticedNanos), others());
   }
 
   private void reportIfGone(String sender, long since) {
-    if (alive.contains(sender) || senders.of(sender, since).isEmpty()) {
+    if (senders.ofEnded(sender, alive, since).isEmpty()) {
       return;
     }
     if (!unreported.containsKey(sender)) {
@@ -114,9 +127,10 @@ final class Witness {
 
   private void reportSilent(String sender) {
     var since = unreported.remove(sender);
-    if (since != null && !alive.contains(sender)) {
+    if (since != null) {
       long until = reports.nanoTime() - SILENCE.toNanos();
-      var settled = senders.of(sender, since).stream().filter(last -> last.at() <= until);
+      var settled =
+          senders.ofEnded(sender, alive, since).stream().filter(last -> last.at() <= until);
       report(settled.toList(), others());
       reportIfGone(sender, until + 1);
     }

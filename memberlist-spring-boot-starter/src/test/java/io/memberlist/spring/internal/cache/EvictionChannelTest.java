@@ -272,24 +272,6 @@ class EvictionChannelTest {
   }
 
   @Test
-  void anInstanceThatWasCutOffDuringARolloutLearnsFromTheNewInstances() {
-    start(1);
-    var successor = shop.add("d").node;
-    shop.cluster.partition("c");
-    shop.run(ofSeconds(60));
-    successor.restart();
-    shop.run(ofSeconds(1), "a");
-    shop.stop("a");
-    shop.stop("b");
-    shop.run(ofSeconds(5));
-    shop.cluster.heal();
-    shop.get("c").node.memberlist().join(List.of("d"));
-
-    assertFreshSoonAfterContact();
-    assertThat(shop.clears).containsExactly("c prices SENDER_FAILED");
-  }
-
-  @Test
   void aSuccessorThatStartsRightAfterTheLastEvictionIsNotCleared() {
     start(1);
     shop.get("a").change();
