@@ -36,7 +36,7 @@ public sealed class JsonClusterEventCodec implements ClusterEventCodec
    */
   public JsonClusterEventCodec(
       Function<Supplier<JsonMapping>, JsonMapping> application, Supplier<JsonMapping> standard) {
-    Supplier<JsonMapping> once = SingletonSupplier.of(() -> new FlatRecordMapping(standard.get()));
+    Supplier<JsonMapping> once = SingletonSupplier.of(standard);
     this.mapper = SingletonSupplier.of(() -> application.apply(once));
     this.standard = once;
   }
