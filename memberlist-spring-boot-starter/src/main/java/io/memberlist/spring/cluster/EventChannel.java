@@ -11,6 +11,7 @@ import io.memberlist.channel.Refusal;
 import io.memberlist.internal.channel.Fingerprint;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
 import io.memberlist.spring.discovery.ServiceTags;
+import io.memberlist.spring.internal.ApplicationInstances;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -234,7 +235,9 @@ final class EventChannel {
 
     @Override
     public boolean maySend(Node member) {
-      return receiving && parts.reader.knowsAnEvent() && OldMembers.isLikeThis(member, node);
+      return receiving
+          && parts.reader.knowsAnEvent()
+          && ApplicationInstances.looksLikeOne(member, node);
     }
 
     @Override

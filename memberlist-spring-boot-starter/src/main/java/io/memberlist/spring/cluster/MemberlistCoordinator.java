@@ -11,6 +11,7 @@ import io.memberlist.spring.event.MemberlistEvent;
 import io.memberlist.spring.event.MemberlistFailedEvent;
 import io.memberlist.spring.event.MemberlistStartedEvent;
 import io.memberlist.spring.event.MemberlistStoppedEvent;
+import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.Listeners;
 import io.memberlist.spring.internal.jobs.Elections;
 import io.memberlist.spring.internal.jobs.TaggedInstances;
@@ -242,7 +243,7 @@ public final class MemberlistCoordinator
 
   private void warnIfUnnamed() {
     var node = memberlist.get();
-    if (node.node(node.config().name()).filter(n -> !TaggedInstances.isNamed(n)).isPresent()) {
+    if (node.node(node.config().name()).filter(n -> !ApplicationInstances.isNamed(n)).isPresent()) {
       log.warn(
           "This node's metadata has no application name, so all members without one are treated as"
               + " the same application, and the first by name is the coordinator ({}). A Delegate"

@@ -7,6 +7,7 @@ import io.memberlist.broadcast.ClusterBroadcastOptions;
 import io.memberlist.internal.channel.Fingerprint;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
 import io.memberlist.spring.discovery.ServiceTags;
+import io.memberlist.spring.internal.ApplicationInstances;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
@@ -106,7 +107,8 @@ final class OldMembers {
     if (send != null) {
       return send;
     }
-    boolean alike = publishers.contains(member.name()) || isLikeThis(member, node);
+    boolean alike =
+        publishers.contains(member.name()) || ApplicationInstances.looksLikeOne(member, node);
     if (!alike && !namedStranger.getAndSet(true)) {
       log.info(
           "Members without channels and without the tag {}, such as {}, get no cluster events."
@@ -116,17 +118,6 @@ final class OldMembers {
           EventSettings.SEND_TO_OLD_MEMBERS);
     }
     return alike;
-  }
-
-  /** Returns whether a member announces an application, or the same tags as the local node. */
-  static boolean isLikeThis(Node member, Memberlist node) {
-    var tags = member.tags().keySet();
-    return tags.contains(ServiceTags.APP)
-        || node.node(node.config().name())
-            .filter(local -> local.tags().keySet().equals(tags))
-            .filter(local -> (local.meta().length == 0) == (member.meta().length == 0))
-            .filter(local -> local.versions().equals(member.versions()))
-            .isPresent();
   }
 
   /**

@@ -5,6 +5,7 @@ import io.memberlist.channel.Audience;
 import io.memberlist.channel.Channel;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
 import io.memberlist.spring.discovery.ServiceTags;
+import io.memberlist.spring.internal.ApplicationInstances;
 import java.time.Duration;
 import java.util.List;
 
@@ -36,8 +37,7 @@ final class TargetApplication {
         channel.to(
             each ->
                 !each.name().equals(node.config().name())
-                    && application.equalsIgnoreCase(
-                        each.tags().getOrDefault(ServiceTags.APP, application)));
+                    && ApplicationInstances.mayRun(application, each));
   }
 
   /**

@@ -9,6 +9,7 @@ import io.memberlist.cluster.request.RequestType;
 import io.memberlist.cluster.request.Requests;
 import io.memberlist.spring.cluster.ClusterEventCodec;
 import io.memberlist.spring.discovery.ServiceTags;
+import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.config.KeyRequirement;
 import io.memberlist.spring.internal.ownership.NodeOwnership;
 import java.lang.reflect.Method;
@@ -55,10 +56,7 @@ final class NodeRequests implements AutoCloseable {
     payloads =
         new Payloads(
             context.getBeanProvider(ClusterEventCodec.class).orderedStream().toList(), trusted);
-    configuredName =
-        environment.getProperty(
-            "memberlist.discovery.service-id",
-            environment.getProperty("spring.application.name", "application"));
+    configuredName = ApplicationInstances.nameIn(environment);
     ownership = SingletonSupplier.of(() -> context.getBean(NodeOwnership.class));
     requests = Requests.open(node, limits, MemberlistRequestsProperties.SETTINGS);
     removeMeters =
@@ -98,9 +96,20 @@ final class NodeRequests implements AutoCloseable {
     return names;
   }
 
+  /**
+   * A request cannot be discarded by another application as an event can. So a member without a
+   * name is asked only if this instance has none either, and shares its coordinator with it.
+   */
   private boolean runs(Node member, String application) {
-    boolean local = member.name().equals(node.config().name());
-    return application.equalsIgnoreCase(local ? application() : member.tags().get(ServiceTags.APP));
+    return switch (ApplicationInstances.match(application, member)) {
+      case YES -> true;
+      case NO -> false;
+      case UNKNOWN ->
+          application.equalsIgnoreCase(application())
+              && node.node(node.config().name())
+                  .filter(local -> ApplicationInstances.shareCoordinator(local, member))
+                  .isPresent();
+    };
   }
 
   Owners ownersOf(String application) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
+import io.memberlist.Delegate;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.cluster.Ownership;
@@ -80,6 +81,42 @@ class ClusterRequestsTest {
                                   assertThat(NodeOwnership.ifTakingPart(caller.getBeanFactory()))
                                       .isEmpty();
                                 })));
+  }
+
+  @Test
+  void instancesWhoseDelegateSuppliesTheMetadataAskEachOtherButNoNamedApplication() {
+    var unnamed = Shop.RUNNER.withBean(OwnMetadata.class);
+    var named = shop(Shop.RUNNER, "web").withPropertyValues("spring.application.name=web");
+    shop(unnamed, "a")
+        .run(
+            a ->
+                shop(unnamed, "b")
+                    .run(
+                        b ->
+                            named.run(
+                                web -> {
+                                  join(a, b, web);
+
+                                  var answers =
+                                      a.getBean(ClusterRequests.class)
+                                          .askAll(new Shop.WhoAsks())
+                                          .join();
+                                  assertThat(answers.values()).containsOnlyKeys("a", "b");
+                                  assertThat(answers.isComplete()).isTrue();
+                                  assertThat(
+                                          web.getBean(ClusterRequests.class)
+                                              .askAll(new Shop.WhoAsks())
+                                              .join()
+                                              .values())
+                                      .containsOnlyKeys("web");
+                                })));
+  }
+
+  static class OwnMetadata implements Delegate {
+    @Override
+    public byte[] nodeMeta(int limit) {
+      return new byte[] {1, 2, 3};
+    }
   }
 
   private static void join(ApplicationContext... contexts) {

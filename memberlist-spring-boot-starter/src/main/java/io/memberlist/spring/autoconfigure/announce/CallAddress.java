@@ -3,6 +3,7 @@ package io.memberlist.spring.autoconfigure.announce;
 import io.memberlist.Internal;
 import io.memberlist.Node;
 import io.memberlist.spring.autoconfigure.MemberlistDiscoveryProperties;
+import io.memberlist.spring.internal.ApplicationInstances;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -43,12 +44,7 @@ public final class CallAddress {
 
   /** Returns the name of the service. A blank property counts as unset. */
   public String serviceId(MemberlistDiscoveryProperties properties) {
-    var configured = properties.getServiceId();
-    if (configured != null && !configured.isBlank()) {
-      return configured;
-    }
-    var name = environment.getProperty("spring.application.name", "");
-    return name.isBlank() ? "application" : name;
+    return ApplicationInstances.nameIn(environment, properties.getServiceId());
   }
 
   /** Returns the configured host name, or null if there is none that a URL can hold. */

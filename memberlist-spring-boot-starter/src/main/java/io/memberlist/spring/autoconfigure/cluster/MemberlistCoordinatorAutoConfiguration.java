@@ -8,6 +8,7 @@ import io.memberlist.spring.autoconfigure.announce.ServiceAnnouncement;
 import io.memberlist.spring.cluster.MemberlistCoordinator;
 import io.memberlist.spring.cluster.RunOnCoordinatorPostProcessor;
 import io.memberlist.spring.discovery.ServiceTags;
+import io.memberlist.spring.internal.ApplicationInstances;
 import java.util.stream.Stream;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.ObjectProvider;
@@ -63,12 +64,7 @@ public final class MemberlistCoordinatorAutoConfiguration {
     } catch (BeansException e) {
       // it starts while its bean is made
     }
-    var name =
-        Stream.of("memberlist.discovery.service-id", "spring.application.name")
-            .map(property -> environment.getProperty(property, ""))
-            .filter(value -> !value.isBlank())
-            .findFirst();
-    tags.announce(ServiceTags.APP, name.orElse("application"));
+    tags.announce(ServiceTags.APP, ApplicationInstances.nameIn(environment));
     tags.announce(ServiceTags.SINCE, Long.toString(System.currentTimeMillis()));
     tags.announce(ServiceTags.UP, "0");
     if (Tags.encode(tags.all()).length > MOST_BYTES) { // the application's own need the room

@@ -5,10 +5,10 @@ import io.memberlist.spring.autoconfigure.ConditionalOnSwitch;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.MemberlistDiscoveryProperties;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
+import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.aot.FrozenSettings;
 import io.memberlist.spring.internal.relay.LossMeters;
 import io.memberlist.spring.internal.websocket.WebSocketRelay;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -19,7 +19,6 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.util.StringUtils;
 
 /** Auto-configuration that lets the simple STOMP broker reach the clients of all instances. */
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
@@ -43,12 +42,7 @@ public final class MemberlistWebSocketAutoConfiguration {
       return null;
     }
     var application =
-        Stream.of(
-                discovery.getServiceId(),
-                context.getEnvironment().getProperty("spring.application.name"))
-            .filter(StringUtils::hasText)
-            .findFirst()
-            .orElse("application");
+        ApplicationInstances.nameIn(context.getEnvironment(), discovery.getServiceId());
     return new WebSocketRelay(context, application);
   }
 

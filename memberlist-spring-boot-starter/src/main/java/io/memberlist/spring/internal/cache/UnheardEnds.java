@@ -3,11 +3,10 @@ package io.memberlist.spring.internal.cache;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
-import io.memberlist.spring.discovery.ServiceTags;
+import io.memberlist.spring.internal.ApplicationInstances;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,7 +73,7 @@ final class UnheardEnds {
 
   /** Returns whether a member that has never been heard evicting can have caches at all. */
   boolean mayHaveCaches(Node member) {
-    return member.tags().containsKey(ServiceTags.APP) || isLikeLocal(member);
+    return ApplicationInstances.isNamed(member) || isLikeLocal(member);
   }
 
   /**
@@ -96,17 +95,12 @@ final class UnheardEnds {
     return node.members().stream()
         .filter(m -> !m.name().equals(member.name()) && !m.name().equals(node.config().name()))
         .filter(m -> knownSince.getOrDefault(m.name(), missedAt) - presentBy <= 0)
-        .noneMatch(m -> isSameApplication(m, member) || isLikeLocal(m));
+        .noneMatch(m -> ApplicationInstances.haveSameCaches(m, member) || isLikeLocal(m));
   }
 
   boolean isLikeLocal(Node member) {
-    return node.node(node.config().name()).filter(m -> isSameApplication(m, member)).isPresent();
-  }
-
-  /** Without discovery no application is announced, and the names of the tags have to do. */
-  private static boolean isSameApplication(Node one, Node other) {
-    var application = one.tags().get(ServiceTags.APP);
-    return Objects.equals(application, other.tags().get(ServiceTags.APP))
-        && (application != null || one.tags().keySet().equals(other.tags().keySet()));
+    return node.node(node.config().name())
+        .filter(m -> ApplicationInstances.haveSameCaches(m, member))
+        .isPresent();
   }
 }

@@ -5,11 +5,11 @@ import io.memberlist.Node;
 import io.memberlist.NodeState;
 import io.memberlist.cluster.Roster;
 import io.memberlist.spring.discovery.ServiceTags;
+import io.memberlist.spring.internal.ApplicationInstances;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
@@ -34,11 +34,6 @@ public final class TaggedInstances implements Roster {
     this.correction = correction;
   }
 
-  /** Returns whether a member names its application. */
-  public static boolean isNamed(Node member) {
-    return member.tags().containsKey(ServiceTags.APP);
-  }
-
   @Override
   public boolean includes(Node local, Node member) {
     var application = local.tags().get(ServiceTags.APP);
@@ -46,15 +41,16 @@ public final class TaggedInstances implements Roster {
     if (other != null && other.isBlank() && application != null && formerlyBlank.getAsBoolean()) {
       return true;
     }
-    return Objects.equals(application, other)
-        && (application != null || (local.meta().length == 0) == (member.meta().length == 0));
+    return ApplicationInstances.shareCoordinator(local, member);
   }
 
   @Override
   public long start(Node member) {
     try {
       var since = member.tags().getOrDefault(ServiceTags.SINCE, "");
-      return isNamed(member) ? Math.max(UNKNOWN, Long.parseLong(since)) : BY_NAME;
+      return ApplicationInstances.isNamed(member)
+          ? Math.max(UNKNOWN, Long.parseLong(since))
+          : BY_NAME;
     } catch (NumberFormatException e) {
       return UNKNOWN;
     }

@@ -8,9 +8,9 @@ import io.memberlist.cluster.Owners;
 import io.memberlist.cluster.Ownership;
 import io.memberlist.cluster.OwnershipChange;
 import io.memberlist.spring.autoconfigure.MemberlistDiscoveryProperties;
-import io.memberlist.spring.autoconfigure.announce.CallAddress;
 import io.memberlist.spring.cluster.OwnershipChangedEvent;
 import io.memberlist.spring.discovery.ServiceTags;
+import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.FeatureMeters;
 import java.time.Duration;
 import java.util.Optional;
@@ -46,7 +46,9 @@ public final class NodeOwnership implements AutoCloseable {
     this.context = context;
     this.takeoverDelay = takeoverDelay;
     application =
-        new CallAddress(context).serviceId(context.getBean(MemberlistDiscoveryProperties.class));
+        ApplicationInstances.nameIn(
+            context.getEnvironment(),
+            context.getBean(MemberlistDiscoveryProperties.class).getServiceId());
     ownership = builderFor(node).minMembers(minMembers).listener(this::publish).build();
   }
 
@@ -64,13 +66,8 @@ public final class NodeOwnership implements AutoCloseable {
     return Ownership.builder(member, application)
         .takeoverDelay(takeoverDelay)
         .candidates(
-            (name, other) -> mayBeInstance(name, other) || isRenamedAlike(name, member, other));
-  }
-
-  /** A member without the tag may have had no room for it, or a Delegate with its own metadata. */
-  private static boolean mayBeInstance(String application, Node member) {
-    var announced = member.tags().getOrDefault(ServiceTags.APP, "");
-    return announced.isBlank() || announced.equalsIgnoreCase(application);
+            (name, other) ->
+                ApplicationInstances.mayRun(name, other) || isRenamedAlike(name, member, other));
   }
 
   /** A refresh can change the tags of running instances, which keep their application. */
@@ -79,7 +76,7 @@ public final class NodeOwnership implements AutoCloseable {
         && local
             .node(local.config().name())
             .map(self -> self.tags().get(ServiceTags.APP))
-            .filter(tag -> mayBeInstance(tag, member))
+            .filter(tag -> ApplicationInstances.mayRun(tag, member))
             .isPresent();
   }
 

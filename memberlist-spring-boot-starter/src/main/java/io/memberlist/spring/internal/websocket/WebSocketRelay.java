@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
-import io.memberlist.spring.discovery.ServiceTags;
+import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.config.KeyRequirement;
 import io.memberlist.spring.internal.relay.Losses;
 import io.memberlist.spring.internal.relay.RelayChannel;
@@ -69,8 +69,7 @@ public final class WebSocketRelay implements SmartInitializingSingleton, AutoClo
             "memberlist.websocket",
             member ->
                 !member.name().equals(node.config().name())
-                    && application.equalsIgnoreCase(
-                        member.tags().getOrDefault(ServiceTags.APP, application)),
+                    && ApplicationInstances.mayRun(application, member),
             key,
             losses,
             new Incoming(local));
@@ -139,7 +138,7 @@ public final class WebSocketRelay implements SmartInitializingSingleton, AutoClo
 
     @Override
     public boolean isExpected(Node member) {
-      return member.tags().containsKey(ServiceTags.APP);
+      return ApplicationInstances.isNamed(member);
     }
   }
 }

@@ -1,0 +1,93 @@
+package io.memberlist.spring.internal;
+
+import io.memberlist.Memberlist;
+import io.memberlist.Node;
+import io.memberlist.spring.discovery.ServiceTags;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
+
+/**
+ * Tells what this application is called, and which members are instances of an application.
+ *
+ * <p>A member names its application in a tag. The tag is absent if a {@code Delegate} supplies the
+ * metadata, if the application's own tags leave no room, and in other programs.
+ */
+public final class ApplicationInstances {
+
+  /** Whether a member is an instance of an application. */
+  public enum Match {
+    YES,
+    NO,
+    /** The member names no application. */
+    UNKNOWN
+  }
+
+  private ApplicationInstances() {}
+
+  /** Returns the name of this application. A blank property counts as unset. */
+  public static String nameIn(Environment environment) {
+    return nameIn(environment, environment.getProperty("memberlist.discovery.service-id"));
+  }
+
+  /** Like {@link #nameIn(Environment)}, with the service ID of a properties bean. */
+  public static String nameIn(Environment environment, @Nullable String serviceId) {
+    return Stream.of(serviceId, environment.getProperty("spring.application.name"))
+        .filter(StringUtils::hasText)
+        .findFirst()
+        .orElse("application");
+  }
+
+  /** Compares the name that a member announces, ignoring case. */
+  public static Match match(String application, Node member) {
+    var announced = member.tags().get(ServiceTags.APP);
+    if (announced == null || announced.isBlank()) {
+      return Match.UNKNOWN;
+    }
+    return announced.equalsIgnoreCase(application) ? Match.YES : Match.NO;
+  }
+
+  /** Returns whether a member may be an instance, for messages that their receiver can discard. */
+  public static boolean mayRun(String application, Node member) {
+    return match(application, member) != Match.NO;
+  }
+
+  /** Returns whether a member has the tag, as only Spring applications do. */
+  public static boolean isNamed(Node member) {
+    return member.tags().containsKey(ServiceTags.APP);
+  }
+
+  /** Returns whether a member is some Spring application, as far as its metadata can tell. */
+  public static boolean looksLikeOne(Node member, Memberlist node) {
+    return isNamed(member)
+        || node.node(node.config().name())
+            .filter(local -> local.tags().keySet().equals(member.tags().keySet()))
+            .filter(local -> bothOrNeitherHaveMetadata(local, member))
+            .filter(local -> local.versions().equals(member.versions()))
+            .isPresent();
+  }
+
+  /**
+   * Returns whether two members have one coordinator. Case matters here, because all released
+   * versions must arrive at the same answer.
+   */
+  public static boolean shareCoordinator(Node one, Node other) {
+    return haveSameTag(one, other) && (isNamed(one) || bothOrNeitherHaveMetadata(one, other));
+  }
+
+  /** Returns whether two members have the same caches. Without a name, their tags have to do. */
+  public static boolean haveSameCaches(Node one, Node other) {
+    return haveSameTag(one, other)
+        && (isNamed(one) || one.tags().keySet().equals(other.tags().keySet()));
+  }
+
+  private static boolean haveSameTag(Node one, Node other) {
+    return Objects.equals(one.tags().get(ServiceTags.APP), other.tags().get(ServiceTags.APP));
+  }
+
+  private static boolean bothOrNeitherHaveMetadata(Node one, Node other) {
+    return (one.meta().length == 0) == (other.meta().length == 0);
+  }
+}
