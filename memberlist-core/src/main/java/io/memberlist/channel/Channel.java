@@ -1,10 +1,13 @@
 package io.memberlist.channel;
 
+import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
@@ -37,6 +40,32 @@ public interface Channel extends Executor, AutoCloseable {
   interface Timer {
     /** Keeps the task from running, unless it has already begun. */
     void cancel();
+  }
+
+  /**
+   * Opens a channel like {@link Memberlist#channel}, for a handler that is created from it.
+   *
+   * <p>The handler gets no call until {@code factory} has returned, even if the node is running. A
+   * watcher that the factory sets, as its last step, is told of the start before the first message.
+   * The factory must not wait for the channel. If it throws, the channel is closed.
+   *
+   * @return the handler that the factory has created
+   * @throws IllegalStateException if a channel of that name is open
+   */
+  static <H extends ChannelHandler> H open(
+      Memberlist node, String name, Function<Channel, H> factory) {
+    var pending = new PendingHandler();
+    var channel = Objects.requireNonNull(node.channel(name, pending), "channel");
+    H handler;
+    try {
+      handler = Objects.requireNonNull(factory.apply(channel), "handler");
+    } catch (RuntimeException | Error e) {
+      channel.close();
+      pending.complete(ChannelHandler.NONE, channel);
+      throw e;
+    }
+    pending.complete(handler, channel);
+    return handler;
   }
 
   /** Returns the name that the channel was opened with. */

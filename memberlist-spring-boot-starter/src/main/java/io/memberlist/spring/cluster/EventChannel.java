@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The channel of cluster events on one node: who gets an event, and what arrives. */
@@ -63,14 +62,17 @@ final class EventChannel {
   /** Until an event has a target, what Go members refuse need not be read. */
   private volatile boolean targeted;
 
-  EventChannel(Memberlist node, Parts parts) {
+  static EventChannel open(Memberlist node, Parts parts) {
+    return Channel.open(node, NAME, channel -> new EventChannel(node, channel, parts).new Handler())
+        .owner();
+  }
+
+  private EventChannel(Memberlist node, Channel channel, Parts parts) {
     this.node = node;
+    this.channel = channel;
     this.parts = parts;
     this.oldQueues = new OldMemberQueues(node, this::isGoProgram, parts.losses);
     this.refusals = new RefusedEvents(node, parts.old, oldQueues, parts.losses);
-    synchronized (this) {
-      this.channel = Objects.requireNonNull(node.channel(NAME, new Handler()), "channel");
-    }
     this.local = new LocalEvents(this::name, channel, parts.listeners, parts.losses);
   }
 
@@ -177,11 +179,6 @@ final class EventChannel {
     return application.equalsIgnoreCase(known == null ? parts.application : known.application);
   }
 
-  /** The lock waits for the constructor, during which a running node may already receive. */
-  private synchronized Channel channel() {
-    return channel;
-  }
-
   void stopReceiving() {
     channel.execute(() -> drained = true);
     receiving = false;
@@ -195,8 +192,11 @@ final class EventChannel {
 
   private final class Handler implements ChannelHandler {
 
-    private final UnreadEvents unread =
-        new UnreadEvents(EventChannel.this::channel, parts.listeners);
+    private final UnreadEvents unread = new UnreadEvents(channel, parts.listeners);
+
+    EventChannel owner() {
+      return EventChannel.this;
+    }
 
     @Override
     public void received(String sender, byte[] bytes) {

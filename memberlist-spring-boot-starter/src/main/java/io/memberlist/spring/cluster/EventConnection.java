@@ -36,7 +36,7 @@ final class EventConnection {
       if (open != null) {
         open.close();
       }
-      open = new EventChannel(node, parts);
+      open = EventChannel.open(node, parts);
       channel = open;
     }
     return open;

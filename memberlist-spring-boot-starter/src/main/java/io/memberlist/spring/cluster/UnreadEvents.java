@@ -5,7 +5,6 @@ import io.memberlist.channel.Gap;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 
 /**
  * Tells the listeners that a sender's events could not be read. A listener reloads at each such
@@ -15,13 +14,13 @@ final class UnreadEvents {
 
   private static final Duration BETWEEN_GAPS = Duration.ofSeconds(1);
 
-  private final Supplier<Channel> channel;
+  private final Channel channel;
   private final EventListeners listeners;
 
   /** The senders that have just had a gap, each with whether another is yet to be reported. */
   private final Map<String, Boolean> resting = new ConcurrentHashMap<>();
 
-  UnreadEvents(Supplier<Channel> channel, EventListeners listeners) {
+  UnreadEvents(Channel channel, EventListeners listeners) {
     this.channel = channel;
     this.listeners = listeners;
   }
@@ -30,7 +29,7 @@ final class UnreadEvents {
     if (resting.replace(sender, true) == null) {
       resting.put(sender, false);
       listeners.missed(sender, Gap.Cause.DROPPED);
-      channel.get().schedule(BETWEEN_GAPS, () -> endRest(sender));
+      channel.schedule(BETWEEN_GAPS, () -> endRest(sender));
     }
   }
 

@@ -87,13 +87,14 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
   /** Opens the channel, and takes part in the election whenever the node runs. */
   public static Election open(
       Memberlist node, Settings settings, Roster roster, Consumer<Boolean> listener) {
-    var relay = new Relay();
-    var channel =
-        node.channel(settings.name().isEmpty() ? CHANNEL : CHANNEL + "." + settings.name(), relay);
-    var election = new Election(node, channel, settings, roster, listener);
-    relay.target = election;
-    channel.watch(election);
-    return election;
+    return Channel.open(
+        node,
+        settings.name().isEmpty() ? CHANNEL : CHANNEL + "." + settings.name(),
+        channel -> {
+          var election = new Election(node, channel, settings, roster, listener);
+          channel.watch(election);
+          return election;
+        });
   }
 
   /** Returns whether this instance has the role and may act on it. */
@@ -274,6 +275,12 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
     decide();
   }
 
+  /** The election follows failures in the member list. */
+  @Override
+  public boolean maySend(Node member) {
+    return false;
+  }
+
   @Override
   public void missed(Gap gap) {
     var peer = succession == null ? null : peers.get(gap.sender());
@@ -417,31 +424,5 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
       return ": fewer than min-members (" + settings.minMembers() + ") instances answer";
     }
     return standing.isConfirmed() ? "" : ": it was paused, and asks the others first";
-  }
-
-  /** Breaks the cycle between the channel, which needs a handler, and the handler. */
-  private static final class Relay implements ChannelHandler {
-    volatile ChannelHandler target = (sender, message) -> {};
-
-    @Override
-    public void received(String sender, byte[] message) {
-      target.received(sender, message);
-    }
-
-    /** The election follows failures in the member list. */
-    @Override
-    public boolean maySend(Node member) {
-      return false;
-    }
-
-    @Override
-    public void missed(Gap gap) {
-      target.missed(gap);
-    }
-
-    @Override
-    public void refused(Node member, Refusal reason, Iterable<byte[]> messages) {
-      target.refused(member, reason, messages);
-    }
   }
 }

@@ -2,6 +2,7 @@ package io.memberlist.cluster.internal.ownership;
 
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
+import io.memberlist.channel.Channel;
 import io.memberlist.cluster.ManagedOwnership;
 import io.memberlist.cluster.Owners;
 import io.memberlist.cluster.OwnershipChange;
@@ -25,10 +26,15 @@ public final class DefaultOwnership implements ManagedOwnership {
   /** Opens the channels, and follows the node from now on. */
   public static ManagedOwnership open(
       Memberlist node, Settings settings, Consumer<OwnershipChange> listener) {
-    var inbox = new Inbox(node);
-    var participant = new Participant(node, inbox.channel(), settings, listener);
-    inbox.deliverTo(participant);
-    return new DefaultOwnership(participant);
+    return new DefaultOwnership(
+        Channel.open(
+            node,
+            Participant.CHANNEL,
+            channel -> {
+              var participant = new Participant(node, channel, settings, listener);
+              channel.watch(participant);
+              return participant;
+            }));
   }
 
   @Override

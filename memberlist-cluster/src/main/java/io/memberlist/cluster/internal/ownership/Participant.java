@@ -4,6 +4,9 @@ import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.channel.Channel;
 import io.memberlist.channel.ChannelHandler;
+import io.memberlist.channel.Gap;
+import io.memberlist.channel.NodeWatcher;
+import io.memberlist.channel.Refusal;
 import io.memberlist.cluster.ManagedOwnership.Status;
 import io.memberlist.cluster.OwnershipChange;
 import io.memberlist.cluster.internal.standing.Standing;
@@ -22,7 +25,7 @@ import java.util.function.Supplier;
  * <p>The methods up to {@link #close} may be called from any thread, the others only in turn with
  * the channel.
  */
-final class Participant implements Standing.User {
+final class Participant implements ChannelHandler, NodeWatcher, Standing.User {
 
   static final String CHANNEL = "memberlist.ownership";
 
@@ -128,7 +131,8 @@ final class Participant implements Standing.User {
     notifier.close();
   }
 
-  void started() {
+  @Override
+  public void started() {
     ready = false;
     announced = false;
     peers.clear();
@@ -140,12 +144,14 @@ final class Participant implements Standing.User {
     refresh();
   }
 
-  void stopping() {
+  @Override
+  public void stopping() {
     ready = false;
     refresh();
   }
 
-  void received(String sender, byte[] message) {
+  @Override
+  public void received(String sender, byte[] message) {
     if (standing.received(sender, message)
         || message.length == 0
         || (message[0] != Announcement.ASK && message[0] != Announcement.TELL)) {
@@ -162,12 +168,25 @@ final class Participant implements Standing.User {
     }
   }
 
-  void missed(String sender) {
-    peers.askAgain(sender);
+  /** Ownership follows failures in the member list. */
+  @Override
+  public boolean maySend(Node member) {
+    return false;
+  }
+
+  @Override
+  public void missed(Gap gap) {
+    peers.askAgain(gap.sender());
     refresh();
   }
 
-  void refused(Node member) {
+  @Override
+  public void membersChanged() {
+    refresh();
+  }
+
+  @Override
+  public void refused(Node member, Refusal reason, Iterable<byte[]> messages) {
     peers.refused(member.name());
     refresh();
   }

@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Passes what arrives on the channel of requests to the asking or the answering side. */
-public final class RequestChannel implements NodeWatcher {
+public final class RequestChannel implements ChannelHandler, NodeWatcher {
 
   private final Channel channel;
   private final Outcomes outcomes;
@@ -42,34 +42,18 @@ public final class RequestChannel implements NodeWatcher {
 
   /** Opens requests on another channel, whose handlers the application's requests cannot reach. */
   public static RequestChannel open(Memberlist node, String name, RequestLimits limits) {
-    var ready = new CompletableFuture<RequestChannel>(); // a running node may deliver at once
-    var channel =
-        node.channel(
-            name,
-            new ChannelHandler() {
-              @Override
-              public void received(String sender, byte[] message) {
-                ready.join().received(sender, message);
-              }
-
-              /** A member that has failed awaits no answer. */
-              @Override
-              public boolean maySend(Node member) {
-                return false;
-              }
-
-              @Override
-              public void refused(Node member, Refusal reason, Iterable<byte[]> messages) {
-                messages.forEach(message -> ready.join().refused(member.name(), message));
-              }
-            });
-    var requests = new RequestChannel(node, channel, limits);
-    ready.complete(requests);
-    channel.watch(requests);
-    return requests;
+    return Channel.open(
+        node,
+        name,
+        channel -> {
+          var requests = new RequestChannel(node, channel, limits);
+          channel.watch(requests);
+          return requests;
+        });
   }
 
-  private void received(String sender, byte[] bytes) {
+  @Override
+  public void received(String sender, byte[] bytes) {
     var message = Message.decode(bytes);
     if (message instanceof Message.Question question) {
       responder.asked(sender, question);
@@ -80,6 +64,17 @@ public final class RequestChannel implements NodeWatcher {
     } else {
       outcomes.warn("malformed", "Ignored a malformed request or answer from " + sender, null);
     }
+  }
+
+  /** A member that has failed awaits no answer. */
+  @Override
+  public boolean maySend(Node member) {
+    return false;
+  }
+
+  @Override
+  public void refused(Node member, Refusal reason, Iterable<byte[]> messages) {
+    messages.forEach(message -> refused(member.name(), message));
   }
 
   private void refused(String member, byte[] bytes) {
