@@ -1,8 +1,8 @@
 package io.memberlist.cluster;
 
 import io.memberlist.Memberlist;
+import io.memberlist.cluster.internal.coordinator.CoordinatorSettings;
 import io.memberlist.cluster.internal.coordinator.Election;
-import io.memberlist.cluster.internal.coordinator.Settings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -232,7 +232,8 @@ public final class Coordinator implements AutoCloseable {
      */
     public Coordinator build() {
       var settings =
-          new Settings(name, settleTime, minMembers, handOverTimeout, maxLateness, missed);
+          new CoordinatorSettings(
+              name, settleTime, minMembers, handOverTimeout, maxLateness, missed);
       return new Coordinator(Election.open(node, settings, roster, listener));
     }
 

@@ -3,7 +3,7 @@ package io.memberlist.cluster;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.cluster.internal.ownership.DefaultOwnership;
-import io.memberlist.cluster.internal.ownership.Settings;
+import io.memberlist.cluster.internal.ownership.OwnershipSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -99,7 +99,7 @@ public interface ManagedOwnership extends Ownership, AutoCloseable {
      * @throws IllegalStateException if the node already has one
      */
     public ManagedOwnership build() {
-      var settings = new Settings(application, takeoverDelay, minMembers, candidates);
+      var settings = new OwnershipSettings(application, takeoverDelay, minMembers, candidates);
       return DefaultOwnership.open(node, settings, listener);
     }
   }

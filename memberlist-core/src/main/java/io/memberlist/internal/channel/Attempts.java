@@ -12,7 +12,12 @@ final class Attempts {
 
   /** One frame on its way. It holds no payload, so that it may outlive the chunks. */
   record Attempt(
-      Link link, Flight flight, @Nullable Peer relay, Activity activity, long end, long sentAt) {}
+      Link link,
+      SendWindow sendWindow,
+      @Nullable Peer relay,
+      Activity activity,
+      long end,
+      long sentAt) {}
 
   private final ChannelHost host;
   private final long session;
@@ -58,7 +63,7 @@ final class Attempts {
       return;
     }
     if (receipt.next() > link.confirmed) {
-      link.flight.bytesConfirmed();
+      link.sendWindow.bytesConfirmed();
     }
     if (receipt.status() == Status.NOT_OPEN) {
       link.refused = Math.max(link.refused, Math.min(receipt.next(), link.end));
@@ -66,7 +71,7 @@ final class Attempts {
       link.confirm(receipt.next());
     }
     boolean busy = receipt.status() == Status.BUSY;
-    link.flight.answered(busy, attempt.sentAt, now);
+    link.sendWindow.answered(busy, attempt.sentAt, now);
     if (!busy && attempt.end == link.end && receipt.next() == link.end) {
       link.announced =
           attempt.activity.compareTo(link.announced) > 0 ? attempt.activity : link.announced;

@@ -120,7 +120,7 @@ final class Backlog {
     var chunk = history.remove();
     historyBytes -= chunk.cost();
     chunk.inHistory = false;
-    chunk.outbox.forgot(chunk);
+    chunk.channelBuffer.forgot(chunk);
     discardIfUnused(chunk);
   }
 

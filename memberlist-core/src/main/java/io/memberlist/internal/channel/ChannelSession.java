@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class ChannelSession {
 
   final ChannelHost host;
-  final Map<String, Lane> lanes = new ConcurrentHashMap<>();
+  final Map<String, HandlerQueue> handlerQueues = new ConcurrentHashMap<>();
   private final Map<String, OpenChannel> channels = new ConcurrentSkipListMap<>();
   private final RestartCheck restarts = new RestartCheck(this);
   private @Nullable SessionIds ids;
@@ -30,7 +30,7 @@ public final class ChannelSession {
   private volatile @Nullable Pings pings;
   private volatile @Nullable Sender sender;
   private volatile @Nullable Receiver receiver;
-  private volatile @Nullable Witness witness;
+  private volatile @Nullable LossReporter lossReporter;
   private @Nullable Forwarder forwarder;
   private volatile boolean started;
   private volatile boolean closed;
@@ -80,14 +80,18 @@ public final class ChannelSession {
 
   private synchronized Receiver receiver() {
     if (receiver == null) {
-      for (var name : List.of(Witness.REPORTS, Witness.INTRODUCTIONS)) {
-        var lane = new Lane(name, witness()::reported, host);
-        lane.start();
-        lanes.put(name, lane);
+      for (var name : List.of(LossReporter.REPORTS, LossReporter.INTRODUCTIONS)) {
+        var handlerQueue = new HandlerQueue(name, lossReporter()::reported, host);
+        handlerQueue.start();
+        handlerQueues.put(name, handlerQueue);
       }
       receiver =
           new Receiver(
-              host, id(), lanes, witness()::linkEnded, name -> sender().askForSession(name));
+              host,
+              id(),
+              handlerQueues,
+              lossReporter()::linkEnded,
+              name -> sender().askForSession(name));
     }
     return receiver;
   }
@@ -98,9 +102,9 @@ public final class ChannelSession {
     return current != null && current.knows(link);
   }
 
-  /** Returns the lanes of the application's channels, in the order of their names. */
-  List<Lane> openLanes() {
-    return channels.keySet().stream().map(lanes::get).filter(Objects::nonNull).toList();
+  /** Returns the handler queues of the application's channels, in the order of their names. */
+  List<HandlerQueue> openHandlerQueues() {
+    return channels.keySet().stream().map(handlerQueues::get).filter(Objects::nonNull).toList();
   }
 
   /** Returns whether a link, other than a successor's, tells how the process behind a name ends. */
@@ -109,16 +113,16 @@ public final class ChannelSession {
     return current != null && current.hasLinkFrom(sender, channel, successor);
   }
 
-  private Witness witness() {
-    var current = witness;
+  private LossReporter lossReporter() {
+    var current = lossReporter;
     return current != null ? current : createWitness();
   }
 
-  private synchronized Witness createWitness() {
-    if (witness == null) {
-      witness = new Witness(this);
+  private synchronized LossReporter createWitness() {
+    if (lossReporter == null) {
+      lossReporter = new LossReporter(this);
     }
-    return witness;
+    return lossReporter;
   }
 
   private synchronized Forwarder forwarder() {
@@ -136,31 +140,31 @@ public final class ChannelSession {
     return started && !closed;
   }
 
-  /** Lets a channel receive on its lane. */
-  void add(OpenChannel channel, Lane lane) {
-    lanes.put(lane.name, lane);
-    channels.put(lane.name, channel);
+  /** Lets a channel receive on its handler queue. */
+  void add(OpenChannel channel, HandlerQueue handlerQueue) {
+    handlerQueues.put(handlerQueue.name, handlerQueue);
+    channels.put(handlerQueue.name, channel);
     var current = receiver;
     if (current != null) {
-      current.opened(lane);
+      current.opened(handlerQueue);
     }
     if (started) {
       restarts.channelOpened();
-      lane.start();
+      handlerQueue.start();
     }
   }
 
-  void remove(OpenChannel channel, Lane lane) {
-    channels.remove(lane.name, channel);
-    lanes.remove(lane.name, lane);
-    lane.close();
+  void remove(OpenChannel channel, HandlerQueue handlerQueue) {
+    channels.remove(handlerQueue.name, channel);
+    handlerQueues.remove(handlerQueue.name, handlerQueue);
+    handlerQueue.close();
   }
 
   /** Takes a change of the member table. The first is the local node's own join. */
   public void memberChanged(Node node) {
     if (!started) {
       started = true;
-      channels.values().forEach(OpenChannel::startLane);
+      channels.values().forEach(OpenChannel::startHandlerQueue);
       return;
     }
     var currentSender = sender;
@@ -172,11 +176,11 @@ public final class ChannelSession {
       sender().askForSession(node.name());
     }
     if (node.state() == NodeState.DEAD || node.state() == NodeState.LEFT) {
-      Departures.report(node, this);
+      DepartureGaps.report(node, this);
     }
     restarts.memberChanged(node);
-    if (witness != null || node.state() != NodeState.ALIVE) {
-      witness().memberChanged(node);
+    if (lossReporter != null || node.state() != NodeState.ALIVE) {
+      lossReporter().memberChanged(node);
     }
     channels.values().forEach(OpenChannel::membersChanged);
   }
@@ -281,8 +285,8 @@ public final class ChannelSession {
       current.close();
     }
     for (var name : channels.keySet()) {
-      var lane = lanes.get(name);
-      if (lane != null && lane.stop()) {
+      var handlerQueue = handlerQueues.get(name);
+      if (handlerQueue != null && handlerQueue.stop()) {
         host.log().log(
             Level.INFO, "Channel " + name + " stopped with calls to its handler waiting");
       }

@@ -26,7 +26,7 @@ public final class Channels {
       throw new IllegalArgumentException(
           "the name of a channel must be 1 to 128 bytes of UTF-8, which \"" + name + "\" is not");
     }
-    if (Witness.owns(name)) {
+    if (LossReporter.owns(name)) {
       throw new IllegalArgumentException(
           "the node itself uses the channel \"" + name + "\"; choose another name");
     }

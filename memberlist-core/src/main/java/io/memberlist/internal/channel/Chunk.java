@@ -18,7 +18,7 @@ final class Chunk {
   /** The memory of a named receiver, which stays in the list after it has confirmed. */
   private static final int NAME_BYTES = 4;
 
-  final Outbox outbox;
+  final ChannelBuffer channelBuffer;
   final long number;
   final long sentAt;
   final byte[] bytes;
@@ -36,14 +36,14 @@ final class Chunk {
   boolean inHistory;
 
   Chunk(
-      Outbox outbox,
+      ChannelBuffer channelBuffer,
       long number,
       long sentAt,
       byte[] bytes,
       int messages,
       @Nullable Predicate<Node> filter,
       @Nullable List<Link> named) {
-    this.outbox = outbox;
+    this.channelBuffer = channelBuffer;
     this.number = number;
     this.sentAt = sentAt;
     this.bytes = bytes;
@@ -54,7 +54,7 @@ final class Chunk {
 
   /** Returns the links that may hold this chunk. */
   Collection<Link> possibleHolders() {
-    return named != null ? named : outbox.links();
+    return named != null ? named : channelBuffer.links();
   }
 
   long cost() {

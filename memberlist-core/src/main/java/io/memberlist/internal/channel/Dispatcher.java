@@ -36,8 +36,8 @@ final class Dispatcher implements Transmitter.Context {
 
   private final ChannelSession session;
   private final ChannelHost host;
-  private final Map<String, Lane> lanes;
-  private final Peers peers;
+  private final Map<String, HandlerQueue> handlerQueues;
+  private final Destinations destinations;
   private final Transmitter transmitter;
   private final Introducer introducer;
   private final Consumer<Runnable> afterUnlock;
@@ -51,13 +51,13 @@ final class Dispatcher implements Transmitter.Context {
 
   Dispatcher(
       ChannelSession session,
-      Peers peers,
+      Destinations destinations,
       Consumer<Runnable> afterUnlock,
       BiConsumer<Runnable, BooleanSupplier> submit) {
     this.session = session;
     host = session.host;
-    lanes = session.lanes;
-    this.peers = peers;
+    handlerQueues = session.handlerQueues;
+    this.destinations = destinations;
     this.afterUnlock = afterUnlock;
     this.submit = submit;
     transmitter = new Transmitter(host, session.pings(), session.id(), this);
@@ -68,14 +68,14 @@ final class Dispatcher implements Transmitter.Context {
   void setLeft(boolean hasLeft) {
     if (left != hasLeft) {
       left = hasLeft;
-      peers.others().forEach(this::changed);
+      destinations.others().forEach(this::changed);
     }
   }
 
   /** Makes all links tell their receivers that they end. */
   void closeLinks() {
     closing = true;
-    peers.others().forEach(this::changed);
+    destinations.others().forEach(this::changed);
   }
 
   /** Serves the links that have changed or are due, and returns when to call again. */
@@ -94,7 +94,7 @@ final class Dispatcher implements Transmitter.Context {
     while (!changed.isEmpty()) {
       var link = changed.iterator().next();
       link.dueAt = serve(link, now);
-      if (link.peer != peers.local) {
+      if (link.peer != destinations.local) {
         link.dueAt = Math.min(link.dueAt, introducer.serve(link, now));
       }
       changed.remove(link);
@@ -116,7 +116,7 @@ final class Dispatcher implements Transmitter.Context {
   private long serve(Link link, long now) {
     var peer = link.peer;
     setUnsettled(link, false);
-    if (peer == peers.local) {
+    if (peer == destinations.local) {
       return deliverLocally(link, now);
     }
     if (!peer.isReachable(now)) {
@@ -124,7 +124,7 @@ final class Dispatcher implements Transmitter.Context {
     }
     if (link == peer.hello) {
       if (now < peer.helloAt) {
-        link.flight.segments.clear();
+        link.sendWindow.segments.clear();
         return peer.helloAt;
       }
       return transmitter.transmit(link, now);
@@ -164,18 +164,18 @@ final class Dispatcher implements Transmitter.Context {
     }
     if (link.refused > link.confirmed) {
       if (!handBack(link, link.refused, Refusal.NOT_OPEN)) {
-        return retryLane(link, now);
+        return retryQueue(link, now);
       }
       link.confirm(link.refused);
     }
     boolean unsettled = link.confirmed < link.end || owesActivity(link, now);
     boolean keepAlive = left && link.isInUse() && link.announced != Activity.CLOSED;
-    long keepAliveAt = keepAlive ? link.flight.answeredAt + KEEP_ALIVE_NANOS : NOT_DUE;
+    long keepAliveAt = keepAlive ? link.sendWindow.answeredAt + KEEP_ALIVE_NANOS : NOT_DUE;
     setUnsettled(link, unsettled);
     if (unsettled || keepAliveAt <= now) {
       return transmitter.transmit(link, now);
     }
-    link.flight.segments.clear();
+    link.sendWindow.segments.clear();
     return Math.min(keepAliveAt, restAt(link));
   }
 
@@ -203,19 +203,19 @@ final class Dispatcher implements Transmitter.Context {
     if (link.lastMessageAt > peer.askedAt) { // if it was upgraded since, it must be told of a gap
       ask(peer, peer.answeredAt + PLAIN_ACK_VALID_NANOS);
     }
-    return handBack(link, link.end, Refusal.NO_CHANNELS) ? NOT_DUE : retryLane(link, now);
+    return handBack(link, link.end, Refusal.NO_CHANNELS) ? NOT_DUE : retryQueue(link, now);
   }
 
-  /** Returns the chunks before the offset to the handler, or false if its lane is full. */
+  /** Returns the chunks before the offset to the handler, or false if its handler queue is full. */
   private boolean handBack(Link link, long offset, Refusal reason) {
-    var lane = lanes.get(link.channel);
+    var handlerQueue = handlerQueues.get(link.channel);
     for (var chunk = link.oldest(); chunk != null && link.first < offset; chunk = link.oldest()) {
-      if (lane != null) {
-        if (!lane.hasRoom(link.end - link.first)) {
+      if (handlerQueue != null) {
+        if (!handlerQueue.hasRoom(link.end - link.first)) {
           return false;
         }
-        lane.addRefusal(link.peer.knownNode(), reason, chunk.asMessages());
-        afterUnlock(lane::wake);
+        handlerQueue.addRefusal(link.peer.knownNode(), reason, chunk.asMessages());
+        afterUnlock(handlerQueue::wake);
       }
       link.dropOldest();
     }
@@ -224,23 +224,24 @@ final class Dispatcher implements Transmitter.Context {
   }
 
   private long deliverLocally(Link link, long now) {
-    var lane = lanes.get(link.channel);
-    if (lane == null) {
+    var handlerQueue = handlerQueues.get(link.channel);
+    if (handlerQueue == null) {
       link.confirm(link.end);
       return NOT_DUE;
     }
-    afterUnlock(lane::wake);
+    afterUnlock(handlerQueue::wake);
     while (link.confirmed < link.end) {
-      if (!lane.hasRoom(link.end - link.first)) {
-        return retryLane(link, now);
+      if (!handlerQueue.hasRoom(link.end - link.first)) {
+        return retryQueue(link, now);
       }
       var chunk = link.oldest();
       if (link.hasUnreportedGap()) {
         var gap = new Gap(host.localName(), Gap.Cause.DROPPED);
-        lane.addGap(gap, Level.WARN, "the backlog was full or too old while the handler was slow");
+        handlerQueue.addGap(
+            gap, Level.WARN, "the backlog was full or too old while the handler was slow");
         link.confirm(link.first);
       } else if (chunk != null) {
-        lane.addMessages(host.localName(), chunk.asMessages());
+        handlerQueue.addMessages(host.localName(), chunk.asMessages());
         link.confirm(link.first + chunk.bytes.length);
       }
     }
@@ -248,7 +249,7 @@ final class Dispatcher implements Transmitter.Context {
   }
 
   /** Asks the less often the longer the messages have waited, since the handler may be stuck. */
-  private long retryLane(Link link, long now) {
+  private long retryQueue(Link link, long now) {
     setUnsettled(link, true);
     var oldest = link.oldest();
     long waited = now - (oldest == null ? link.lastMessageAt : oldest.sentAt);
@@ -257,7 +258,7 @@ final class Dispatcher implements Transmitter.Context {
 
   @Override
   public @Nullable Peer pickRelay(Peer target, long now) {
-    return peers.pickRelay(target, now, candidate -> ask(candidate, now));
+    return destinations.pickRelay(target, now, candidate -> ask(candidate, now));
   }
 
   @Override

@@ -31,19 +31,19 @@ record Drain(ChannelSession session) {
     long nanos = Math.max(MIN_DRAIN_NANOS, leftOfLeaveNanos);
     long start = session.host.uptime();
     channels.forEach(OpenChannel::stopping);
-    awaitLanes(channels, Math.min(nanos / 2, HANDLER_NANOS));
+    awaitHandlerQueues(channels, Math.min(nanos / 2, HANDLER_NANOS));
     var sender = session.senderIfUsed();
     if (sender != null) {
       session.await(sender.whenConfirmed(null), nanos - (session.host.uptime() - start));
     }
-    awaitLanes(channels, HANDLER_NANOS);
+    awaitHandlerQueues(channels, HANDLER_NANOS);
     sender = session.senderIfUsed();
     if (sender != null) {
       session.await(sender.closeLinks(), CLOSE_NANOS);
     }
   }
 
-  private void awaitLanes(Collection<OpenChannel> channels, long timeoutNanos) {
+  private void awaitHandlerQueues(Collection<OpenChannel> channels, long timeoutNanos) {
     var drained = channels.stream().map(OpenChannel::whenDrained);
     session.await(
         CompletableFuture.allOf(drained.toArray(CompletableFuture<?>[]::new)), timeoutNanos);

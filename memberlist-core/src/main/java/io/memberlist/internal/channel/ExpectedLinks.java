@@ -89,7 +89,13 @@ final class ExpectedLinks {
     synchronized (this) {
       ticking = false;
       expected.values().removeIf(this::isSettled);
-      expected.values().removeIf(each -> isOverdue(each) && afterUnlock.add(each.givenUp));
+      for (var links = expected.values().iterator(); links.hasNext(); ) {
+        var each = links.next();
+        if (isOverdue(each)) {
+          links.remove();
+          afterUnlock.add(each.givenUp);
+        }
+      }
       for (var each : expected.values()) {
         if (each.link.hasEnded() && each.ticks == ASK_AGAIN_TICK) {
           each.askedAt = host.uptime();

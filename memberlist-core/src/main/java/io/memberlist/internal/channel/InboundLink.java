@@ -45,24 +45,24 @@ final class InboundLink {
     return reassembly.next();
   }
 
-  /** Takes a frame, and adds the messages and gaps that result to the lane. */
-  Status receive(Data data, Lane lane, long now) {
+  /** Takes a frame, and adds the messages and gaps that result to the handler queue. */
+  Status receive(Data data, HandlerQueue handlerQueue, long now) {
     heard(data, now);
-    reportSkipped(lane);
-    if (end > next() && !lane.hasRoom(end - next())) {
+    reportSkipped(handlerQueue);
+    if (end > next() && !handlerQueue.hasRoom(end - next())) {
       return Status.BUSY;
     }
     if (data.first() > next()) {
       var reason = "its backlog was full or too old while this node was slow or out of reach";
-      lane.addGap(new Gap(sender, Cause.DROPPED), Level.WARN, reason);
+      handlerQueue.addGap(new Gap(sender, Cause.DROPPED), Level.WARN, reason);
       reassembly.skipTo(data.first());
     }
-    boolean room = reassembly.accept(data.offset(), data.payload().get(0), sink(lane));
+    boolean room = reassembly.accept(data.offset(), data.payload().get(0), sink(handlerQueue));
     if (data.end() == end && next() == end && data.activity().compareTo(activity) > 0) {
       activity = data.activity();
       endedAt = activity == Activity.CLOSED ? now : Link.NEVER;
       if (activity == Activity.CLOSED) {
-        lane.addStop(sender);
+        handlerQueue.addStop(sender);
       }
     }
     return room ? Status.ACCEPTED : Status.BUSY;
@@ -91,11 +91,11 @@ final class InboundLink {
     }
   }
 
-  private Reassembly.Sink sink(Lane lane) {
+  private Reassembly.Sink sink(HandlerQueue handlerQueue) {
     return new Reassembly.Sink() {
       @Override
       public void messages(Messages messages) {
-        lane.addMessages(sender, messages);
+        handlerQueue.addMessages(sender, messages);
       }
 
       @Override
@@ -104,17 +104,17 @@ final class InboundLink {
             "a message of "
                 + length
                 + " bytes does not fit; give all members the same channels.backlogBytes";
-        lane.addGap(new Gap(sender, Cause.DROPPED), Level.WARN, reason);
+        handlerQueue.addGap(new Gap(sender, Cause.DROPPED), Level.WARN, reason);
       }
     };
   }
 
   /** Reports the messages that arrived before the channel was opened, if there were any. */
-  void reportSkipped(Lane lane) {
+  void reportSkipped(HandlerQueue handlerQueue) {
     if (skippedWhileNotOpen) {
       skippedWhileNotOpen = false;
       var reason = "they arrived before the channel was opened";
-      lane.addGap(new Gap(sender, Cause.NOT_OPEN), Level.WARN, reason);
+      handlerQueue.addGap(new Gap(sender, Cause.NOT_OPEN), Level.WARN, reason);
     }
   }
 
@@ -133,9 +133,9 @@ final class InboundLink {
   }
 
   /** Reports that the sender is gone, and frees what was waiting for its next frames. */
-  void reportFailure(Lane lane, String reason, long now) {
+  void reportFailure(HandlerQueue handlerQueue, String reason, long now) {
     var level = activity == Activity.ACTIVE ? Level.WARN : Level.INFO;
-    lane.addGap(new Gap(sender, Cause.SENDER_FAILED), level, reason);
+    handlerQueue.addGap(new Gap(sender, Cause.SENDER_FAILED), level, reason);
     failureReported = true;
     endedAt = now;
     reassembly.release();

@@ -38,10 +38,10 @@ final class Introducer {
     if (oldest == null
         || peer.node == null
         || peer.node.state() == NodeState.LEFT
-        || Witness.owns(link.channel)) {
+        || LossReporter.owns(link.channel)) {
       return Long.MAX_VALUE;
     }
-    long answeredAt = link.flight.answeredAt;
+    long answeredAt = link.sendWindow.answeredAt;
     long doubtedAt = Math.max(answeredAt, oldest.sentAt) + DOUBT_NANOS;
     if (answeredAt > peer.aliveAt && now < doubtedAt) {
       return doubtedAt;
@@ -52,8 +52,8 @@ final class Introducer {
     if (now < link.introducedAt + link.introductionPause) {
       return link.introducedAt + link.introductionPause;
     }
-    var witness = !peer.listed || peer.route.isMute(now) ? context.pickRelay(peer, now) : null;
-    if (witness == null) {
+    var lossReporter = !peer.listed || peer.route.isMute(now) ? context.pickRelay(peer, now) : null;
+    if (lossReporter == null) {
       return now + CHECK_NANOS;
     }
     link.introductionPause =
@@ -61,8 +61,9 @@ final class Introducer {
     link.introducedAt = now;
     var sender = session.host.localName();
     var report = new LinkReport(session.id(), sender, link.channel, link.lastMessageAt, peer.name);
-    var to = new Named(List.of(witness.name));
-    context.afterUnlock(() -> session.sender().send(Witness.INTRODUCTIONS, to, report.encode(now)));
+    var to = new Named(List.of(lossReporter.name));
+    context.afterUnlock(
+        () -> session.sender().send(LossReporter.INTRODUCTIONS, to, report.encode(now)));
     return now + link.introductionPause;
   }
 }

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Link {
 
+  /** A receiver reports a gap if the first offset of a link is not 0. */
+  private static final long OFFSET_AFTER_GAP = 1;
+
   /** A time before all others. */
   static final long NEVER = Long.MIN_VALUE;
 
@@ -47,7 +50,7 @@ final class Link {
   /** What the peer has confirmed about the bytes after {@link #end}. */
   Activity announced = Activity.ACTIVE;
 
-  Flight flight = new Flight();
+  SendWindow sendWindow = new SendWindow();
 
   /** When a member was last asked to tell the peer of this link, and the pause until the next. */
   long introducedAt = NEVER;
@@ -132,17 +135,18 @@ final class Link {
       }
       dropOldest();
     }
-    long hole = lostAt >= peer.startedAfter ? 1 : 0;
-    end += hole - first;
-    first = hole;
+    boolean hasLostMessagesForPeer = lostAt >= peer.startedAfter;
+    long firstOffset = hasLostMessagesForPeer ? OFFSET_AFTER_GAP : 0;
+    end += firstOffset - first;
+    first = firstOffset;
     confirmed = 0;
     transmitted = 0;
     refused = 0;
     id = newId;
     peerSession = peer.session;
     announced = Activity.ACTIVE;
-    expected = introducedAt > flight.answeredAt;
-    flight = new Flight();
+    expected = introducedAt > sendWindow.answeredAt;
+    sendWindow = new SendWindow();
   }
 
   /** Returns whether the peer has to hear of this link, and so of its rest and its end. */

@@ -74,7 +74,7 @@ public record LinkReport(
    */
   public static List<LinkReport> in(Frame.Data frame) {
     var reports = new ArrayList<LinkReport>();
-    if (!Witness.owns(frame.channel())) {
+    if (!LossReporter.owns(frame.channel())) {
       return reports;
     }
     var payload = frame.payload().get(0).duplicate();

@@ -25,7 +25,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link Channel} that an application holds. It gets a new lane with each start of the node.
+ * The {@link Channel} that an application holds. It gets a new handler queue with each start of the
+ * node.
  */
 final class OpenChannel implements Channel {
 
@@ -37,7 +38,7 @@ final class OpenChannel implements Channel {
 
   private record Attachment(
       ChannelSession session,
-      Lane lane,
+      HandlerQueue handlerQueue,
       AtomicBoolean changeQueued,
       AtomicBoolean absenceQueued,
       AtomicLong silentSince) {}
@@ -57,21 +58,25 @@ final class OpenChannel implements Channel {
   }
 
   void attach(ChannelSession session) {
-    var lane = new Lane(name, handler, session.host);
+    var handlerQueue = new HandlerQueue(name, handler, session.host);
     synchronized (this) {
       var previous = attachment;
       if (previous != null && previous.session.hasStarted()) {
         var gap = new Gap(session.host.localName(), Gap.Cause.RESTARTED);
-        lane.addGap(gap, Level.INFO, "this node was stopped for a while");
+        handlerQueue.addGap(gap, Level.INFO, "this node was stopped for a while");
       }
       if (watcher != null) {
-        lane.addTask(watcher::started);
+        handlerQueue.addTask(watcher::started);
       }
       attachment =
           new Attachment(
-              session, lane, new AtomicBoolean(), new AtomicBoolean(), new AtomicLong(NO_SILENCE));
+              session,
+              handlerQueue,
+              new AtomicBoolean(),
+              new AtomicBoolean(),
+              new AtomicLong(NO_SILENCE));
     }
-    session.add(this, lane);
+    session.add(this, handlerQueue);
   }
 
   @Override
@@ -81,17 +86,17 @@ final class OpenChannel implements Channel {
     synchronized (this) {
       current = attachment;
       if (current != null) {
-        current.lane.addTask(newWatcher::started);
+        current.handlerQueue.addTask(newWatcher::started);
       }
       watcher = newWatcher;
     }
     if (current != null) {
-      current.lane.wake();
+      current.handlerQueue.wake();
     }
   }
 
-  void startLane() {
-    Objects.requireNonNull(attachment).lane.start();
+  void startHandlerQueue() {
+    Objects.requireNonNull(attachment).handlerQueue.start();
   }
 
   void membersChanged() {
@@ -145,7 +150,7 @@ final class OpenChannel implements Channel {
   }
 
   CompletableFuture<?> whenDrained() {
-    return Objects.requireNonNull(attachment).lane.whenDrained();
+    return Objects.requireNonNull(attachment).handlerQueue.whenDrained();
   }
 
   private @Nullable Attachment running() {
@@ -265,7 +270,7 @@ final class OpenChannel implements Channel {
     Objects.requireNonNull(task, "task");
     var current = running();
     if (current != null) {
-      current.lane.run(task);
+      current.handlerQueue.run(task);
     }
   }
 
@@ -285,7 +290,8 @@ final class OpenChannel implements Channel {
         };
     var host = current.session.host;
     var timer =
-        host.scheduleAt(host.uptime() + nanos(delay), () -> current.lane.run(unlessCancelled));
+        host.scheduleAt(
+            host.uptime() + nanos(delay), () -> current.handlerQueue.run(unlessCancelled));
     return () -> {
       cancelled.set(true);
       if (timer != null) {
@@ -329,7 +335,7 @@ final class OpenChannel implements Channel {
     closed = true;
     var current = attachment;
     if (current != null) {
-      current.session.remove(this, current.lane);
+      current.session.remove(this, current.handlerQueue);
     }
     channels.closed(this);
   }

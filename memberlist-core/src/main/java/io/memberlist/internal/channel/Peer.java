@@ -39,7 +39,7 @@ final class Peer {
   record Answer(long session, long askedAt, long startedAfter) {}
 
   final String name;
-  final Map<Outbox, Link> links = new LinkedHashMap<>();
+  final Map<ChannelBuffer, Link> links = new LinkedHashMap<>();
 
   /** Carries the question for the peer's session, and no messages. */
   final Link hello;
@@ -185,7 +185,10 @@ final class Peer {
     long stoppedAt = receiptAt + STOPPED_AFTER_NANOS;
     receiptAt = now;
     boolean firstHeardAfterNews = session == 0 && now - receipt.uptime() + drift < newsAt;
-    sessionLeft &= (sameSession || firstHeardAfterNews) && !listed; // it may join again
+    boolean isNewProcess = !sameSession && !firstHeardAfterNews;
+    if (listed || isNewProcess) { // a node that has left may join again
+      sessionLeft = false;
+    }
     if (!plain) {
       lastAnswer = new Answer(receipt.session(), sentAt, earliestStart);
       heardAt = now;

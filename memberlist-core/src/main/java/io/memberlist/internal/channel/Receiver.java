@@ -50,7 +50,7 @@ final class Receiver {
 
   private final ChannelHost host;
   private final long session;
-  private final Map<String, Lane> lanes;
+  private final Map<String, HandlerQueue> handlerQueues;
   private final Reassembly.Budget budget;
   private final Map<Long, InboundLink> links = new LinkedHashMap<>();
 
@@ -60,7 +60,7 @@ final class Receiver {
   /** The links that owe a frame, each with whether its sender has left. */
   private final Map<InboundLink, Boolean> awaited = new LinkedHashMap<>();
 
-  private final Set<Lane> lanesToWake = new LinkedHashSet<>();
+  private final Set<HandlerQueue> queuesToWake = new LinkedHashSet<>();
   private final List<LinkReport> justEnded = new ArrayList<>();
   private final Set<String> sendersInDoubt = new LinkedHashSet<>();
   private final Consumer<LinkReport> onEnded;
@@ -71,12 +71,12 @@ final class Receiver {
   Receiver(
       ChannelHost host,
       long session,
-      Map<String, Lane> lanes,
+      Map<String, HandlerQueue> handlerQueues,
       Consumer<LinkReport> onEnded,
       Consumer<String> askForSession) {
     this.host = host;
     this.session = session;
-    this.lanes = lanes;
+    this.handlerQueues = handlerQueues;
     this.onEnded = onEnded;
     this.askForSession = askForSession;
     budget = new Reassembly.Budget(host.backlogBytes());
@@ -110,14 +110,14 @@ final class Receiver {
     if (link == null && (link = open(data, now)) == null) {
       return null;
     }
-    var lane = lanes.get(link.channel);
-    if (lane == null) {
+    var handlerQueue = handlerQueues.get(link.channel);
+    if (handlerQueue == null) {
       return new Receipt(link.refuse(data, now), session, now, data.link(), link.next());
     }
-    lanesToWake.add(lane);
+    queuesToWake.add(handlerQueue);
     boolean wasOpenEnded = link.isOpenEnded();
-    var status = link.receive(data, lane, now);
-    if (wasOpenEnded && !link.isOpenEnded() && !Witness.owns(link.channel)) {
+    var status = link.receive(data, handlerQueue, now);
+    if (wasOpenEnded && !link.isOpenEnded() && !LossReporter.owns(link.channel)) {
       justEnded.add(link.asReport());
     }
     if ((isNew || !wasOpenEnded) && link.isOpenEnded()) {
@@ -135,7 +135,7 @@ final class Receiver {
    */
   private void verifySender(InboundLink link) {
     bySender.computeIfAbsent(link.sender, sender -> new LinkedHashSet<>()).add(link);
-    if (!link.superseded && !Witness.owns(link.channel)) {
+    if (!link.superseded && !LossReporter.owns(link.channel)) {
       sendersInDoubt.add(link.sender);
     }
   }
@@ -181,15 +181,15 @@ final class Receiver {
   }
 
   /** Tells a channel that has just been opened of the messages that came before. */
-  void opened(Lane lane) {
+  void opened(HandlerQueue handlerQueue) {
     synchronized (this) {
       for (var link : links.values()) {
-        if (link.channel.equals(lane.name)) {
-          link.reportSkipped(lane);
+        if (link.channel.equals(handlerQueue.name)) {
+          link.reportSkipped(handlerQueue);
         }
       }
     }
-    lane.wake();
+    handlerQueue.wake();
   }
 
   /** Returns whether another process may have replaced a sender that has not closed its link. */
@@ -254,13 +254,13 @@ final class Receiver {
   }
 
   private void fail(InboundLink link, String reason) {
-    var lane = lanes.get(link.channel);
-    if (lane == null || Witness.owns(link.channel)) {
+    var handlerQueue = handlerQueues.get(link.channel);
+    if (handlerQueue == null || LossReporter.owns(link.channel)) {
       link.abandon();
     } else if (link.isOpenEnded()) {
-      link.reportFailure(lane, reason, host.uptime());
+      link.reportFailure(handlerQueue, reason, host.uptime());
       justEnded.add(link.asReport());
-      lanesToWake.add(lane);
+      queuesToWake.add(handlerQueue);
     }
   }
 
@@ -292,15 +292,15 @@ final class Receiver {
         || host.node(link.sender).map(Node::state).orElse(NodeState.DEAD) == NodeState.DEAD;
   }
 
-  /** Starts the lanes and the timer, which must not happen under the lock. */
+  /** Starts the handler queues and the timer, which must not happen under the lock. */
   private void afterChange() {
-    Lane[] toWake;
+    HandlerQueue[] toWake;
     List<LinkReport> ended;
     List<String> inDoubt;
     boolean startTicking;
     synchronized (this) {
-      toWake = lanesToWake.toArray(new Lane[0]);
-      lanesToWake.clear();
+      toWake = queuesToWake.toArray(new HandlerQueue[0]);
+      queuesToWake.clear();
       ended = List.copyOf(justEnded);
       justEnded.clear();
       inDoubt = List.copyOf(sendersInDoubt);
@@ -308,8 +308,8 @@ final class Receiver {
       startTicking = !ticking && !awaited.isEmpty();
       ticking |= startTicking;
     }
-    for (var lane : toWake) {
-      lane.wake();
+    for (var handlerQueue : toWake) {
+      handlerQueue.wake();
     }
     ended.forEach(onEnded);
     inDoubt.forEach(askForSession);

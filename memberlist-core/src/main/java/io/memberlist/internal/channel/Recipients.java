@@ -17,8 +17,8 @@ sealed interface Recipients {
     final boolean includesLocal;
     List<Link> links = List.of();
 
-    /** The outbox and the version of its peers for which {@link #links} holds. */
-    @Nullable Outbox outbox;
+    /** The channel buffer and the version of its peers for which {@link #links} holds. */
+    @Nullable ChannelBuffer channelBuffer;
 
     long version;
 

@@ -24,8 +24,8 @@ final class RestartCheck {
 
   private static final long STILL_SUSPECTED = Long.MAX_VALUE;
 
-  /** A check that waits on a lane, of one member or, if that is null, of all. */
-  private record Check(Lane lane, @Nullable String member) {}
+  /** A check that waits on a handler queue, of one member or, if that is null, of all. */
+  private record Check(HandlerQueue handlerQueue, @Nullable String member) {}
 
   private final ChannelSession session;
 
@@ -53,7 +53,7 @@ final class RestartCheck {
       startedBy.remove(name);
       suspectedUntil.remove(name);
       reportedSuccessors.remove(name);
-    } else if (!session.lanes.isEmpty()) {
+    } else if (!session.handlerQueues.isEmpty()) {
       long now = session.host.uptime();
       startedBy.putIfAbsent(name, now);
       if (member.state() == NodeState.SUSPECT) {
@@ -90,17 +90,17 @@ final class RestartCheck {
   }
 
   private void check(@Nullable String member) {
-    for (var lane : session.openLanes()) {
-      var check = new Check(lane, member);
+    for (var handlerQueue : session.openHandlerQueues()) {
+      var check = new Check(handlerQueue, member);
       if (waiting.add(check)) {
-        lane.run(() -> ask(check));
+        handlerQueue.run(() -> ask(check));
       }
     }
   }
 
   private void ask(Check check) {
     waiting.remove(check);
-    var lane = check.lane;
+    var handlerQueue = check.handlerQueue;
     var host = session.host;
     var members =
         check.member == null ? host.allNodes() : host.node(check.member).stream().toList();
@@ -108,7 +108,7 @@ final class RestartCheck {
       var name = member.name();
       if (isListed(member)
           && !name.equals(host.localName())
-          && (session.hasLinkFrom(name, lane.name, 0) || lane.maySend(member))) {
+          && (session.hasLinkFrom(name, handlerQueue.name, 0) || handlerQueue.maySend(member))) {
         session.sender().askForSession(name);
       }
     }
@@ -127,7 +127,8 @@ final class RestartCheck {
     }
     long now = session.host.uptime();
     if (startedBy.replace(name, known, now) && !reportIfUnseen(name, answer)) {
-      session.host.scheduleAt(now + Departures.FIND_OUT_NANOS, () -> reportIfUnseen(name, answer));
+      session.host.scheduleAt(
+          now + DepartureGaps.FIND_OUT_NANOS, () -> reportIfUnseen(name, answer));
     }
   }
 
@@ -155,7 +156,7 @@ final class RestartCheck {
 
   private void report(String name, Peer.Answer answer) {
     var member = session.host.node(name).filter(RestartCheck::isListed);
-    member.ifPresent(node -> Departures.restarted(node, answer.session(), session));
+    member.ifPresent(node -> DepartureGaps.restarted(node, answer.session(), session));
   }
 
   private static boolean isListed(Node member) {

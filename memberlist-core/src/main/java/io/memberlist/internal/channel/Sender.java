@@ -27,11 +27,11 @@ final class Sender {
 
   private final ChannelHost host;
   private final Backlog backlog;
-  private final Peers peers;
+  private final Destinations destinations;
   private final Dispatcher dispatcher;
-  private final Rounds rounds;
+  private final SendLoop sendLoop;
   private final Drops drops;
-  private final Map<String, Outbox> outboxes = new LinkedHashMap<>();
+  private final Map<String, ChannelBuffer> channelBuffers = new LinkedHashMap<>();
   private final Waiters waiters = new Waiters();
   private List<Runnable> afterUnlock = new ArrayList<>();
   private @Nullable String localName;
@@ -43,10 +43,10 @@ final class Sender {
   Sender(ChannelSession session) {
     host = session.host;
     backlog = new Backlog(host.backlogBytes(), this::dropped);
-    peers = new Peers(host, backlog);
-    dispatcher = new Dispatcher(session, peers, this::afterUnlock, this::submit);
-    rounds = new Rounds(host, this::runRound);
-    drops = new Drops(host, peers.local);
+    destinations = new Destinations(host, backlog);
+    dispatcher = new Dispatcher(session, destinations, this::afterUnlock, this::submit);
+    sendLoop = new SendLoop(host, this::runRound);
+    drops = new Drops(host, destinations.local);
   }
 
   /** Accepts a message, or returns false if the links have been ended. */
@@ -55,42 +55,44 @@ final class Sender {
       if (closing || closed) {
         return false;
       }
-      var outbox = outboxes.get(channel);
-      if (outbox == null) {
-        outbox = new Outbox(channel, peers, backlog, host.backlogBytes(), dispatcher::changed);
-        outboxes.put(channel, outbox);
+      var channelBuffer = channelBuffers.get(channel);
+      if (channelBuffer == null) {
+        channelBuffer =
+            new ChannelBuffer(
+                channel, destinations, backlog, host.backlogBytes(), dispatcher::changed);
+        channelBuffers.put(channel, channelBuffer);
       }
-      if (!outbox.fits(to, message)) {
-        seal(outbox, host.uptime());
+      if (!channelBuffer.fits(to, message)) {
+        seal(channelBuffer, host.uptime());
       }
-      outbox.gather(to, message);
+      channelBuffer.gather(to, message);
     }
-    rounds.wake();
+    sendLoop.wake();
     return true;
   }
 
   /** Brings the peers up to date first, so that a message reaches every member the caller saw. */
-  private void seal(Outbox outbox, long now) {
-    peers.copyAll(now);
+  private void seal(ChannelBuffer channelBuffer, long now) {
+    destinations.copyAll(now);
     updatePeers(now);
-    host.count(Metric.CHANNEL_SENT, outbox.seal(now));
+    host.count(Metric.CHANNEL_SENT, channelBuffer.seal(now));
   }
 
   void memberChanged(Node node) {
     synchronized (changedMembers) {
       var earlier = changedMembers.put(node.name(), node);
       if (earlier != null && earlier.state() != node.state()) {
-        rounds.inputs.add(() -> doubtSupport(node.name())); // it may have gone and returned
+        sendLoop.inputs.add(() -> doubtSupport(node.name())); // it may have gone and returned
       }
     }
-    rounds.wake();
+    sendLoop.wake();
   }
 
   /** Finds out which session is behind a member's name, by whatever way reaches it. */
   void askForSession(String name) {
-    rounds.submit(
+    sendLoop.submit(
         () -> {
-          var peer = peers.findOrCopy(name, host.uptime());
+          var peer = destinations.findOrCopy(name, host.uptime());
           if (peer != null) {
             peer.doubtedAt = host.uptime();
             dispatcher.ask(peer, peer.doubtedAt);
@@ -99,11 +101,11 @@ final class Sender {
   }
 
   @Nullable Peer peer(String name) {
-    return peers.find(name);
+    return destinations.find(name);
   }
 
   private void doubtSupport(String name) {
-    var peer = peers.find(name);
+    var peer = destinations.find(name);
     if (peer != null) {
       peer.support = Support.UNKNOWN;
       dispatcher.changed(peer);
@@ -114,12 +116,12 @@ final class Sender {
    * Notes that a data frame has come from the named node, which therefore lives and has channels.
    */
   void heardFrom(String name) {
-    var peer = peers.find(name);
+    var peer = destinations.find(name);
     if (peer != null && (!peer.listed || peer.support == Support.NONE)) {
       long now = host.uptime();
       if (peer.heardAt < now - NEWS_INTERVAL_NANOS) {
         peer.heardAt = now;
-        rounds.submit(() -> heardFrom(peer, now));
+        sendLoop.submit(() -> heardFrom(peer, now));
       }
     }
   }
@@ -150,11 +152,11 @@ final class Sender {
   }
 
   private void updatePeer(Node node, long now) {
-    var peer = peers.named(node.name(), now);
-    boolean newcomer = peer.node == null && peer != peers.local;
-    peers.update(peer, node, now);
+    var peer = destinations.named(node.name(), now);
+    boolean newcomer = peer.node == null && peer != destinations.local;
+    destinations.update(peer, node, now);
     if (newcomer) {
-      outboxes.values().forEach(outbox -> outbox.welcome(peer));
+      channelBuffers.values().forEach(channelBuffer -> channelBuffer.welcome(peer));
     }
     dispatcher.changed(peer);
   }
@@ -166,22 +168,22 @@ final class Sender {
 
   /** Has waiting receipts taken, so that a caller who polls does not wait for the next timer. */
   long backlog(String channel) {
-    if (!rounds.inputs.isEmpty()) {
-      rounds.wake();
+    if (!sendLoop.inputs.isEmpty()) {
+      sendLoop.wake();
     }
     synchronized (this) {
-      var outbox = outboxes.get(channel);
-      return outbox == null ? 0 : outbox.slowestBacklog();
+      var channelBuffer = channelBuffers.get(channel);
+      return channelBuffer == null ? 0 : channelBuffer.slowestBacklog();
     }
   }
 
   /** Returns a future for the confirmation of what was sent so far, on one channel or on all. */
   CompletableFuture<@Nullable Void> whenConfirmed(@Nullable String channel) {
     var done = new CompletableFuture<@Nullable Void>();
-    rounds.submit(
+    sendLoop.submit(
         () -> {
           long now = host.uptime();
-          outboxes.values().forEach(outbox -> seal(outbox, now));
+          channelBuffers.values().forEach(channelBuffer -> seal(channelBuffer, now));
           waiters.forChunks(channel, backlog.lastNumber(), done);
         });
     return done;
@@ -198,7 +200,7 @@ final class Sender {
   CompletableFuture<@Nullable Void> closeLinks() {
     closing = true;
     var done = new CompletableFuture<@Nullable Void>();
-    rounds.submit(
+    sendLoop.submit(
         () -> {
           dispatcher.closeLinks();
           waiters.forAllLinks(done);
@@ -213,9 +215,9 @@ final class Sender {
     synchronized (this) {
       closed = true;
       long now = host.uptime();
-      for (var outbox : outboxes.values()) {
-        seal(outbox, now);
-        for (var link : outbox.links()) {
+      for (var channelBuffer : channelBuffers.values()) {
+        seal(channelBuffer, now);
+        for (var link : channelBuffer.links()) {
           if (link.peer.isAwaited(now) && link.oldest() != null) {
             host.count(Metric.CHANNEL_DROPPED_STOPPED, link.unconfirmedMessages());
             lacking.add(link);
@@ -234,7 +236,7 @@ final class Sender {
   }
 
   private void submit(Runnable input, BooleanSupplier urgent) {
-    rounds.submit(input, () -> waiters.any() || urgent.getAsBoolean());
+    sendLoop.submit(input, () -> waiters.any() || urgent.getAsBoolean());
   }
 
   private long runRound() {
@@ -242,31 +244,31 @@ final class Sender {
     long due;
     synchronized (this) {
       if (closed) {
-        rounds.inputs.clear();
+        sendLoop.inputs.clear();
         return Long.MAX_VALUE;
       }
       due = decide();
       actions = afterUnlock;
       afterUnlock = new ArrayList<>();
     }
-    actions.forEach(action -> Guard.run(action, rounds::failed));
+    actions.forEach(action -> Guard.run(action, sendLoop::failed));
     return due;
   }
 
   /** Returns when the next round is due. */
   private long decide() {
     updatePeers(host.uptime());
-    for (var input = rounds.inputs.poll(); input != null; input = rounds.inputs.poll()) {
+    for (var input = sendLoop.inputs.poll(); input != null; input = sendLoop.inputs.poll()) {
       input.run();
     }
     long now = host.uptime();
-    outboxes.values().forEach(outbox -> seal(outbox, now));
+    channelBuffers.values().forEach(channelBuffer -> seal(channelBuffer, now));
     backlog.trim(now);
-    long peersDue = peers.expire(now);
+    long peersDue = destinations.expire(now);
     dispatcher.setLeft(host.hasLeft());
     long linksDue = dispatcher.dispatch(now);
     drops.logLater(afterUnlock);
-    waiters.release(outboxes.values(), now, this::afterUnlock);
+    waiters.release(channelBuffers.values(), now, this::afterUnlock);
     host.gauge(Metric.CHANNEL_BACKLOG, backlog.unconfirmedBytes());
     return Math.min(Math.min(linksDue, peersDue), backlog.nextExpiry());
   }

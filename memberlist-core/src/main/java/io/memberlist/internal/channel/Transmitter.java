@@ -3,12 +3,12 @@ package io.memberlist.internal.channel;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.memberlist.internal.channel.Attempts.Attempt;
-import io.memberlist.internal.channel.Flight.Segment;
 import io.memberlist.internal.channel.Frame.Activity;
 import io.memberlist.internal.channel.Frame.Data;
 import io.memberlist.internal.channel.Frame.Forward;
 import io.memberlist.internal.channel.Frame.Receipt;
 import io.memberlist.internal.channel.Frame.Status;
+import io.memberlist.internal.channel.SendWindow.Segment;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -65,32 +65,32 @@ final class Transmitter {
   private final Pings pings;
   private final Context context;
   private final Attempts attempts;
-  private final Batches batches;
+  private final StreamSender batches;
 
   Transmitter(ChannelHost host, Pings pings, long session, Context context) {
     this.host = host;
     this.pings = pings;
     this.context = context;
     attempts = new Attempts(host, session, context);
-    batches = new Batches(host, pings, context, attempts);
+    batches = new StreamSender(host, pings, context, attempts);
   }
 
   /** Sends what is due on a link that has something to say, and returns when to call again. */
   long transmit(Link link, long now) {
-    var flight = link.flight;
-    flight.holdsBack = true;
-    if (now < flight.busyUntil) {
-      return flight.busyUntil;
+    var sendWindow = link.sendWindow;
+    sendWindow.holdsBack = true;
+    if (now < sendWindow.busyUntil) {
+      return sendWindow.busyUntil;
     }
-    flight.advanceTo(link.needed());
-    long end = flight.isReceiverBusy() ? link.needed() : link.end;
-    boolean bulk = end - flight.unsent > BULK_BYTES;
+    sendWindow.advanceTo(link.needed());
+    long end = sendWindow.isReceiverBusy() ? link.needed() : link.end;
+    boolean bulk = end - sendWindow.unsent > BULK_BYTES;
     long streamDue = Long.MAX_VALUE;
-    if (!flight.streaming && (bulk || packetsFail(link, now))) {
+    if (!sendWindow.streaming && (bulk || packetsFail(link, now))) {
       streamDue = batches.offer(link, end, bulk, now);
     }
-    if (now < flight.packetsHeldUntil) {
-      return Math.min(streamDue, flight.packetsHeldUntil);
+    if (now < sendWindow.packetsHeldUntil) {
+      return Math.min(streamDue, sendWindow.packetsHeldUntil);
     }
     return Math.min(streamDue, sendPackets(link, end, now));
   }
@@ -98,13 +98,13 @@ final class Transmitter {
   /** A path may drop one large packet for ever, while it lets the small ones through. */
   private static boolean packetsFail(Link link, long now) {
     var route = link.peer.route;
-    return route.isMute(now) || link.flight.oldestPacketAge(now) > route.muteAfter();
+    return route.isMute(now) || link.sendWindow.oldestPacketAge(now) > route.muteAfter();
   }
 
   /** Repeats overdue packets and sends new ones. A silent peer gets only the oldest. */
   private long sendPackets(Link link, long end, long now) {
-    var flight = link.flight;
-    var segments = flight.segments;
+    var sendWindow = link.sendWindow;
+    var segments = sendWindow.segments;
     boolean silent = link.peer.route.isSilent(now);
     long timeout = link.peer.route.retransmitAfter(now);
     long due = now + timeout;
@@ -115,19 +115,19 @@ final class Transmitter {
       due = Math.min(due, segment.sentAt + timeout);
     }
     int window = silent ? 1 : packetsPerLink();
-    while (flight.unsent < end
+    while (sendWindow.unsent < end
         && segments.size() < window
-        && flight.unsent - link.needed() < Reassembly.WINDOW_BYTES) {
+        && sendWindow.unsent - link.needed() < Reassembly.WINDOW_BYTES) {
       int room = segmentBytes(link);
-      if (end - flight.unsent < room && segments.size() >= MIN_PACKETS_PER_LINK) {
+      if (end - sendWindow.unsent < room && segments.size() >= MIN_PACKETS_PER_LINK) {
         break; // the next receipt makes way, and more messages share the packet
       }
-      startSegment(link, (int) Math.min(room, end - flight.unsent), now);
+      startSegment(link, (int) Math.min(room, end - sendWindow.unsent), now);
     }
     if (segments.isEmpty()) {
       startSegment(link, 0, now);
     }
-    flight.holdsBack = flight.unsent < link.end;
+    sendWindow.holdsBack = sendWindow.unsent < link.end;
     return due;
   }
 
@@ -144,9 +144,9 @@ final class Transmitter {
   }
 
   private void startSegment(Link link, int length, long now) {
-    var segment = new Segment(link.flight.unsent, length, now);
-    link.flight.unsent += length;
-    link.flight.segments.add(segment);
+    var segment = new Segment(link.sendWindow.unsent, length, now);
+    link.sendWindow.unsent += length;
+    link.sendWindow.segments.add(segment);
     sendPacket(link, segment, now);
   }
 
@@ -166,7 +166,7 @@ final class Transmitter {
   }
 
   private void sendPacket(Link link, Segment segment, Data data, @Nullable Peer relay, long now) {
-    var attempt = new Attempt(link, link.flight, relay, data.activity(), data.end(), now);
+    var attempt = new Attempt(link, link.sendWindow, relay, data.activity(), data.end(), now);
     var to = (relay == null ? link.peer : relay).knownNode();
     var frame = relay == null ? data : new Forward(link.peer.name, data);
     boolean plain = relay == null && link.id != 0 && data.activity() == Activity.ACTIVE;
@@ -178,7 +178,7 @@ final class Transmitter {
           boolean routine = plain && confirms(receipt, peerSession, id, segment);
           context.submit(
               () -> packetAnswered(attempt, segment, receipt, at),
-              () -> !routine || attempt.flight().holdsBack);
+              () -> !routine || attempt.sendWindow().holdsBack);
         };
     context.afterUnlock(() -> pings.sendPacket(to, frame, onReceipt));
   }
@@ -197,7 +197,7 @@ final class Transmitter {
   private void packetAnswered(Attempt attempt, Segment segment, Receipt receipt, long now) {
     if (!attempts.isPlainAckOfRelay(attempt, receipt, now)) {
       attempt.link().peer.route.packetAnswered(attempt.relay(), attempt.sentAt(), now);
-      attempt.flight().segments.remove(segment);
+      attempt.sendWindow().segments.remove(segment);
       attempts.take(attempt, receipt, now);
       context.changed(attempt.link());
     }

@@ -41,10 +41,10 @@ final class Waiters {
   }
 
   /** Has the futures of those completed who need wait no longer. */
-  void release(Collection<Outbox> outboxes, long now, Consumer<Runnable> afterUnlock) {
+  void release(Collection<ChannelBuffer> channelBuffers, long now, Consumer<Runnable> afterUnlock) {
     for (var each = waiters.iterator(); each.hasNext(); ) {
       var waiter = each.next();
-      if (waiter.done.isDone() || !isPending(waiter, outboxes, now)) {
+      if (waiter.done.isDone() || !isPending(waiter, channelBuffers, now)) {
         each.remove();
         afterUnlock.accept(() -> waiter.done.complete(null));
       }
@@ -52,9 +52,10 @@ final class Waiters {
     any = !waiters.isEmpty();
   }
 
-  private static boolean isPending(Waiter waiter, Collection<Outbox> outboxes, long now) {
-    return outboxes.stream()
-        .flatMap(outbox -> outbox.links().stream())
+  private static boolean isPending(
+      Waiter waiter, Collection<ChannelBuffer> channelBuffers, long now) {
+    return channelBuffers.stream()
+        .flatMap(channelBuffer -> channelBuffer.links().stream())
         .anyMatch(link -> link.peer.isAwaited(now) && waiter.pending.test(link));
   }
 

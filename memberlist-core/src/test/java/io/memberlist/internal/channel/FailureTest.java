@@ -99,7 +99,7 @@ class FailureTest {
   }
 
   @Test
-  void norDoesItIfTheMemberListNeverShowsTheRestart() {
+  void aSuccessorsFailureIsAGapEvenIfTheListNeverShowsTheRestart() {
     a.send("x");
     a.stop();
     network.start("a");

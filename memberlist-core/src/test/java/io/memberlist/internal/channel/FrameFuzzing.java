@@ -34,9 +34,9 @@ public final class FrameFuzzing {
                 })
             .toList();
     return Stream.of(
-        report(session, Witness.REPORTS, LinkReport.ANYBODY),
-        report(session, Witness.INTRODUCTIONS, "a"),
-        report(session, Witness.INTRODUCTIONS, "other"),
+        report(session, LossReporter.REPORTS, LinkReport.ANYBODY),
+        report(session, LossReporter.INTRODUCTIONS, "a"),
+        report(session, LossReporter.INTRODUCTIONS, "other"),
         join(parts),
         join(List.of(new Forward("a", parts.get(1)), new Receipt(Status.ACCEPTED, 1, 2, 3, 4))));
   }

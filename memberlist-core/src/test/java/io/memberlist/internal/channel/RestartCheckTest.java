@@ -81,7 +81,7 @@ class RestartCheckTest {
   }
 
   @Test
-  void norIsAGracefulRestartThatThisNodeHasSeen() {
+  void aGracefulRestartThatThisNodeHasSeenIsNoGap() {
     b.learn("a", LEFT);
     a.stop();
     network.runSeconds(20);
@@ -93,7 +93,7 @@ class RestartCheckTest {
   }
 
   @Test
-  void norIsALaterOneWhoseSuccessorAnswersBeforeTheLeaveIsHeard() {
+  void aGracefulRestartIsNoGapIfTheSuccessorAnswersBeforeTheLeaveIsHeard() {
     resume();
     network.runSeconds(30);
 

@@ -71,7 +71,7 @@ class RestartTest {
   }
 
   @Test
-  void norIsItUnderASenderThatFirstReachedThePredecessorAfterItsLeave() {
+  void aGracefulRestartIsNoGapIfTheSenderFirstReachedThePredecessorAfterItsLeave() {
     network.runSeconds(1);
     var late = network.join("c");
     late.learn("b", LEFT);

@@ -170,7 +170,7 @@ class FalseDeathsTest {
   @Tag("long")
   @ParameterizedTest
   @MethodSource("faults")
-  void norDoTheyBesideMembersWithoutThem(Fault fault) {
+  void theAdditionsKillNobodyBesideMembersWithoutThem(Fault fault) {
     assertNoWorseThanPlain(fault, MIXED, 42);
   }
 

@@ -1,7 +1,7 @@
 package io.memberlist.cluster.internal.coordinator;
 
 import io.memberlist.cluster.Coordinator.Turn;
-import io.memberlist.cluster.internal.coordinator.Message.Run;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Run;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -30,7 +30,7 @@ final class DueTime {
   boolean asked;
 
   /** Whether it has been sent to an instance that takes it on. */
-  boolean bequeathed;
+  boolean passedOn;
 
   long askedAt;
   long expectedSince;

@@ -2,10 +2,10 @@ package io.memberlist.cluster.internal.coordinator;
 
 import io.memberlist.channel.Channel;
 import io.memberlist.cluster.Coordinator.Turn;
-import io.memberlist.cluster.internal.coordinator.Message.Answer;
-import io.memberlist.cluster.internal.coordinator.Message.Run;
-import io.memberlist.cluster.internal.coordinator.Message.Waiting;
-import io.memberlist.cluster.internal.standing.Standing;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Answer;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Run;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Waiting;
+import io.memberlist.cluster.internal.standing.QuorumGuard;
 import java.time.Duration;
 import java.util.Deque;
 import java.util.HashMap;
@@ -29,17 +29,17 @@ final class DueTimes {
   private static final int MOST_PER_JOB = 1000;
   private static final String NO_COORDINATOR = "there was no coordinator, as far as is known here";
 
-  private final Settings settings;
+  private final CoordinatorSettings settings;
   private final Channel channel;
   private final Executor lane;
-  private final Peers peers;
+  private final Candidates candidates;
   private final Turns turns;
   private final Skips skips;
-  private final Doubt doubt;
-  private final Ledger ledger;
-  private final Backlog backlog = new Backlog();
-  private final Inheritance inheritance;
-  private final Bequest bequest;
+  private final BlindPeriods blindPeriods;
+  private final RunHistory history;
+  private final PendingRuns pendingRuns = new PendingRuns();
+  private final AdoptedRuns adoptedRuns;
+  private final RunsToPassOn runsToPassOn;
 
   /** The jobs that are being made up for, each with the due times that have come meanwhile. */
   private final Map<String, Integer> makingUp = new HashMap<>();
@@ -57,54 +57,55 @@ final class DueTimes {
 
   /** Creates an instance whose {@code lane} runs a task in turn, and then an {@link #update}. */
   DueTimes(
-      Settings settings,
+      CoordinatorSettings settings,
       Channel channel,
       Executor lane,
-      Peers peers,
+      Candidates candidates,
       Turns turns,
       Skips skips,
-      Doubt doubt,
-      Standing standing) {
+      BlindPeriods blindPeriods,
+      QuorumGuard quorum) {
     this.lane = lane;
     this.settings = settings;
     this.channel = channel;
-    this.peers = peers;
+    this.candidates = candidates;
     this.turns = turns;
     this.skips = skips;
-    this.doubt = doubt;
-    this.ledger = new Ledger(channel);
-    this.inheritance = new Inheritance(channel, settings.missed());
-    this.bequest = new Bequest(channel, backlog, ledger, peers, doubt, standing);
+    this.blindPeriods = blindPeriods;
+    this.history = new RunHistory(channel);
+    this.adoptedRuns = new AdoptedRuns(channel, settings.missed());
+    this.runsToPassOn =
+        new RunsToPassOn(channel, pendingRuns, history, candidates, blindPeriods, quorum);
   }
 
   /** Takes a due time that the application has reported, with or without its work. */
   void add(DueTime time) {
-    inheritance.seen(time);
-    var known = backlog.find(time.job, time.due);
+    adoptedRuns.seen(time);
+    var known = pendingRuns.find(time.job, time.due);
     if (known != null) {
       known.later = known.later != null ? known.later : time.later;
       known.leftOut &= time.leftOut;
       time.releaseCaller();
       return;
     }
-    if (ledger.passedOver(time)) {
+    if (history.passedOver(time)) {
       skip(time, "the scheduler reported it after a later one of the same job had started");
       return;
     }
     time.since = channel.nanoTime();
-    time.overlapped = ledger.isRunning(time.job);
+    time.overlapped = history.isRunning(time.job);
     if (time.later != null
         && makingUp.containsKey(time.job)
         && makingUp.merge(time.job, 1, Integer::sum) > 1) {
       // The job is slower than its schedule, so it would never catch up.
-      drop(backlog.of(time.job), each -> true, "the job takes longer than its period");
+      drop(pendingRuns.of(time.job), each -> true, "the job takes longer than its period");
     }
     insert(time);
   }
 
   /** Takes on a due time that another instance has seen and this one has not. */
-  void inherit(Waiting other) {
-    if (inheritance.accepts(other) && backlog.find(other.job(), other.due()) == null) {
+  void adopt(Waiting other) {
+    if (adoptedRuns.accepts(other) && pendingRuns.find(other.job(), other.due()) == null) {
       var time = new DueTime(other.job(), other.due());
       time.since = channel.nanoTime() - Math.max(0, other.ageNanos());
       time.overlapped = other.overlapped();
@@ -113,12 +114,12 @@ final class DueTimes {
   }
 
   private void insert(DueTime time) {
-    if (!backlog.hasRoomFor(time.job)) {
-      skip(time, Ledger.MOST_JOBS + " other jobs are waiting; use fewer job names");
+    if (!pendingRuns.hasRoomFor(time.job)) {
+      skip(time, RunHistory.MOST_JOBS + " other jobs are waiting; use fewer job names");
       return;
     }
-    backlog.insert(time);
-    var queue = backlog.of(time.job);
+    pendingRuns.insert(time);
+    var queue = pendingRuns.of(time.job);
     if (queue.size() > MOST_PER_JOB) {
       skip(queue.removeFirst(), MOST_PER_JOB + " later due times are waiting");
     }
@@ -128,19 +129,19 @@ final class DueTimes {
   void received(String sender, Run run) {
     if (!run.ended()) {
       drop(
-          backlog.of(run.job()),
+          pendingRuns.of(run.job()),
           each -> each.due < run.due(),
           "the coordinator was paused, busy or starting");
     }
-    var known = ledger.covering(run.job(), run.due());
-    ledger.add(run);
+    var known = history.covering(run.job(), run.due());
+    history.add(run);
     if (!run.ended()) {
-      peers.tell(List.of(sender), new Answer(run, known == null || known.equals(run)));
+      candidates.tell(List.of(sender), new Answer(run, known == null || known.equals(run)));
     }
   }
 
   void received(String sender, Answer answer) {
-    for (var time : backlog.of(answer.run().job())) {
+    for (var time : pendingRuns.of(answer.run().job())) {
       if (answer.run().equals(time.announced)) {
         time.disputed |= !answer.confirmed();
         if (answer.confirmed()) {
@@ -153,7 +154,7 @@ final class DueTimes {
   /**
    * Starts, keeps or drops what is waiting.
    *
-   * @param mayStart whether this instance occupies the role and is in good standing
+   * @param mayStart whether this instance occupies the role and has its quorum
    * @param longVacant whether there has been no coordinator for unusually long. Until then, a
    *     newcomer expects to find one that has run its due times.
    */
@@ -174,11 +175,11 @@ final class DueTimes {
     if (steppedUp) {
       giveUpDoubtful();
     }
-    if (peers.takeUnheardLoss(starting) && vacant) {
+    if (candidates.takeUnheardLoss(starting) && vacant) {
       var why = "an instance that may have run it went away before it was heard";
-      backlog.queues().forEach(queue -> drop(queue, time -> !ledger.ranElsewhere(time), why));
+      pendingRuns.queues().forEach(queue -> drop(queue, time -> !history.ranElsewhere(time), why));
     }
-    for (var queue : backlog.queues()) {
+    for (var queue : pendingRuns.queues()) {
       prune(queue, latestOnly);
       if (mayStart) {
         advance(queue);
@@ -189,7 +190,7 @@ final class DueTimes {
         }
       }
     }
-    backlog.removeEmptyQueues();
+    pendingRuns.removeEmptyQueues();
   }
 
   /** Notes a hand-over, which can be complete before an update sees its phase. */
@@ -202,8 +203,8 @@ final class DueTimes {
   }
 
   private void giveUpDoubtful() {
-    for (var run : ledger.all()) {
-      if (!run.ended() && run.life() != peers.life()) {
+    for (var run : history.all()) {
+      if (!run.ended() && run.startId() != candidates.startId()) {
         skips.dueTime(
             run.job(),
             run.due(),
@@ -217,14 +218,14 @@ final class DueTimes {
   private void prune(Deque<DueTime> queue, boolean latestOnly) {
     long now = channel.nanoTime();
     while (!queue.isEmpty()
-        && (phase == Phase.UNANNOUNCED || ledger.ranElsewhere(queue.getFirst()))) {
+        && (phase == Phase.UNANNOUNCED || history.ranElsewhere(queue.getFirst()))) {
       queue.removeFirst().releaseCaller();
     }
     // A successor owes what its predecessor has left, however busy its own scheduler was.
     queue.forEach(time -> time.leftOut &= time.due > elsewhereAt);
     drop(queue, time -> time.leftOut && phase == Phase.HERE, "the scheduler was paused or busy");
     var latest = queue.stream().filter(time -> !time.leftOut).reduce((a, b) -> b).orElse(null);
-    if (latest != null && phase == Phase.ELSEWHERE && ledger.isRunning(latest.job)) {
+    if (latest != null && phase == Phase.ELSEWHERE && history.isRunning(latest.job)) {
       queue.removeIf(time -> now - time.since > settings.latenessNanos());
     }
     drop(queue, time -> latestOnly && time != latest, NO_COORDINATOR);
@@ -236,7 +237,7 @@ final class DueTimes {
     drop(queue, time -> time.cutOff && phase == Phase.HERE, "too few instances were in reach");
     drop(
         queue,
-        time -> phase == Phase.HERE && doubt.covers(time),
+        time -> phase == Phase.HERE && blindPeriods.covers(time),
         "it may have run while this instance was paused or not listed, and no instance that would know has answered");
   }
 
@@ -249,7 +250,7 @@ final class DueTimes {
       }
       var later = time.later;
       if (later == null) {
-        if (inheritance.askFor(time)) {
+        if (adoptedRuns.askFor(time)) {
           return;
         }
         skip(queue.removeFirst(), "this instance has no such job, or not with that schedule");
@@ -267,11 +268,11 @@ final class DueTimes {
   }
 
   private Run announce(DueTime time) {
-    var run = new Run(time.job, time.due, peers.life(), false);
+    var run = new Run(time.job, time.due, candidates.startId(), false);
     time.announced = run;
     time.announcedAt = channel.nanoTime();
-    ledger.addOwn(run);
-    peers.tell(run);
+    history.addOwn(run);
+    candidates.tell(run);
     return run;
   }
 
@@ -280,12 +281,13 @@ final class DueTimes {
    * a partition. Where no majority is demanded, a job does not wait long for silent instances.
    */
   private boolean isConfirmed(DueTime time) {
-    long mute = peers.all().stream().filter(p -> !p.takesPart() && p.counts()).count();
+    long mute = candidates.all().stream().filter(p -> !p.takesPart() && p.counts()).count();
     long required = settings.minMembers() - 1 - mute;
     if (time.confirmedBy.size() >= Math.max(1, required)) {
       return true;
     }
-    boolean awaited = !isOverdue(time) && peers.any(peer -> peer.takesPart() && peer.isAlive());
+    boolean awaited =
+        !isOverdue(time) && candidates.any(peer -> peer.takesPart() && peer.isAlive());
     return required <= 0 && !time.disputed && !awaited;
   }
 
@@ -312,8 +314,8 @@ final class DueTimes {
   }
 
   private void end(Run run) {
-    ledger.add(run.end());
-    peers.tell(run.end());
+    history.add(run.end());
+    candidates.tell(run.end());
   }
 
   private void drop(Deque<DueTime> queue, Predicate<DueTime> filter, String why) {
@@ -329,7 +331,7 @@ final class DueTimes {
   private void skip(DueTime time, String why) {
     time.releaseCaller();
     skips.dueTime(time.job, time.due, why);
-    inheritance.skipped(time);
+    adoptedRuns.skipped(time);
     if (time.announced != null) {
       end(time.announced);
     }
@@ -337,28 +339,29 @@ final class DueTimes {
 
   /** Returns whether a due time is about to start, or its end has yet to be reported. */
   boolean isBusy(boolean mayStart) {
-    return unreported > 0 || (mayStart && backlog.all().anyMatch(time -> time.announced != null));
+    return unreported > 0
+        || (mayStart && pendingRuns.all().anyMatch(time -> time.announced != null));
   }
 
-  /** Forgets what is waiting, at the end of a life of the node. */
+  /** Forgets what is waiting, when the node stops. */
   void clear() {
-    backlog.all().forEach(DueTime::releaseCaller);
-    var unshared = Set.copyOf(bequest.unshared());
-    for (var queue : backlog.queues()) {
+    pendingRuns.all().forEach(DueTime::releaseCaller);
+    var unshared = Set.copyOf(runsToPassOn.unshared());
+    for (var queue : pendingRuns.queues()) {
       drop(queue, unshared::contains, "the last instance that knew of it stopped");
     }
-    backlog.clear();
-    inheritance.clear();
+    pendingRuns.clear();
+    adoptedRuns.clear();
     makingUp.clear();
     unreported = 0;
     phase = Phase.STARTING;
   }
 
-  Bequest bequest() {
-    return bequest;
+  RunsToPassOn runsToPassOn() {
+    return runsToPassOn;
   }
 
-  Ledger ledger() {
-    return ledger;
+  RunHistory history() {
+    return history;
   }
 }

@@ -9,10 +9,10 @@ import io.memberlist.channel.NodeWatcher;
 import io.memberlist.channel.Refusal;
 import io.memberlist.cluster.Coordinator.Turn;
 import io.memberlist.cluster.Roster;
-import io.memberlist.cluster.internal.coordinator.Message.Answer;
-import io.memberlist.cluster.internal.coordinator.Message.Run;
-import io.memberlist.cluster.internal.coordinator.Message.Status;
-import io.memberlist.cluster.internal.standing.Standing;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Answer;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Run;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Status;
+import io.memberlist.cluster.internal.standing.QuorumGuard;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * Passes whatever happens on the coordinator's channel to the part that it concerns, and then
  * decides anew. The methods that {@code Coordinator} calls may be called from any thread.
  */
-public final class Election implements ChannelHandler, NodeWatcher, Standing.User {
+public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.User {
 
   static final Logger LOG = LoggerFactory.getLogger("io.memberlist.cluster.coordinator");
   static final String CHANNEL = "memberlist.coordinator";
@@ -38,20 +38,20 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
 
   private final Memberlist node;
   private final Channel channel;
-  private final Settings settings;
+  private final CoordinatorSettings settings;
   private final Roster roster;
   private final Consumer<Boolean> listener;
-  private final Standing standing;
-  private final Peers peers;
+  private final QuorumGuard quorum;
+  private final Candidates candidates;
   private final Skips skips = new Skips();
   private final Turns turns;
-  private final Doubt doubt;
+  private final BlindPeriods blindPeriods;
   private final DueTimes dueTimes;
-  private final Bequest bequest;
-  private final Conversation conversation;
+  private final RunsToPassOn runsToPassOn;
+  private final StatusExchange statusExchange;
   private final Vacancy vacancy;
 
-  /** Null between the lives of the node. */
+  /** Null while the node is stopped. */
   private @Nullable Succession succession;
 
   private @Nullable LegacyRule legacy;
@@ -64,7 +64,7 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
   private Election(
       Memberlist node,
       Channel channel,
-      Settings settings,
+      CoordinatorSettings settings,
       Roster roster,
       Consumer<Boolean> listener) {
     this.node = node;
@@ -72,21 +72,29 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
     this.settings = settings;
     this.roster = roster;
     this.listener = listener;
-    standing = new Standing(node, channel, settings.minMembers(), this);
-    peers = new Peers(node, channel, roster);
+    quorum = new QuorumGuard(node, channel, settings.minMembers(), this);
+    candidates = new Candidates(node, channel, roster);
     turns = new Turns(skips, () -> channel.execute(this::decide));
-    doubt = new Doubt(channel, peers, standing);
-    dueTimes = new DueTimes(settings, channel, this::inTurn, peers, turns, skips, doubt, standing);
-    bequest = dueTimes.bequest();
-    conversation =
-        new Conversation(
-            node, channel, peers, dueTimes.ledger(), doubt, bequest, settings.missed() != null);
-    vacancy = new Vacancy(settings, peers);
+    blindPeriods = new BlindPeriods(channel, candidates, quorum);
+    dueTimes =
+        new DueTimes(
+            settings, channel, this::inTurn, candidates, turns, skips, blindPeriods, quorum);
+    runsToPassOn = dueTimes.runsToPassOn();
+    statusExchange =
+        new StatusExchange(
+            node,
+            channel,
+            candidates,
+            dueTimes.history(),
+            blindPeriods,
+            runsToPassOn,
+            settings.missed() != null);
+    vacancy = new Vacancy(settings, candidates);
   }
 
   /** Opens the channel, and takes part in the election whenever the node runs. */
   public static Election open(
-      Memberlist node, Settings settings, Roster roster, Consumer<Boolean> listener) {
+      Memberlist node, CoordinatorSettings settings, Roster roster, Consumer<Boolean> listener) {
     return Channel.open(
         node,
         settings.name().isEmpty() ? CHANNEL : CHANNEL + "." + settings.name(),
@@ -99,19 +107,19 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
 
   /** Returns whether this instance has the role and may act on it. */
   public boolean isActing() {
-    return holding && standing.isGood() && node.status() == Memberlist.Status.RUNNING;
+    return holding && quorum.isGood() && node.status() == Memberlist.Status.RUNNING;
   }
 
   /** Returns the name of the coordinator. */
   public Optional<String> current() {
     return Optional.ofNullable(named)
         .filter(name -> node.status() == Memberlist.Status.RUNNING)
-        .filter(name -> isActing() || !name.equals(peers.localName()));
+        .filter(name -> isActing() || !name.equals(candidates.localName()));
   }
 
   /** Returns a turn for a call, unless it is deferred or dropped. */
   public Optional<Turn> call(Object call, Consumer<Turn> later) {
-    return turns.call(call, later, standing.isGood() && node.status() == Memberlist.Status.RUNNING);
+    return turns.call(call, later, quorum.isGood() && node.status() == Memberlist.Status.RUNNING);
   }
 
   /** Gives the turn for a due time to {@code caller} or else to {@code later}, or to neither. */
@@ -151,7 +159,7 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
             boolean stays =
                 succession != null
                     && legacy == null
-                    && !bequest.unshared().isEmpty()
+                    && !runsToPassOn.unshared().isEmpty()
                     && succession.claimBeforeStop(now);
             staysUntil = stays ? now + LAST_RUNS_NANOS : now;
           }
@@ -204,19 +212,20 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
     if (succession != null) {
       end();
     }
-    var local = node.node(peers.localName()).orElse(null);
+    var local = node.node(candidates.localName()).orElse(null);
     if (local == null || !channel.isRunning()) {
       return;
     }
     retired = false;
     handedOver = new CompletableFuture<>();
-    peers.reset(local);
-    conversation.reset();
-    standing.started();
-    doubt.reset();
-    long quiet = peers.sinceLastLoss(local);
+    candidates.reset(local);
+    statusExchange.reset();
+    quorum.started();
+    blindPeriods.reset();
+    long quiet = candidates.sinceLastLoss(local);
     succession =
-        new Succession(settings, peers, standing, conversation::askAll, channel.nanoTime(), quiet);
+        new Succession(
+            settings, candidates, quorum, statusExchange::askAll, channel.nanoTime(), quiet);
     membersChanged();
   }
 
@@ -224,7 +233,7 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
   public void stopping() {
     if (succession != null) {
       boolean released = succession.role().occupies() || succession.released(channel.nanoTime());
-      conversation.declareEnd(released);
+      statusExchange.declareEnd(released);
       end();
     }
   }
@@ -244,8 +253,8 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
   @Override
   public void membersChanged() {
     if (succession != null) {
-      conversation.membersChanged();
-      standing.membersChanged();
+      statusExchange.membersChanged();
+      quorum.membersChanged();
       decide();
     }
   }
@@ -253,13 +262,13 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
   @Override
   public void received(String sender, byte[] bytes) {
     var current = succession;
-    if (current == null || standing.received(sender, bytes)) {
+    if (current == null || quorum.received(sender, bytes)) {
       return;
     }
-    var message = Message.decode(bytes).orElse(null);
+    var message = CoordinatorMessage.decode(bytes).orElse(null);
     if (message instanceof Status status) {
-      conversation.received(sender, status);
-      status.waiting().forEach(dueTimes::inherit);
+      statusExchange.received(sender, status);
+      status.waiting().forEach(dueTimes::adopt);
       if (status.released()
           && !status.role().occupies()
           && current.releasedBy(sender, channel.nanoTime())) {
@@ -283,31 +292,31 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
 
   @Override
   public void missed(Gap gap) {
-    var peer = succession == null ? null : peers.get(gap.sender());
+    var peer = succession == null ? null : candidates.get(gap.sender());
     if (peer != null) {
-      conversation.ask(List.of(peer));
+      statusExchange.ask(List.of(peer));
     }
   }
 
   @Override
   public void refused(Node member, Refusal reason, Iterable<byte[]> messages) {
     if (succession != null) {
-      conversation.refused(member, reason);
-      standing.refused(member);
+      statusExchange.refused(member, reason);
+      quorum.refused(member);
       decide();
     }
   }
 
   @Override
   public Collection<String> instances() {
-    return peers.counted();
+    return candidates.counted();
   }
 
   /** An instance that has woken up must get this one's status before its confirmation. */
   @Override
   public boolean acknowledges(String caller) {
-    if (peers.get(caller) == null) {
-      conversation.membersChanged();
+    if (candidates.get(caller) == null) {
+      statusExchange.membersChanged();
     }
     return true;
   }
@@ -328,13 +337,27 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
       return;
     }
     long now = channel.nanoTime();
-    if (retired && bequest.unshared().isEmpty()) {
+    boolean available = updateAvailability(now);
+    updateRole(current, now, available);
+    var role = current.role();
+    var phase = current.phase(now, legacy);
+    grantTurns(role, phase, now);
+    finishHandOver(current, now, available);
+    reportVacancy(current, role, phase, now, available);
+  }
+
+  /** Returns whether this instance may have the role. A retired one stays to pass on its runs. */
+  private boolean updateAvailability(long now) {
+    if (retired && runsToPassOn.unshared().isEmpty()) {
       staysUntil = now;
     }
     boolean stays = !retired || now - staysUntil < 0;
-    boolean available = stays && node.status() == Memberlist.Status.RUNNING;
-    if (doubt.update(now)) {
-      conversation.askAll();
+    return stays && node.status() == Memberlist.Status.RUNNING;
+  }
+
+  private void updateRole(Succession current, long now, boolean available) {
+    if (blindPeriods.update(now)) {
+      statusExchange.askAll();
     }
     followLegacy(now);
     var before = current.holder();
@@ -345,57 +368,66 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
     if (current.holder() != null) {
       dueTimes.heldElsewhere();
     }
-    var role = current.role();
-    var phase = current.phase(now, legacy);
     named = current.named();
+  }
+
+  private void grantTurns(Role role, Phase phase, long now) {
     turns.enter(phase); // Whoever hears of the role may ask for a turn at once.
     hold(role == Role.HOLDING);
     if (role == Role.HOLDING) {
-      conversation.declare(role, false);
+      statusExchange.declare(role, false);
     }
     turns.update(now, settings.latenessNanos());
-    boolean mayStart = role.occupies() && standing.isGood();
+    boolean mayStart = role.occupies() && quorum.isGood();
     dueTimes.update(phase, mayStart, vacancy.isLong());
-    if (role == Role.DRAINING && isDrained(current, now)) {
+  }
+
+  private void finishHandOver(Succession current, long now, boolean available) {
+    if (current.role() == Role.DRAINING && isDrained(current, now)) {
       current.release(now, available);
     }
-    conversation.declare(current.role(), current.released(now));
+    statusExchange.declare(current.role(), current.released(now));
     // An instance that is not listed yet would hear neither of the hand-over nor of the leave.
-    boolean done = current.role() == Role.RETIRED && !peers.expectsStranger();
+    boolean done = current.role() == Role.RETIRED && !candidates.expectsStranger();
     // Older versions take over only after the node has left, so waiting would prolong the gap.
     if (retired && (done || legacy != null)) {
       handedOver.complete(null);
     }
+  }
+
+  private void reportVacancy(
+      Succession current, Role role, Phase phase, long now, boolean available) {
     boolean occupied = named != null || !available || role.occupies();
     vacancy.update(
         occupied || (current.holder() != null && phase != Phase.CUT_OFF),
-        standing.hasMajority(),
+        quorum.hasMajority(),
         now);
   }
 
   private boolean isDrained(Succession current, long now) {
-    if (turns.isIdle() && !dueTimes.isBusy(standing.isGood())) {
+    if (turns.isIdle() && !dueTimes.isBusy(quorum.isGood())) {
       return true;
     }
     if (current.isOverdue(now)) {
       LOG.warn(
           "{} gives up the role although jobs are still running, because the hand-over timeout of"
               + " {} has passed",
-          peers.localName(),
+          candidates.localName(),
           settings.handOverTimeout());
     }
     return current.isOverdue(now);
   }
 
   private void followLegacy(long now) {
-    var local = peers.any(Peer::isLegacy) ? node.node(peers.localName()).orElse(null) : null;
+    var local =
+        candidates.any(Peer::isLegacy) ? node.node(candidates.localName()).orElse(null) : null;
     if (local == null) {
       legacy = null;
       return;
     }
-    var starts = LegacyRule.starts(peers, roster.start(local));
+    var starts = LegacyRule.starts(candidates, roster.start(local));
     if (legacy == null) {
-      long changedAt = now - peers.sinceLastChange(local, member -> true);
+      long changedAt = now - candidates.sinceLastChange(local, member -> true);
       legacy = new LegacyRule(settings, starts, changedAt, named);
     }
     legacy.update(starts, now);
@@ -409,9 +441,10 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
     if (held) {
       LOG.info(
           "{} is now the coordinator of its application (best effort, not a lock)",
-          peers.localName());
+          candidates.localName());
     } else {
-      LOG.info("{} is no longer the coordinator of its application{}", peers.localName(), why());
+      LOG.info(
+          "{} is no longer the coordinator of its application{}", candidates.localName(), why());
     }
     listener.accept(held);
   }
@@ -420,9 +453,9 @@ public final class Election implements ChannelHandler, NodeWatcher, Standing.Use
     if (retired || succession == null) {
       return "";
     }
-    if (!standing.hasMajority()) {
+    if (!quorum.hasMajority()) {
       return ": fewer than min-members (" + settings.minMembers() + ") instances answer";
     }
-    return standing.isConfirmed() ? "" : ": it was paused, and asks the others first";
+    return quorum.isConfirmed() ? "" : ": it was paused, and asks the others first";
   }
 }

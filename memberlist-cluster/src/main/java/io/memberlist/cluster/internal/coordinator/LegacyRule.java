@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LegacyRule {
 
-  private final Settings settings;
+  private final CoordinatorSettings settings;
   private Map<String, Long> starts;
   private long settledAt;
   private @Nullable String named;
@@ -23,7 +23,11 @@ final class LegacyRule {
    * @param changedAt when the instances last changed
    * @param named the coordinator so far
    */
-  LegacyRule(Settings settings, Map<String, Long> starts, long changedAt, @Nullable String named) {
+  LegacyRule(
+      CoordinatorSettings settings,
+      Map<String, Long> starts,
+      long changedAt,
+      @Nullable String named) {
     this.settings = settings;
     this.starts = starts;
     this.settledAt = changedAt + settings.settleNanos();
@@ -31,10 +35,12 @@ final class LegacyRule {
   }
 
   /** Returns the starts in the metadata of the instances that are alive, by name. */
-  static Map<String, Long> starts(Peers peers, long localStart) {
+  static Map<String, Long> starts(Candidates candidates, long localStart) {
     var starts = new HashMap<String, Long>();
-    starts.put(peers.localName(), localStart);
-    peers.all().stream().filter(Peer::isAlive).forEach(p -> starts.put(p.name(), p.announcedStart));
+    starts.put(candidates.localName(), localStart);
+    candidates.all().stream()
+        .filter(Peer::isAlive)
+        .forEach(p -> starts.put(p.name(), p.announcedStart));
     starts.values().removeIf(start -> start < 0);
     return starts;
   }

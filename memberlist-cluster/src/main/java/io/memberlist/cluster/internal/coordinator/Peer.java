@@ -3,10 +3,10 @@ package io.memberlist.cluster.internal.coordinator;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
 import io.memberlist.channel.Refusal;
-import io.memberlist.cluster.internal.coordinator.Message.Status;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Status;
 import org.jspecify.annotations.Nullable;
 
-/** What is known about one life of another instance. */
+/** What is known about one start of another instance. */
 final class Peer {
 
   final long listedAt;
@@ -98,8 +98,8 @@ final class Peer {
   }
 
   /** Returns whether the member takes on due times from before its start, and is staying. */
-  boolean isHeir() {
-    return status != null && status.inherits() && isInLine() && role() != Role.DRAINING;
+  boolean canAdopt() {
+    return status != null && status.adopts() && isInLine() && role() != Role.DRAINING;
   }
 
   boolean isInLine() {

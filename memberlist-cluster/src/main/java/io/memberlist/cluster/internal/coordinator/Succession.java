@@ -1,6 +1,6 @@
 package io.memberlist.cluster.internal.coordinator;
 
-import io.memberlist.cluster.internal.standing.Standing;
+import io.memberlist.cluster.internal.standing.QuorumGuard;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -17,9 +17,9 @@ final class Succession {
   /** The settle time is cut by up to this much, because a verdict takes time to get here. */
   private static final long NEWS_NANOS = Duration.ofMillis(700).toNanos();
 
-  private final Settings settings;
-  private final Peers peers;
-  private final Standing standing;
+  private final CoordinatorSettings settings;
+  private final Candidates candidates;
+  private final QuorumGuard quorum;
   private final Runnable askAll;
 
   private Role role = Role.WAITING;
@@ -41,17 +41,17 @@ final class Succession {
   private boolean hadMajority;
   private boolean cutOff;
 
-  /** Begins a life of the node, in which nothing has been lost for {@code quietNanos}. */
+  /** Begins at a start of the node, when nothing has been lost for {@code quietNanos}. */
   Succession(
-      Settings settings,
-      Peers peers,
-      Standing standing,
+      CoordinatorSettings settings,
+      Candidates candidates,
+      QuorumGuard quorum,
       Runnable askAll,
       long now,
       long quietNanos) {
     this.settings = settings;
-    this.peers = peers;
-    this.standing = standing;
+    this.candidates = candidates;
+    this.quorum = quorum;
     this.askAll = askAll;
     this.notBefore = now + settings.settleNanos() - quietNanos;
   }
@@ -77,12 +77,13 @@ final class Succession {
    * free to a successor. Returns whether it may.
    */
   boolean claimBeforeStop(long now) {
-    boolean free = holder == null && (starting || isHandedOver(now)) && !peers.awaitsFirstWord();
+    boolean free =
+        holder == null && (starting || isHandedOver(now)) && !candidates.awaitsFirstWord();
     if (!free
         || role != Role.WAITING
         || !isFirst()
-        || !standing.isGood()
-        || !peers.any(peer -> peer.isInLine() && peer.status != null)) {
+        || !quorum.isGood()
+        || !candidates.any(peer -> peer.isInLine() && peer.status != null)) {
       return false;
     }
     notBefore = starting ? now : notBefore;
@@ -104,8 +105,9 @@ final class Succession {
   void update(long now, boolean available, @Nullable LegacyRule legacy) {
     followMajority(now);
     followHolder(now, legacy);
-    boolean fit = available && standing.isGood();
-    boolean first = fit && (legacy == null ? isFirst() : peers.localName().equals(legacy.named()));
+    boolean fit = available && quorum.isGood();
+    boolean first =
+        fit && (legacy == null ? isFirst() : candidates.localName().equals(legacy.named()));
     if (role == Role.HOLDING) {
       if (!fit || (legacy == null ? isChallenged() : !first)) {
         role = Role.DRAINING;
@@ -144,19 +146,20 @@ final class Succession {
   }
 
   private void followMajority(long now) {
-    boolean majority = standing.hasMajority();
+    boolean majority = quorum.hasMajority();
     if (majority && cutOff) {
       postpone(now + settings.settleNanos());
     }
     if (majority != hadMajority) {
-      boolean shrunk = peers.lastOneLeft() && peers.counted().size() + 1 < settings.minMembers();
+      boolean shrunk =
+          candidates.lastOneLeft() && candidates.counted().size() + 1 < settings.minMembers();
       cutOff = !majority && !shrunk;
     }
     hadMajority = majority;
   }
 
   private void followHolder(long now, @Nullable LegacyRule legacy) {
-    if (holder != null && peers.get(holder.name()) != holder) {
+    if (holder != null && candidates.get(holder.name()) != holder) {
       lost = holder.name();
       if (holder.left && holder.takesPart()) {
         handedOver(now); // The news of its leave has overtaken its last messages.
@@ -167,11 +170,11 @@ final class Succession {
     var before = holder;
     if (legacy != null) {
       var named = legacy.named();
-      holder = named == null ? null : peers.get(named);
+      holder = named == null ? null : candidates.get(named);
       holder = holder != null && holder.role() == Role.RETIRED ? null : holder;
     } else {
-      holder = peers.first(peer -> peer.role() == Role.HOLDING);
-      holder = holder != null ? holder : peers.first(peer -> peer.role() == Role.DRAINING);
+      holder = candidates.first(peer -> peer.role() == Role.HOLDING);
+      holder = holder != null ? holder : candidates.first(peer -> peer.role() == Role.DRAINING);
       holder = holder != null ? holder : idleFirst(now);
     }
     if (holder != null && holder != before) {
@@ -181,9 +184,11 @@ final class Succession {
 
   /** An instance that has not used the coordinator yet has the role without saying so. */
   private @Nullable Peer idleFirst(long now) {
-    var first = peers.first(Peer::isInLine);
-    boolean settled = now - notBefore >= 0 && standing.hasMajority() && !role.occupies();
-    return settled && first != null && !first.takesPart() && peers.isAhead(first) ? first : null;
+    var first = candidates.first(Peer::isInLine);
+    boolean settled = now - notBefore >= 0 && quorum.hasMajority() && !role.occupies();
+    return settled && first != null && !first.takesPart() && candidates.isAhead(first)
+        ? first
+        : null;
   }
 
   private void postpone(long until) {
@@ -191,14 +196,14 @@ final class Succession {
   }
 
   private boolean isFirst() {
-    return !peers.any(peer -> peer.isInLine() && peers.isAhead(peer));
+    return !candidates.any(peer -> peer.isInLine() && candidates.isAhead(peer));
   }
 
   private boolean isChallenged() {
-    return peers.any(
+    return candidates.any(
         peer ->
             peer.introduced
-                && peers.isAhead(peer)
+                && candidates.isAhead(peer)
                 && (peer.role() == Role.WANTING || peer.role() == Role.HOLDING));
   }
 
@@ -215,15 +220,17 @@ final class Succession {
       askAll.run();
     }
     // A retired instance has said all that it knows, and may be gone before the question arrives.
-    boolean answered = !peers.any(peer -> peer.question != 0 && peer.role() != Role.RETIRED);
-    return wait <= 0 && !peers.awaitsFirstWord() && (answered || now - askedAt >= ANSWER_NANOS);
+    boolean answered = !candidates.any(peer -> peer.question != 0 && peer.role() != Role.RETIRED);
+    return wait <= 0
+        && !candidates.awaitsFirstWord()
+        && (answered || now - askedAt >= ANSWER_NANOS);
   }
 
   Phase phase(long now, @Nullable LegacyRule legacy) {
     if (role == Role.HOLDING) {
       return Phase.HERE;
     }
-    var oldest = legacy == null ? null : legacy.oldest().map(peers::get).orElse(null);
+    var oldest = legacy == null ? null : legacy.oldest().map(candidates::get).orElse(null);
     if ((oldest != null && oldest.isLegacy()) || (holder != null && holder.isLegacy())) {
       return Phase.UNANNOUNCED;
     }
@@ -247,7 +254,7 @@ final class Succession {
   /** Returns the name of the instance that has the role and is not giving it up. */
   @Nullable String named() {
     if (role == Role.HOLDING) {
-      return peers.localName();
+      return candidates.localName();
     }
     return holder == null || holder.role() == Role.DRAINING || cutOff ? null : holder.name();
   }
@@ -266,7 +273,7 @@ final class Succession {
    * time.
    */
   boolean released(long now) {
-    boolean unclaimed = starting && role == Role.RETIRED && !peers.awaitsFirstWord();
+    boolean unclaimed = starting && role == Role.RETIRED && !candidates.awaitsFirstWord();
     return released || unclaimed || (role != Role.DRAINING && isHandedOver(now));
   }
 }

@@ -42,7 +42,7 @@ final class Turns {
     this.drained = drained;
   }
 
-  /** Grants, defers or drops a call. After a pause, the coordinator is not in good standing. */
+  /** Grants, defers or drops a call. After a pause, the coordinator lacks its quorum. */
   Optional<Turn> call(Object call, Consumer<Turn> later, boolean goodStanding) {
     synchronized (this) {
       if (beingMade.contains(call)) {

@@ -7,16 +7,16 @@ final class Vacancy {
 
   private static final long GRACE_NANOS = Duration.ofSeconds(10).toNanos();
 
-  private final Settings settings;
-  private final Peers peers;
+  private final CoordinatorSettings settings;
+  private final Candidates candidates;
   private boolean vacant;
   private long since;
   private boolean warned;
   private volatile long lengthNanos;
 
-  Vacancy(Settings settings, Peers peers) {
+  Vacancy(CoordinatorSettings settings, Candidates candidates) {
     this.settings = settings;
-    this.peers = peers;
+    this.candidates = candidates;
   }
 
   void update(boolean occupied, boolean majority, long now) {
@@ -40,19 +40,19 @@ final class Vacancy {
   }
 
   private String why(boolean majority) {
-    var unheard = peers.all().stream().filter(Peer::mayHoldUnheard).map(Peer::name).toList();
+    var unheard = candidates.all().stream().filter(Peer::mayHoldUnheard).map(Peer::name).toList();
     if (!unheard.isEmpty()) {
       return unheard
           + " may have the role but have not answered; they may still list "
-          + peers.localName()
+          + candidates.localName()
           + " at a former address";
     }
     return majority
-        ? "the first in line among the other instances " + peers.counted() + " is not ready"
+        ? "the first in line among the other instances " + candidates.counted() + " is not ready"
         : "fewer than min-members ("
             + settings.minMembers()
             + ") instances are in reach; the others listed are "
-            + peers.counted();
+            + candidates.counted();
   }
 
   /** Returns whether the vacancy is long enough for a warning. */

@@ -10,7 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** What a node says of itself. A later version may append fields, which this one ignores. */
-record Announcement(String application, boolean ready, List<ShardSet> shards, Roster roster) {
+record Announcement(
+    String application, boolean ready, List<ShardSet> shards, ShardAssignment roster) {
 
   /** The first byte of an announcement that asks for the receiver's in return. */
   static final byte ASK = 1;
@@ -38,13 +39,13 @@ record Announcement(String application, boolean ready, List<ShardSet> shards, Ro
   static Announcement decode(byte[] message) throws IOException {
     var in = new DataInputStream(new ByteArrayInputStream(message, 1, message.length - 1));
     try {
-      var application = Settings.applicationName(in.readUTF());
+      var application = OwnershipSettings.applicationName(in.readUTF());
       boolean ready = in.readBoolean();
       var shards = new ArrayList<ShardSet>();
       for (int left = in.readUnsignedByte(); left > 0; left--) {
         shards.add(new ShardSet(in.readUTF(), in.readInt()));
       }
-      return new Announcement(application, ready, shards, Roster.read(in));
+      return new Announcement(application, ready, shards, ShardAssignment.read(in));
     } catch (IllegalArgumentException e) {
       throw new IOException(e.getMessage(), e);
     }
@@ -55,6 +56,6 @@ record Announcement(String application, boolean ready, List<ShardSet> shards, Ro
   }
 
   Announcement withoutRoster() {
-    return new Announcement(application, ready, shards, Roster.EMPTY);
+    return new Announcement(application, ready, shards, ShardAssignment.EMPTY);
   }
 }

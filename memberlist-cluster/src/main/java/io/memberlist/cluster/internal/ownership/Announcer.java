@@ -1,6 +1,6 @@
 package io.memberlist.cluster.internal.ownership;
 
-import io.memberlist.cluster.internal.standing.Standing;
+import io.memberlist.cluster.internal.standing.QuorumGuard;
 import java.time.Duration;
 import java.util.Collection;
 
@@ -11,12 +11,12 @@ import java.util.Collection;
 final class Announcer {
 
   private final String application;
-  private final Peers peers;
-  private Roster roster = Roster.EMPTY;
+  private final Announcements peers;
+  private ShardAssignment roster = ShardAssignment.EMPTY;
   private boolean renewed;
   private boolean heldBack;
 
-  Announcer(String application, Peers peers) {
+  Announcer(String application, Announcements peers) {
     this.application = application;
     this.peers = peers;
   }
@@ -24,15 +24,15 @@ final class Announcer {
   /** Sends what is due, and returns how long a new roster may still be held back. */
   Duration announce(boolean ready, ApplicationOwners own, Collection<String> applications) {
     var shards = own.shardSets();
-    var current = shards.isEmpty() ? Roster.EMPTY : own.division().roster();
+    var current = shards.isEmpty() ? ShardAssignment.EMPTY : own.division().roster();
     if (!renewed && !current.equals(roster)) {
       roster = current;
       renewed = true;
     }
     heldBack = !current.equals(roster);
-    var announced = ready ? roster : Roster.EMPTY;
+    var announced = ready ? roster : ShardAssignment.EMPTY;
     peers.send(new Announcement(application, ready, shards, announced), applications);
-    return heldBack ? Standing.TICK : Duration.ZERO;
+    return heldBack ? QuorumGuard.TICK : Duration.ZERO;
   }
 
   /** Allows the next roster, and returns whether one is waiting. */

@@ -20,7 +20,7 @@ final class Applications {
   private static final long PATIENCE_NANOS = SECONDS.toNanos(5);
 
   private final Channel channel;
-  private final Peers peers;
+  private final Announcements peers;
   private final OwnershipLog log;
   private final String own;
   private final Runnable refresh;
@@ -33,7 +33,7 @@ final class Applications {
 
   Applications(
       Channel channel,
-      Peers peers,
+      Announcements peers,
       OwnershipLog log,
       String own,
       ApplicationOwners ownOwners,

@@ -25,7 +25,7 @@ public final class DefaultOwnership implements ManagedOwnership {
 
   /** Opens the channels, and follows the node from now on. */
   public static ManagedOwnership open(
-      Memberlist node, Settings settings, Consumer<OwnershipChange> listener) {
+      Memberlist node, OwnershipSettings settings, Consumer<OwnershipChange> listener) {
     return new DefaultOwnership(
         Channel.open(
             node,
@@ -70,7 +70,7 @@ public final class DefaultOwnership implements ManagedOwnership {
 
   @Override
   public Owners of(String application) {
-    return participant.application(Settings.applicationName(application));
+    return participant.application(OwnershipSettings.applicationName(application));
   }
 
   @Override

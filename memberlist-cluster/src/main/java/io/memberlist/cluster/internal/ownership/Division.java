@@ -13,13 +13,13 @@ public final class Division {
 
   private final List<String> names;
   private final long[] hashes;
-  private final Roster roster;
+  private final ShardAssignment roster;
 
   /** Creates the division among the given names, which must be sorted. */
   Division(List<String> names) {
     this.names = List.copyOf(names);
     this.hashes = names.stream().mapToLong(Hash::ofInstance).toArray();
-    this.roster = new Roster(hashes);
+    this.roster = new ShardAssignment(hashes);
   }
 
   /** Returns the owner of a key among instances that are not worth a division of their own. */
@@ -29,7 +29,7 @@ public final class Division {
         .max(Comparator.comparingLong(each -> Hash.score(hash, Hash.ofInstance(each.name()))));
   }
 
-  Roster roster() {
+  ShardAssignment roster() {
     return roster;
   }
 

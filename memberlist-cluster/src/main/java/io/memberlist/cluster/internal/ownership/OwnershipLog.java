@@ -15,12 +15,12 @@ final class OwnershipLog {
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.cluster.ownership");
 
   private final Supplier<String> local;
-  private final Settings settings;
+  private final OwnershipSettings settings;
   private final Map<String, Integer> otherCounts = new HashMap<>();
   private Status status = Status.NOT_READY;
   private boolean warnedOfBytes;
 
-  OwnershipLog(Supplier<String> local, Settings settings) {
+  OwnershipLog(Supplier<String> local, OwnershipSettings settings) {
     this.local = local;
     this.settings = settings;
   }

@@ -9,7 +9,7 @@ import io.memberlist.channel.NodeWatcher;
 import io.memberlist.channel.Refusal;
 import io.memberlist.cluster.ManagedOwnership.Status;
 import io.memberlist.cluster.OwnershipChange;
-import io.memberlist.cluster.internal.standing.Standing;
+import io.memberlist.cluster.internal.standing.QuorumGuard;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  * <p>The methods up to {@link #close} may be called from any thread, the others only in turn with
  * the channel.
  */
-final class Participant implements ChannelHandler, NodeWatcher, Standing.User {
+final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User {
 
   static final String CHANNEL = "memberlist.ownership";
 
@@ -38,11 +38,11 @@ final class Participant implements ChannelHandler, NodeWatcher, Standing.User {
   private final Channel channel;
   private final String application;
   private final OwnershipLog log;
-  private final Peers peers;
+  private final Announcements peers;
   private final Applications applications;
   private final ApplicationOwners own;
   private final Announcer announcer;
-  private final Standing standing;
+  private final QuorumGuard quorum;
   private final Takeover takeover;
   private final Notifier notifier;
   private final AtomicLong withdrawals = new AtomicLong();
@@ -56,17 +56,20 @@ final class Participant implements ChannelHandler, NodeWatcher, Standing.User {
   private List<String> others = List.of();
 
   Participant(
-      Memberlist node, Channel channel, Settings settings, Consumer<OwnershipChange> listener) {
+      Memberlist node,
+      Channel channel,
+      OwnershipSettings settings,
+      Consumer<OwnershipChange> listener) {
     this.node = node;
     this.channel = channel;
     application = settings.application();
     Supplier<String> local = () -> node.config().name(); // A join replaces a name that is taken.
     log = new OwnershipLog(local, settings);
-    peers = new Peers(node, channel, settings.candidates());
+    peers = new Announcements(node, channel, settings.candidates());
     own = new ApplicationOwners(channel, this::share, () -> channel.execute(this::shardsAdded));
     applications = new Applications(channel, peers, log, application, own, this::refresh);
     announcer = new Announcer(application, peers);
-    standing = new Standing(node, channel, settings.minMembers(), this);
+    quorum = new QuorumGuard(node, channel, settings.minMembers(), this);
     takeover =
         new Takeover(
             local, settings.takeoverDelay(), delay -> channel.schedule(delay, this::decide));
@@ -84,8 +87,8 @@ final class Participant implements ChannelHandler, NodeWatcher, Standing.User {
 
   /** Returns what the instance owns at this instant, even if no timer has run since a pause. */
   Share share() {
-    // The standing turns good only after the share of before the pause is gone, so it comes first.
-    boolean good = standing.isGood();
+    // The quorum returns only after the share of before the pause is gone, so it comes first.
+    boolean good = quorum.isGood();
     var latest = decision;
     return good && isInForce(latest) ? latest.share : Share.NOTHING;
   }
@@ -95,9 +98,7 @@ final class Participant implements ChannelHandler, NodeWatcher, Standing.User {
     if (!isInForce(latest)) {
       return Status.NOT_READY;
     }
-    return latest.status == Status.OWNING && !standing.isGood()
-        ? Status.TAKING_OVER
-        : latest.status;
+    return latest.status == Status.OWNING && !quorum.isGood() ? Status.TAKING_OVER : latest.status;
   }
 
   private boolean isInForce(Decision latest) {
@@ -126,7 +127,7 @@ final class Participant implements ChannelHandler, NodeWatcher, Standing.User {
   void close() {
     closed = true;
     withdrawals.incrementAndGet();
-    peers.sayGoodbye(new Announcement(application, false, List.of(), Roster.EMPTY));
+    peers.sayGoodbye(new Announcement(application, false, List.of(), ShardAssignment.EMPTY));
     channel.close();
     notifier.close();
   }
@@ -138,7 +139,7 @@ final class Participant implements ChannelHandler, NodeWatcher, Standing.User {
     peers.clear();
     membershipVersion = -1; // A new run can reach the same version as the last one.
     decide();
-    standing.started();
+    quorum.started();
     notifier.started();
     applications.started();
     refresh();
@@ -152,7 +153,7 @@ final class Participant implements ChannelHandler, NodeWatcher, Standing.User {
 
   @Override
   public void received(String sender, byte[] message) {
-    if (standing.received(sender, message)
+    if (quorum.received(sender, message)
         || message.length == 0
         || (message[0] != Announcement.ASK && message[0] != Announcement.TELL)) {
       return;
@@ -209,21 +210,21 @@ final class Participant implements ChannelHandler, NodeWatcher, Standing.User {
         peers.thatSaid(said -> said.application().equals(application)).stream()
             .map(Node::name)
             .toList();
-    standing.membersChanged();
+    quorum.membersChanged();
     decide();
   }
 
   private void decide() {
     boolean willing = ready && peers.local() != null;
     boolean before = announced;
-    announced = willing && standing.hasMajority() && (before || applications.hasHeardFromAll());
+    announced = willing && quorum.hasMajority() && (before || applications.hasHeardFromAll());
     var names = own.division().names();
     applications.update(announced ? peers.local() : null);
     var lag = announcer.announce(announced, own, applications.names());
     if (announced && !before) {
-      standing.confirm();
+      quorum.confirm();
     }
-    var division = announced && standing.isConfirmed() ? own.division() : Division.NOBODY;
+    var division = announced && quorum.isConfirmed() ? own.division() : Division.NOBODY;
     var dissent = peers.dissenting(application, division.roster());
     var share = takeover.update(division, dissent, channel.nanoTime(), lag);
     var previous = decision.share;
@@ -240,7 +241,7 @@ final class Participant implements ChannelHandler, NodeWatcher, Standing.User {
     if (!willing) {
       return Status.NOT_READY;
     }
-    if (!standing.hasMajority()) {
+    if (!quorum.hasMajority()) {
       return Status.NO_MAJORITY;
     }
     return share.isEmpty() ? Status.TAKING_OVER : Status.OWNING;

@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * What the local instance owns: whatever every recent division has assigned to it. So it loses a
  * key with the first division that says so, and gains one when all that disagreed have expired. It
- * leaves out a shard that another instance assigns to itself, see {@link Roster}.
+ * leaves out a shard that another instance assigns to itself, see {@link ShardAssignment}.
  */
 final class Share {
 
@@ -18,13 +18,13 @@ final class Share {
 
   private final String local;
   private final List<Division> divisions;
-  private final Map<Roster, Set<String>> dissent;
+  private final Map<ShardAssignment, Set<String>> dissent;
   private final boolean empty;
   private final long localHash;
   private final long[] rivals;
   private final Map<ShardSet, Set<Integer>> shards = new ConcurrentHashMap<>();
 
-  Share(String local, List<Division> divisions, Map<Roster, Set<String>> dissent) {
+  Share(String local, List<Division> divisions, Map<ShardAssignment, Set<String>> dissent) {
     this.dissent = dissent;
     this.local = local;
     this.divisions = List.copyOf(divisions);
@@ -43,7 +43,7 @@ final class Share {
     return empty;
   }
 
-  boolean isBasedOn(List<Division> recent, Map<Roster, Set<String>> others) {
+  boolean isBasedOn(List<Division> recent, Map<ShardAssignment, Set<String>> others) {
     return divisions.equals(recent) && dissent.equals(others);
   }
 

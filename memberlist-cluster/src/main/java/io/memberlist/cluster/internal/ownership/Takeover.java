@@ -31,7 +31,8 @@ final class Takeover {
    *
    * @param lag how much later than now the others are told of this division
    */
-  Share update(Division division, Map<Roster, Set<String>> dissent, long now, Duration lag) {
+  Share update(
+      Division division, Map<ShardAssignment, Set<String>> dissent, long now, Duration lag) {
     if (division.names().isEmpty()) {
       former.clear();
     } else if (!division.names().equals(current.names())) {

@@ -114,7 +114,8 @@ final class Asker {
     request.awaited().forEach(name -> (isListed(state(name)) ? listed : gone).add(name));
     int millis = (int) timeLeft.toMillis();
     channel.send(
-        listed, new Message.Question(request.id, millis, request.type.name(), body).encode());
+        listed,
+        new RequestMessage.Question(request.id, millis, request.type.name(), body).encode());
     gone.forEach(name -> end(request, new Missing<>(name, Missing.Cause.GONE)));
   }
 

@@ -54,12 +54,12 @@ public final class RequestChannel implements ChannelHandler, NodeWatcher {
 
   @Override
   public void received(String sender, byte[] bytes) {
-    var message = Message.decode(bytes);
-    if (message instanceof Message.Question question) {
+    var message = RequestMessage.decode(bytes);
+    if (message instanceof RequestMessage.Question question) {
       responder.asked(sender, question);
-    } else if (message instanceof Message.Value value) {
+    } else if (message instanceof RequestMessage.Value value) {
       asker.answered(value.id(), new Answer.Value<>(sender, value.body()));
-    } else if (message instanceof Message.Failure failure) {
+    } else if (message instanceof RequestMessage.Failure failure) {
       asker.answered(failure.id(), new Failure<>(sender, failure.cause(), failure.text()));
     } else {
       outcomes.warn("malformed", "Ignored a malformed request or answer from " + sender, null);
@@ -78,7 +78,7 @@ public final class RequestChannel implements ChannelHandler, NodeWatcher {
   }
 
   private void refused(String member, byte[] bytes) {
-    if (Message.decode(bytes) instanceof Message.Question question) {
+    if (RequestMessage.decode(bytes) instanceof RequestMessage.Question question) {
       var text = "this member takes no requests";
       asker.answered(question.id(), new Failure<>(member, Failure.Cause.NO_HANDLER, text));
     }

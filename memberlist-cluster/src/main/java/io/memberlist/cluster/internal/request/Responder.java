@@ -2,8 +2,8 @@ package io.memberlist.cluster.internal.request;
 
 import io.memberlist.Memberlist;
 import io.memberlist.channel.Channel;
-import io.memberlist.cluster.internal.request.Message.Failure;
-import io.memberlist.cluster.internal.request.Message.Question;
+import io.memberlist.cluster.internal.request.RequestMessage.Failure;
+import io.memberlist.cluster.internal.request.RequestMessage.Question;
 import io.memberlist.cluster.request.Answer.Failure.Cause;
 import io.memberlist.cluster.request.RequestHandler;
 import io.memberlist.cluster.request.RequestLimits;
@@ -143,7 +143,7 @@ final class Responder {
       if (body.length > limits.maxBytes()) {
         refuse(call, Cause.BAD_ANSWER, tooLarge("answer", body.length));
       } else {
-        reply(call, new Message.Value(call.question.id(), body));
+        reply(call, new RequestMessage.Value(call.question.id(), body));
       }
     } catch (RuntimeException | Error e) {
       failed(call, Cause.BAD_ANSWER, e);
@@ -170,7 +170,7 @@ final class Responder {
     reply(call, new Failure(call.question.id(), cause, text));
   }
 
-  private void reply(Call call, Message message) {
+  private void reply(Call call, RequestMessage message) {
     release(call);
     try {
       channel.send(call.asker, message.encode());

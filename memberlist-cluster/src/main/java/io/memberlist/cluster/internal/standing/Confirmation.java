@@ -17,15 +17,15 @@ final class Confirmation {
 
   private static final long PATIENCE_NANOS = SECONDS.toNanos(10);
 
-  private final RollCall rollCall;
+  private final Heartbeat heartbeat;
 
   private boolean waiting;
   private long since;
   private long calledAt;
   private boolean warned;
 
-  Confirmation(RollCall rollCall) {
-    this.rollCall = rollCall;
+  Confirmation(Heartbeat heartbeat) {
+    this.heartbeat = heartbeat;
   }
 
   void reset() {
@@ -47,11 +47,11 @@ final class Confirmation {
 
   private void call(long now) {
     calledAt = now;
-    rollCall.call(unconfirmed(), now);
+    heartbeat.call(unconfirmed(), now);
   }
 
   private List<String> unconfirmed() {
-    return rollCall.callable().stream().filter(n -> !rollCall.hasConfirmed(n, since)).toList();
+    return heartbeat.callable().stream().filter(n -> !heartbeat.hasConfirmed(n, since)).toList();
   }
 
   boolean isComplete(long now) {
@@ -61,7 +61,7 @@ final class Confirmation {
     long waited = now - since;
     var awaited =
         unconfirmed().stream()
-            .filter(name -> waited < SUSPECT_NANOS || !rollCall.is(name, NodeState.SUSPECT))
+            .filter(name -> waited < SUSPECT_NANOS || !heartbeat.is(name, NodeState.SUSPECT))
             .toList();
     waiting = !awaited.isEmpty() && (waited < PATIENCE_NANOS || isDenied(awaited, now));
     return !waiting;
@@ -69,7 +69,7 @@ final class Confirmation {
 
   /** Silence is not waited for without end, but an instance that denies this one has its work. */
   private boolean isDenied(List<String> awaited, long now) {
-    boolean denied = awaited.stream().anyMatch(n -> rollCall.hasAnswered(n, now - PATIENCE_NANOS));
+    boolean denied = awaited.stream().anyMatch(n -> heartbeat.hasAnswered(n, now - PATIENCE_NANOS));
     if (!warned) {
       warned = true;
       log.warn(
@@ -77,7 +77,7 @@ final class Confirmation {
               ? "{} have not listed {} as a member for 10 s; it takes on no work until they do"
               : "{} seem alive but have not answered {} for 10 s; it goes on without them",
           awaited,
-          rollCall.localName());
+          heartbeat.localName());
     }
     return denied;
   }

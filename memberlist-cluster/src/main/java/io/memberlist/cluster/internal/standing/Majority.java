@@ -22,7 +22,7 @@ final class Majority {
   private static final int TICKS_PER_BEAT = 2;
   private static final long ANSWER_NANOS = MILLISECONDS.toNanos(700);
 
-  private final RollCall rollCall;
+  private final Heartbeat heartbeat;
   private final int minMembers;
 
   private boolean held;
@@ -33,8 +33,8 @@ final class Majority {
   private long countingSince;
   private boolean alarmDue;
 
-  Majority(RollCall rollCall, int minMembers) {
-    this.rollCall = rollCall;
+  Majority(Heartbeat heartbeat, int minMembers) {
+    this.heartbeat = heartbeat;
     this.minMembers = minMembers;
   }
 
@@ -67,31 +67,31 @@ final class Majority {
     }
     if (counting && alarmDue) {
       alarmDue = false;
-      rollCall.alarm();
+      heartbeat.alarm();
     }
     if (ticks++ % TICKS_PER_BEAT != 0) {
       return;
     }
     if (held) {
       beat(now);
-    } else if (rollCall.instances().size() + 1 >= minMembers) {
-      rollCall.call(rollCall.callable(), now);
+    } else if (heartbeat.instances().size() + 1 >= minMembers) {
+      heartbeat.call(heartbeat.callable(), now);
     }
   }
 
   private void beat(long now) {
-    boolean silent = next != null && !rollCall.hasConfirmed(next, nextCalledAt);
-    var ring = rollCall.callable();
-    var local = rollCall.localName();
+    boolean silent = next != null && !heartbeat.hasConfirmed(next, nextCalledAt);
+    var ring = heartbeat.callable();
+    var local = heartbeat.localName();
     var fromHere = Comparator.comparing((String name) -> name.compareTo(local) < 0);
     next = ring.stream().min(fromHere.thenComparing(Comparator.naturalOrder())).orElse(null);
     nextCalledAt = now;
     // A mute instance is no part of the ring, so only a count notices that it is gone.
-    if (!counting && (silent || rollCall.hasMute())) {
+    if (!counting && (silent || heartbeat.hasMute())) {
       count(now);
       alarmDue = silent;
     } else if (next != null) {
-      rollCall.call(List.of(next), now);
+      heartbeat.call(List.of(next), now);
     }
   }
 
@@ -99,7 +99,7 @@ final class Majority {
     counting = true;
     countingSince = now;
     alarmDue = false;
-    rollCall.call(rollCall.callable(), now);
+    heartbeat.call(heartbeat.callable(), now);
   }
 
   void update(long now) {
@@ -107,10 +107,10 @@ final class Majority {
       return;
     }
     if (!held) {
-      held = rollCall.countPresent(now - ANSWER_NANOS) >= minMembers;
-    } else if (counting && rollCall.countPresent(countingSince) >= minMembers) {
+      held = heartbeat.countPresent(now - ANSWER_NANOS) >= minMembers;
+    } else if (counting && heartbeat.countPresent(countingSince) >= minMembers) {
       counting = false;
-    } else if (rollCall.instances().size() + 1 < minMembers
+    } else if (heartbeat.instances().size() + 1 < minMembers
         || (counting && now - countingSince >= ANSWER_NANOS)) {
       reset();
     }

@@ -1,7 +1,7 @@
 /**
  * Whether an instance may trust its member list: it has not been paused, the others know it, and it
  * is in touch with enough of them. Start at {@link
- * io.memberlist.cluster.internal.standing.Standing}.
+ * io.memberlist.cluster.internal.standing.QuorumGuard}.
  */
 @NullMarked
 package io.memberlist.cluster.internal.standing;

@@ -175,7 +175,7 @@ class EvictionChannelTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  void norDoesOneWhoseSuccessorEvictsAtOnce(long seed) {
+  void aQuietInstanceWhoseSuccessorEvictsAtOnceClearsNothing(long seed) {
     start(seed);
     shop.run(ofSeconds(15), "b");
     shop.get("a").node.powerOff();

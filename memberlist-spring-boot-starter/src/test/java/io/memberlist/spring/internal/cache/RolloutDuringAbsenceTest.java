@@ -106,7 +106,7 @@ class RolloutDuringAbsenceTest {
 
   @ParameterizedTest
   @CsvSource({"LEAVE", "KILL"})
-  void norDoesANodeThatEvictsAgainAfterARestartInItsProcess(End end) {
+  void evictingAfterARestartInTheSameProcessDoesNotHideALostEviction(End end) {
     start(1, List.of("a", "b"));
     evict("a");
     shop.run(ofSeconds(20));
@@ -165,7 +165,7 @@ class RolloutDuringAbsenceTest {
   }
 
   @Test
-  void norDoQuietInstancesThatVanishOneAfterTheOther() {
+  void quietInstancesThatVanishOneAfterTheOtherCauseNoClear() {
     start(1, List.of("a", "b"));
 
     for (var name : others) {

@@ -134,7 +134,7 @@ class UnheardEndsTest {
   }
 
   @Test
-  void norIsOneThatJoinsWhileItsPredecessorDrains() {
+  void cachesAreClearedIfTheOnlyOtherInstanceJoinedAfterTheEviction() {
     shop.run(ofSeconds(1), "a");
     shop.run(ofSeconds(60));
 
@@ -154,7 +154,7 @@ class UnheardEndsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void norIsAThirdInstanceThatHasBeenRestartedToo(boolean afterALeave) {
+  void aThirdInstanceThatHasBeenRestartedTooIsNoWitness(boolean afterALeave) {
     shop.start("c");
     shop.run(ofSeconds(30));
 

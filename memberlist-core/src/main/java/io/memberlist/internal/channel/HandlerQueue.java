@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * while there are calls. Adding a call never starts it, so that it is safe under a lock; {@link
  * #wake} does.
  */
-final class Lane {
+final class HandlerQueue {
 
   /** Gaps cannot make their cause wait as messages do, so further ones are merged. */
   static final int MAX_GAPS = 4096;
@@ -25,7 +25,9 @@ final class Lane {
   /** The approximate memory of a queued call without its messages. */
   private static final int CALL_BYTES = 128;
 
-  /** A sender with at most this much to send gets in beside one that keeps the lane full. */
+  /**
+   * A sender with at most this much to send gets in beside one that keeps the handler queue full.
+   */
   private static final int SMALL_BACKLOG_BYTES = 2048;
 
   private static final long WORKER_RETRY_NANOS = 100_000_000;
@@ -48,7 +50,7 @@ final class Lane {
   private volatile boolean stopped;
   private volatile @Nullable Thread worker;
 
-  Lane(String name, ChannelHandler handler, ChannelHost host) {
+  HandlerQueue(String name, ChannelHandler handler, ChannelHost host) {
     this.name = name;
     this.handler = handler;
     this.host = host;
@@ -95,7 +97,7 @@ final class Lane {
   /** Queues a gap, which is logged and counted when the handler is told. */
   void addGap(Gap gap, Level level, String reason) {
     // Introductions that an absence has outlasted are repeated when it ends.
-    if (!name.equals(Witness.INTRODUCTIONS)) {
+    if (!name.equals(LossReporter.INTRODUCTIONS)) {
       addGap(() -> tell(gap, level, reason));
     }
   }
@@ -116,7 +118,7 @@ final class Lane {
     addGap(() -> handler.senderStopped(sender));
   }
 
-  /** Asks the handler, which only a task of this lane may do. */
+  /** Asks the handler, which only a task of this handler queue may do. */
   boolean maySend(Node member) {
     return handler.maySend(member);
   }

@@ -6,7 +6,7 @@ import io.memberlist.NodeState;
 import io.memberlist.channel.Channel;
 import io.memberlist.channel.Refusal;
 import io.memberlist.cluster.Roster;
-import io.memberlist.cluster.internal.coordinator.Message.Status;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Status;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The other instances, and the line in which they and this one wait for the role. */
-final class Peers {
+final class Candidates {
 
   /** Uptimes that differ by less, or by less than clocks drift, do not tell who was first. */
   private static final long UPTIME_MARGIN_NANOS = Duration.ofMillis(100).toNanos();
@@ -46,7 +46,7 @@ final class Peers {
   private final Memberlist node;
   private final Channel channel;
   private final Roster roster;
-  private final Map<String, Peer> peers = new TreeMap<>();
+  private final Map<String, Peer> candidates = new TreeMap<>();
 
   /**
    * The instances that have asked before they were listed here, each with the time. A restarted
@@ -58,27 +58,27 @@ final class Peers {
   private final List<Peer> goneUnheard = new ArrayList<>();
 
   private List<String> counted = List.of();
-  private long life;
+  private long startId;
   private long start;
   private long startedAt;
   private boolean lastOneLeft;
   private boolean replacedUnheard;
   private boolean heardAny;
 
-  Peers(Memberlist node, Channel channel, Roster roster) {
+  Candidates(Memberlist node, Channel channel, Roster roster) {
     this.node = node;
     this.channel = channel;
     this.roster = roster;
   }
 
-  /** Begins a life of the node, which may have been running for a while. */
+  /** Begins anew for a start of the node, which may have been running for a while. */
   void reset(Node local) {
-    peers.clear();
+    candidates.clear();
     strangers.clear();
     goneUnheard.clear();
     heardAny = false;
     counted = List.of();
-    life = channel.random().nextLong();
+    startId = channel.random().nextLong();
     startedAt = channel.nanoTime() - age(local);
     long announced = roster.start(local);
     start = announced >= 0 ? announced : Math.max(1, local.stateChange().toEpochMilli());
@@ -86,7 +86,8 @@ final class Peers {
 
   /** Returns the nanoseconds since a member's state changed. */
   long age(Node member) {
-    return Math.max(0, Settings.nanos(Duration.between(member.stateChange(), channel.now())));
+    return Math.max(
+        0, CoordinatorSettings.nanos(Duration.between(member.stateChange(), channel.now())));
   }
 
   /** Returns the nanoseconds since this instance started or another one went away. */
@@ -112,10 +113,10 @@ final class Peers {
         listed.put(member.name(), member);
       }
     }
-    for (var peer : List.copyOf(peers.values())) {
+    for (var peer : List.copyOf(candidates.values())) {
       peer.aliveAt = peer.isAlive() ? now : peer.aliveAt;
       if (!listed.containsKey(peer.name())) {
-        peers.remove(peer.name());
+        candidates.remove(peer.name());
         peer.left = node.node(peer.name()).filter(m -> m.state() == NodeState.LEFT).isPresent();
         lastOneLeft = peer.left;
         if (peer.takesPart() && peer.status == null) {
@@ -125,7 +126,7 @@ final class Peers {
     }
     for (var member : listed.values()) {
       long announced = roster.start(member);
-      var peer = peers.get(member.name());
+      var peer = candidates.get(member.name());
       // A process that was replaced under the same name shows only in its incarnation and start.
       if (peer == null
           || peer.node.incarnation() != member.incarnation()
@@ -133,7 +134,7 @@ final class Peers {
           || peer.announcedStart != announced) {
         peer = peer == null ? new Peer(member, announced, now) : peer;
         peer.found = !heardAny || (peer.found && peer.announcedStart == announced);
-        peers.put(member.name(), peer);
+        candidates.put(member.name(), peer);
         changed.add(peer);
       }
       peer.node = member;
@@ -146,7 +147,7 @@ final class Peers {
   /** Notes a status, and returns the peer, which is a new one if the sender has been restarted. */
   Peer heard(Peer sender, Status status) {
     var peer = sender;
-    if (peer.status != null && peer.status.life() != status.life()) {
+    if (peer.status != null && peer.status.startId() != status.startId()) {
       peer = replace(sender);
     }
     // A process that is younger than its entry has replaced one that was never heard.
@@ -178,7 +179,7 @@ final class Peers {
   private Peer replace(Peer former) {
     former.aliveAt = former.isAlive() ? channel.nanoTime() : former.aliveAt;
     var peer = new Peer(former.node, former.announcedStart, channel.nanoTime());
-    peers.put(peer.name(), peer);
+    candidates.put(peer.name(), peer);
     return peer;
   }
 
@@ -216,11 +217,11 @@ final class Peers {
   }
 
   @Nullable Peer get(String name) {
-    return peers.get(name);
+    return candidates.get(name);
   }
 
   Collection<Peer> all() {
-    return peers.values();
+    return candidates.values();
   }
 
   /** Returns the names of the peers that count towards the minimum number of instances. */
@@ -234,9 +235,9 @@ final class Peers {
   }
 
   /** Sends a message to the peers that take part. */
-  void tell(Message message) {
+  void tell(CoordinatorMessage message) {
     long now = channel.nanoTime();
-    strangers.keySet().removeAll(peers.keySet());
+    strangers.keySet().removeAll(candidates.keySet());
     strangers.values().removeIf(askedAt -> now - askedAt > STRANGER_NANOS);
     var names = new ArrayList<>(strangers.keySet());
     all().stream().filter(Peer::takesPart).forEach(peer -> names.add(peer.name()));
@@ -254,7 +255,8 @@ final class Peers {
     long now = channel.nanoTime();
     return strangers.entrySet().stream()
         .anyMatch(
-            each -> !peers.containsKey(each.getKey()) && now - each.getValue() < LISTING_NANOS);
+            each ->
+                !candidates.containsKey(each.getKey()) && now - each.getValue() < LISTING_NANOS);
   }
 
   /**
@@ -283,7 +285,7 @@ final class Peers {
     return any(Peer::mayHoldUnheard) || goneUnheard.stream().anyMatch(peer -> peer.found);
   }
 
-  void tell(List<String> names, Message message) {
+  void tell(List<String> names, CoordinatorMessage message) {
     if (!names.isEmpty() && channel.isRunning()) {
       channel.send(names, message.encode());
     }
@@ -293,8 +295,8 @@ final class Peers {
     return node.config().name();
   }
 
-  long life() {
-    return life;
+  long startId() {
+    return startId;
   }
 
   long start() {

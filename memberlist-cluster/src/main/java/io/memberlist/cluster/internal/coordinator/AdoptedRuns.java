@@ -1,7 +1,7 @@
 package io.memberlist.cluster.internal.coordinator;
 
 import io.memberlist.channel.Channel;
-import io.memberlist.cluster.internal.coordinator.Message.Waiting;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Waiting;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Takes on due times from before this instance's scheduler began, so that they outlive the
  * instances that saw them. Only their names travel, so the application is asked for the work.
  */
-final class Inheritance {
+final class AdoptedRuns {
 
   /** An application that is still starting does not know its jobs yet, so it is asked again. */
   private static final long ASK_AGAIN_NANOS = Duration.ofSeconds(1).toNanos();
@@ -31,7 +31,7 @@ final class Inheritance {
   private final @Nullable BiConsumer<String, Instant> application;
   private final Map<String, Unseen> jobs = new LinkedHashMap<>();
 
-  Inheritance(Channel channel, @Nullable BiConsumer<String, Instant> application) {
+  AdoptedRuns(Channel channel, @Nullable BiConsumer<String, Instant> application) {
     this.channel = channel;
     this.application = application;
   }
@@ -57,7 +57,7 @@ final class Inheritance {
   }
 
   private Unseen of(String job) {
-    if (!jobs.containsKey(job) && jobs.size() >= Ledger.MOST_JOBS) {
+    if (!jobs.containsKey(job) && jobs.size() >= RunHistory.MOST_JOBS) {
       jobs.remove(jobs.keySet().iterator().next());
     }
     return jobs.computeIfAbsent(job, name -> new Unseen());

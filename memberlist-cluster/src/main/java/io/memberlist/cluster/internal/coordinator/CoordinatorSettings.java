@@ -6,7 +6,7 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of a coordinator, which its builder explains. */
-public record Settings(
+public record CoordinatorSettings(
     String name,
     Duration settleTime,
     int minMembers,

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  * its first messages with it: it has failed, has been restarted while suspected, or has left or
  * been restarted while this node was out of touch.
  */
-final class Departures {
+final class DepartureGaps {
 
   /** A node may hear of a change before it finds out that it has been out of touch. */
   static final long FIND_OUT_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -18,19 +18,19 @@ final class Departures {
   /** A leave that is heard of within this time after an absence may have happened during it. */
   private static final long CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  private Departures() {}
+  private DepartureGaps() {}
 
   /** Takes a member that is dead or has left, after the receiver has. */
   static void report(Node member, ChannelSession session) {
-    var lanes = withoutLink(member.name(), 0, session);
+    var handlerQueues = withoutLink(member.name(), 0, session);
     if (member.state() == NodeState.DEAD) {
-      tell(lanes, member, "it has been declared dead, perhaps before it could send any");
-    } else if (!lanes.isEmpty()) {
+      tell(handlerQueues, member, "it has been declared dead, perhaps before it could send any");
+    } else if (!handlerQueues.isEmpty()) {
       long now = session.host.uptime();
       Runnable check =
           () -> {
             if (session.outOfTouchAt() > now - CATCH_UP_NANOS) {
-              tell(lanes, member, "it has left while this node was paused or out of reach");
+              tell(handlerQueues, member, "it has left while this node was paused or out of reach");
             }
           };
       session.host.scheduleAt(now + FIND_OUT_NANOS, check);
@@ -39,26 +39,30 @@ final class Departures {
 
   /** Takes a member that was restarted while one of the two was absent, and its new session. */
   static void restarted(Node member, long successor, ChannelSession session) {
-    var lanes = withoutLink(member.name(), successor, session);
-    tell(lanes, member, "it has been restarted while it or this node was paused or out of reach");
+    var handlerQueues = withoutLink(member.name(), successor, session);
+    tell(
+        handlerQueues,
+        member,
+        "it has been restarted while it or this node was paused or out of reach");
   }
 
-  private static List<Lane> withoutLink(String member, long successor, ChannelSession session) {
+  private static List<HandlerQueue> withoutLink(
+      String member, long successor, ChannelSession session) {
     var sender = session.senderIfUsed();
     var peer = sender == null ? null : sender.peer(member);
     if (member.equals(session.host.localName())
         || (peer != null && peer.support == Peer.Support.NONE)) {
       return List.of();
     }
-    return session.openLanes().stream()
-        .filter(lane -> !session.hasLinkFrom(member, lane.name, successor))
+    return session.openHandlerQueues().stream()
+        .filter(handlerQueue -> !session.hasLinkFrom(member, handlerQueue.name, successor))
         .toList();
   }
 
-  private static void tell(List<Lane> lanes, Node member, String reason) {
-    for (var lane : lanes) {
-      lane.addDeparture(member, reason);
-      lane.wake();
+  private static void tell(List<HandlerQueue> handlerQueues, Node member, String reason) {
+    for (var handlerQueue : handlerQueues) {
+      handlerQueue.addDeparture(member, reason);
+      handlerQueue.wake();
     }
   }
 }

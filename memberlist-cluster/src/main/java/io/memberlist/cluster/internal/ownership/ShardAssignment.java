@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * them, so two instances that disagree about a third could both take it. Each therefore announces
  * its roster, and leaves alone what another one's roster assigns to that other one.
  */
-final class Roster {
+final class ShardAssignment {
 
-  static final Roster EMPTY = new Roster(new long[0]);
+  static final ShardAssignment EMPTY = new ShardAssignment(new long[0]);
 
   /** Bounds what a peer can make a node keep. */
   private static final int MOST_INSTANCES = 4096;
@@ -28,7 +28,7 @@ final class Roster {
   private final long digest;
   private final Map<ShardSet, int[]> owners = new ConcurrentHashMap<>();
 
-  Roster(long[] hashes) {
+  ShardAssignment(long[] hashes) {
     this.hashes = hashes;
     long sum = 0;
     for (long hash : hashes) {
@@ -37,7 +37,7 @@ final class Roster {
     digest = sum;
   }
 
-  static Roster read(DataInput in) throws IOException {
+  static ShardAssignment read(DataInput in) throws IOException {
     int size = in.readUnsignedShort();
     if (size > MOST_INSTANCES) {
       throw new IOException("a roster of " + size + " instances");
@@ -46,7 +46,7 @@ final class Roster {
     for (int i = 0; i < size; i++) {
       hashes[i] = in.readLong();
     }
-    return new Roster(hashes);
+    return new ShardAssignment(hashes);
   }
 
   void write(DataOutput out) throws IOException {
@@ -113,7 +113,7 @@ final class Roster {
   /** Compares the sums of the hashes, because every message leads to one comparison per peer. */
   @Override
   public boolean equals(@Nullable Object other) {
-    return other instanceof Roster that && digest == that.digest;
+    return other instanceof ShardAssignment that && digest == that.digest;
   }
 
   @Override

@@ -13,13 +13,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The sending side of one channel. It gathers messages into chunks, and hands those to links. */
-final class Outbox {
+final class ChannelBuffer {
 
   /** Small enough that a slow receiver frees memory steadily, and that a drop loses little. */
   private static final int MAX_CHUNK_BYTES = 64 * 1024;
 
   final String channel;
-  private final Peers peers;
+  private final Destinations destinations;
   private final Backlog backlog;
   private final int chunkBytes;
   private final Consumer<Link> onChange;
@@ -34,9 +34,14 @@ final class Outbox {
   /** The number of the newest chunk that has left the history. */
   private long forgottenNumber;
 
-  Outbox(String channel, Peers peers, Backlog backlog, int backlogBytes, Consumer<Link> onChange) {
+  ChannelBuffer(
+      String channel,
+      Destinations destinations,
+      Backlog backlog,
+      int backlogBytes,
+      Consumer<Link> onChange) {
     this.channel = channel;
-    this.peers = peers;
+    this.destinations = destinations;
     this.backlog = backlog;
     this.onChange = onChange;
     chunkBytes = Math.min(MAX_CHUNK_BYTES, backlogBytes / 16);
@@ -93,14 +98,14 @@ final class Outbox {
   private List<Link> receivers(long now) {
     var found = new ArrayList<Link>();
     if (recipients instanceof Named named) {
-      named.names().forEach(name -> found.add(linkTo(peers.named(name, now))));
+      named.names().forEach(name -> found.add(linkTo(destinations.named(name, now))));
     } else if (recipients instanceof Matching matching) {
-      if (matching.outbox == this && matching.version == peers.version()) {
+      if (matching.channelBuffer == this && matching.version == destinations.version()) {
         return matching.links;
       }
-      var candidates = new ArrayList<>(peers.others());
+      var candidates = new ArrayList<>(destinations.others());
       if (matching.includesLocal) {
-        candidates.add(peers.local);
+        candidates.add(destinations.local);
       }
       for (var peer : candidates) {
         if (peer.node != null && matching.filter.test(peer.node)) {
@@ -108,8 +113,8 @@ final class Outbox {
         }
       }
       matching.links = found;
-      matching.outbox = this;
-      matching.version = peers.version();
+      matching.channelBuffer = this;
+      matching.version = destinations.version();
     }
     return found;
   }
@@ -131,7 +136,9 @@ final class Outbox {
   void welcome(Peer peer) {
     var missed = new ArrayList<Chunk>();
     for (var chunk : backlog.history()) {
-      if (chunk.outbox == this && chunk.filter != null && chunk.filter.test(peer.knownNode())) {
+      if (chunk.channelBuffer == this
+          && chunk.filter != null
+          && chunk.filter.test(peer.knownNode())) {
         missed.add(chunk);
       }
     }

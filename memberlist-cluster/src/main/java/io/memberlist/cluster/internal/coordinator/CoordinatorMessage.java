@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** What instances tell each other. Unknown types and trailing bytes are left to later versions. */
-interface Message {
+interface CoordinatorMessage {
 
   byte STATUS = 1;
   byte RUN = 2;
@@ -20,7 +20,7 @@ interface Message {
   /**
    * The state of an instance.
    *
-   * @param life a random number for this start of the node
+   * @param startId a random number for this start of the node
    * @param start its place in line, in milliseconds since 1970
    * @param released whether it knows of a hand-over, and has seen no coordinator since
    * @param question asks for the receiver's status, unless it is 0
@@ -28,11 +28,11 @@ interface Message {
    * @param informedNanos for how long it has been in a position to hear every announcement
    * @param listedAs in a question or an answer, the address at which it lists the receiver, if any
    * @param runs the latest run of each job, as far as the instance knows
-   * @param inherits whether it can run due times that it has not seen
+   * @param adopts whether it can run due times that it has not seen
    * @param waiting due times that have not run. The first version ends before these two fields.
    */
   record Status(
-      long life,
+      long startId,
       long start,
       long uptimeNanos,
       Role role,
@@ -42,13 +42,13 @@ interface Message {
       long informedNanos,
       String listedAs,
       List<Run> runs,
-      boolean inherits,
+      boolean adopts,
       List<Waiting> waiting)
-      implements Message {
+      implements CoordinatorMessage {
     @Override
     public void write(DataOutputStream out) throws IOException {
       out.writeByte(STATUS);
-      out.writeLong(life);
+      out.writeLong(startId);
       out.writeLong(start);
       out.writeLong(uptimeNanos);
       out.writeByte(role.ordinal());
@@ -61,7 +61,7 @@ interface Message {
       for (var run : runs) {
         run.writeFields(out);
       }
-      out.writeBoolean(inherits);
+      out.writeBoolean(adopts);
       out.writeShort(waiting.size());
       for (var time : waiting) {
         time.write(out);
@@ -69,7 +69,7 @@ interface Message {
     }
 
     static Status read(DataInputStream in) throws IOException {
-      long life = in.readLong();
+      long startId = in.readLong();
       long start = in.readLong();
       long uptime = in.readLong();
       int role = in.readUnsignedByte();
@@ -83,7 +83,7 @@ interface Message {
         runs.add(Run.read(in));
       }
       boolean extended = in.available() > 0;
-      boolean inherits = extended && in.readBoolean();
+      boolean adopts = extended && in.readBoolean();
       var waiting = new ArrayList<Waiting>();
       for (int left = extended ? in.readUnsignedShort() : 0; left > 0; left--) {
         waiting.add(Waiting.read(in));
@@ -92,7 +92,7 @@ interface Message {
         throw new IOException("unknown role " + role);
       }
       return new Status(
-          life,
+          startId,
           start,
           uptime,
           Role.values()[role],
@@ -102,7 +102,7 @@ interface Message {
           informed,
           listedAs,
           runs,
-          inherits,
+          adopts,
           waiting);
     }
   }
@@ -131,14 +131,14 @@ interface Message {
    * Announces a due time before it starts, or reports its end.
    *
    * @param due in milliseconds since 1970
-   * @param life identifies the instance that runs it
+   * @param startId identifies the instance that runs it
    */
-  record Run(String job, long due, long life, boolean ended) implements Message {
+  record Run(String job, long due, long startId, boolean ended) implements CoordinatorMessage {
 
     static final int LONGEST_JOB = 1000;
 
     Run end() {
-      return new Run(job, due, life, true);
+      return new Run(job, due, startId, true);
     }
 
     @Override
@@ -150,7 +150,7 @@ interface Message {
     void writeFields(DataOutputStream out) throws IOException {
       out.writeUTF(job);
       out.writeLong(due);
-      out.writeLong(life);
+      out.writeLong(startId);
       out.writeBoolean(ended);
     }
 
@@ -168,7 +168,7 @@ interface Message {
   }
 
   /** Confirms an announced run, or objects because another instance announced it first. */
-  record Answer(Run run, boolean confirmed) implements Message {
+  record Answer(Run run, boolean confirmed) implements CoordinatorMessage {
     @Override
     public void write(DataOutputStream out) throws IOException {
       out.writeByte(ANSWER);
@@ -190,7 +190,7 @@ interface Message {
   }
 
   /** Returns the message, or empty if it is unknown or malformed. */
-  static Optional<Message> decode(byte[] bytes) {
+  static Optional<CoordinatorMessage> decode(byte[] bytes) {
     var in = new DataInputStream(new ByteArrayInputStream(bytes));
     try {
       return switch (in.readByte()) {

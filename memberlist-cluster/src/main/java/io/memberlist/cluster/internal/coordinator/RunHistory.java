@@ -1,7 +1,7 @@
 package io.memberlist.cluster.internal.coordinator;
 
 import io.memberlist.channel.Channel;
-import io.memberlist.cluster.internal.coordinator.Message.Run;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Run;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The latest announced run of each job. A due time up to that one never runs again. */
-final class Ledger {
+final class RunHistory {
 
   static final int MOST_JOBS = 1000;
 
@@ -28,7 +28,7 @@ final class Ledger {
 
   private boolean warned;
 
-  Ledger(Channel channel) {
+  RunHistory(Channel channel) {
     this.channel = channel;
   }
 
@@ -81,7 +81,7 @@ final class Ledger {
       return;
     }
     var before = runs.remove(run.job());
-    if (before != null && before.life() != run.life()) {
+    if (before != null && before.startId() != run.startId()) {
       series.remove(run.job());
     }
     runs.put(run.job(), run);

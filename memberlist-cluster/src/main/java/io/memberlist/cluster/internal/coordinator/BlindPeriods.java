@@ -1,8 +1,8 @@
 package io.memberlist.cluster.internal.coordinator;
 
 import io.memberlist.channel.Channel;
-import io.memberlist.cluster.internal.coordinator.Message.Status;
-import io.memberlist.cluster.internal.standing.Standing;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Status;
+import io.memberlist.cluster.internal.standing.QuorumGuard;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
@@ -12,27 +12,28 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tells which due times may have run without this instance hearing of it, because it was paused or
- * because an instance that did not list it has gone away. The doubt ends when all instances in
+ * because an instance that did not list it has gone away. Such a period ends when all instances in
  * question have answered, or one that has missed nothing in that time.
  */
-final class Doubt {
+final class BlindPeriods {
 
   /** After a pause, a scheduler can take this long to report the due times that it has missed. */
   private static final long CATCH_UP_NANOS = Duration.ofSeconds(5).toNanos();
 
-  /** A doubt of this age is final, so that it does not keep a later one from ending. */
+  /** A period of this age is final, so that it does not keep a later one from ending. */
   private static final long FINAL_NANOS = Duration.ofSeconds(10).toNanos();
 
   /** The end of a time in which announcements may have been missed, on both clocks. */
   private record End(long nanos, long millis) {
     boolean covers(DueTime time) {
-      return time.since - nanos <= (time.due <= millis ? CATCH_UP_NANOS : Standing.TICK.toNanos());
+      return time.since - nanos
+          <= (time.due <= millis ? CATCH_UP_NANOS : QuorumGuard.TICK.toNanos());
     }
   }
 
   private final Channel channel;
-  private final Peers peers;
-  private final Standing standing;
+  private final Candidates candidates;
+  private final QuorumGuard quorum;
 
   /** The instances that may have run something unheard since {@link #openSince}. */
   private final Set<Peer> inQuestion = new HashSet<>();
@@ -48,13 +49,13 @@ final class Doubt {
   private long pauses;
   private long informedSince;
 
-  Doubt(Channel channel, Peers peers, Standing standing) {
+  BlindPeriods(Channel channel, Candidates candidates, QuorumGuard quorum) {
     this.channel = channel;
-    this.peers = peers;
-    this.standing = standing;
+    this.candidates = candidates;
+    this.quorum = quorum;
   }
 
-  /** Begins a life of the node. */
+  /** Begins anew, at a start of the node. */
   void reset() {
     close();
     unresolved = null;
@@ -62,31 +63,34 @@ final class Doubt {
     knownAwake = List.of();
     awakeAt = channel.nanoTime();
     informedSince = awakeAt;
-    pauses = standing.pauses();
+    pauses = quorum.pauses();
   }
 
-  /** Looks for a new reason to doubt, and returns whether the others must be asked about one. */
+  /** Looks for a new blind period, and returns whether the others must be asked about one. */
   boolean update(long now) {
     var before = known;
-    known = peers.all().stream().filter(p -> p.takesPart() && p.role() != Role.RETIRED).toList();
+    known =
+        candidates.all().stream().filter(p -> p.takesPart() && p.role() != Role.RETIRED).toList();
     boolean raised = false;
-    if (pauses != standing.pauses()) {
-      pauses = standing.pauses();
+    if (pauses != quorum.pauses()) {
+      pauses = quorum.pauses();
       raise(knownAwake.isEmpty() ? known : knownAwake, awakeAt, now);
       afterPause = open != null;
       raised = true;
     }
     for (var peer : before) {
-      if (peer.overlooksLocal && peer.role() != Role.RETIRED && peers.get(peer.name()) != peer) {
+      if (peer.overlooksLocal
+          && peer.role() != Role.RETIRED
+          && candidates.get(peer.name()) != peer) {
         raise(List.of(peer), peer.listedAt, now);
         raised = true;
       }
     }
-    if (standing.isConfirmed()) {
+    if (quorum.isConfirmed()) {
       knownAwake = known;
       awakeAt = now;
     }
-    if (raised || !standing.isGood() || peers.any(peer -> peer.overlooksLocal)) {
+    if (raised || !quorum.isGood() || candidates.any(peer -> peer.overlooksLocal)) {
       informedSince = now;
     }
     return raised;
@@ -109,7 +113,7 @@ final class Doubt {
   void heard(Status status, boolean fresh) {
     // A last status covers its sender, but not those that came and went during a pause.
     if (fresh || (status.role() == Role.RETIRED && !afterPause)) {
-      inQuestion.removeIf(peer -> peer.status != null && peer.status.life() == status.life());
+      inQuestion.removeIf(peer -> peer.status != null && peer.status.startId() == status.startId());
     }
     if (inQuestion.isEmpty()
         || (fresh && status.informedNanos() >= channel.nanoTime() - openSince)) {
@@ -130,8 +134,6 @@ final class Doubt {
 
   /** Returns for how long this instance has been in a position to hear every announcement. */
   long informedNanos() {
-    return standing.isGood() && pauses == standing.pauses()
-        ? channel.nanoTime() - informedSince
-        : 0;
+    return quorum.isGood() && pauses == quorum.pauses() ? channel.nanoTime() - informedSince : 0;
   }
 }

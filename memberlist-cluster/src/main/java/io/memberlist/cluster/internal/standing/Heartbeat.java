@@ -16,7 +16,7 @@ import java.util.Map;
  * <p>A call carries a number for the caller's run and the caller's time, and the answer repeats
  * both. So an answer that was held up by a cut or a pause is never taken for a fresh one.
  */
-final class RollCall {
+final class Heartbeat {
 
   private static final byte CALL = 0x70;
   private static final byte KNOWN = 0x71;
@@ -28,7 +28,7 @@ final class RollCall {
 
   private final Memberlist node;
   private final Channel channel;
-  private final Standing.User user;
+  private final QuorumGuard.User user;
   private final Map<String, Answer> answers = new HashMap<>();
 
   /** The members that cannot answer, each with the incarnation in which it refused. */
@@ -36,7 +36,7 @@ final class RollCall {
 
   private long run;
 
-  RollCall(Memberlist node, Channel channel, Standing.User user) {
+  Heartbeat(Memberlist node, Channel channel, QuorumGuard.User user) {
     this.node = node;
     this.channel = channel;
     this.user = user;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * their messages last, so that one which returns misses nothing. A node that only listens copies
  * just the members that it asks or has news of, until it needs a relay.
  */
-final class Peers {
+final class Destinations {
 
   /** Outlasts every chunk that a peer may have got, so that the history repeats none. */
   private static final long RETENTION_NANOS = Backlog.MAX_AGE_NANOS + TimeUnit.SECONDS.toNanos(10);
@@ -43,7 +43,7 @@ final class Peers {
   private long version;
   private long nextExpiry = Long.MAX_VALUE;
 
-  Peers(ChannelHost host, Backlog backlog) {
+  Destinations(ChannelHost host, Backlog backlog) {
     this.host = host;
     this.backlog = backlog;
     local = new Peer("", backlog);
@@ -146,7 +146,7 @@ final class Peers {
     inOrder.remove(peer.name);
     peer.listed = false;
     peer.heardAt = Link.NEVER;
-    peer.links.forEach((outbox, link) -> outbox.remove(link, now));
+    peer.links.forEach((channelBuffer, link) -> channelBuffer.remove(link, now));
   }
 
   /**

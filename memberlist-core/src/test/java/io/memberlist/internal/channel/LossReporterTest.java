@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member that was away from a sender's first message to its end hears of it from the others. */
-class WitnessTest {
+class LossReporterTest {
 
   private final Network network = new Network(1);
   private final Member sender = network.join("s");
@@ -234,7 +234,7 @@ class WitnessTest {
     network.runSeconds(0.9);
 
     assertThat(witnesses)
-        .noneMatch(witness -> witness.session.hasLinkFrom("s", Witness.INTRODUCTIONS, 0));
+        .noneMatch(witness -> witness.session.hasLinkFrom("s", LossReporter.INTRODUCTIONS, 0));
   }
 
   @Test
@@ -260,7 +260,7 @@ class WitnessTest {
   void introductionsBeyondTheBoundAreGapsAtOnce() {
     for (int session = 0; session < ExpectedLinks.MAX_LINKS + 2; session++) {
       var report = new LinkReport(session, "v", "c", 0, "away").encode(0);
-      sender.session.sender().send(Witness.INTRODUCTIONS, new Named(List.of("away")), report);
+      sender.session.sender().send(LossReporter.INTRODUCTIONS, new Named(List.of("away")), report);
     }
     network.runSeconds(1);
 
@@ -271,7 +271,7 @@ class WitnessTest {
   void aRepeatedIntroductionIsNotBeyondTheBound() {
     for (int i = 0; i < 2 * ExpectedLinks.MAX_LINKS; i++) {
       var report = new LinkReport(i % ExpectedLinks.MAX_LINKS, "v", "c", 0, "away").encode(0);
-      sender.session.sender().send(Witness.INTRODUCTIONS, new Named(List.of("away")), report);
+      sender.session.sender().send(LossReporter.INTRODUCTIONS, new Named(List.of("away")), report);
     }
     network.runSeconds(1);
 
@@ -302,7 +302,7 @@ class WitnessTest {
   void introductionsForNamesThatAreNoMembersFillNoBacklog() {
     for (int i = 0; i < 5_000; i++) {
       var report = new LinkReport(1, "s", "c", 0, "stranger-" + i).encode(0);
-      sender.session.sender().send(Witness.INTRODUCTIONS, new Named(List.of("v")), report);
+      sender.session.sender().send(LossReporter.INTRODUCTIONS, new Named(List.of("v")), report);
     }
     network.runSeconds(1);
 
@@ -315,7 +315,7 @@ class WitnessTest {
     var witness = network.start("late");
     sender.learn("late", ALIVE);
     var report = new LinkReport(1, "s", "c", 0, "away").encode(ofSeconds(50).toNanos());
-    sender.session.sender().send(Witness.INTRODUCTIONS, new Named(List.of("late")), report);
+    sender.session.sender().send(LossReporter.INTRODUCTIONS, new Named(List.of("late")), report);
     network.runSeconds(1);
 
     witness.learn("away", ALIVE);
@@ -326,24 +326,24 @@ class WitnessTest {
 
   @Test
   void gapsThatPileUpBeforeASlowHandlerBecomeOneForAllSenders() {
-    var lane = new Lane("slow", away, away);
-    away.session.lanes.put("slow", lane);
-    for (int session = 0; session < 2 * Lane.MAX_GAPS; session++) {
+    var lane = new HandlerQueue("slow", away, away);
+    away.session.handlerQueues.put("slow", lane);
+    for (int session = 0; session < 2 * HandlerQueue.MAX_GAPS; session++) {
       var report = new LinkReport(session, "gone", "slow", 0, LinkReport.ANYBODY).encode(0);
-      sender.session.sender().send(Witness.REPORTS, new Named(List.of("away")), report);
+      sender.session.sender().send(LossReporter.REPORTS, new Named(List.of("away")), report);
     }
     network.runSeconds(1);
     lane.start();
     network.runSeconds(1);
 
-    assertThat(away.heard.size()).isEqualTo(Lane.MAX_GAPS + 1);
+    assertThat(away.heard.size()).isEqualTo(HandlerQueue.MAX_GAPS + 1);
     assertThat(away.heard).endsWith("gone!SENDER_FAILED", "away!RESTARTED");
     assertThat(away.logged).last().asString().contains("4096 gaps were waiting for its handler");
   }
 
   @Test
   void absencesBeyondTheBoundAreCountedAndLogged() {
-    for (int i = 0; i < Witness.MOST_REMEMBERED + 1; i++) {
+    for (int i = 0; i < LossReporter.MOST_REMEMBERED + 1; i++) {
       away.learn("gone-" + i, DEAD);
     }
 
@@ -353,7 +353,7 @@ class WitnessTest {
 
   @Test
   void aMalformedReportIsLogged() {
-    sender.session.sender().send(Witness.REPORTS, new Named(List.of("away")), new byte[9]);
+    sender.session.sender().send(LossReporter.REPORTS, new Named(List.of("away")), new byte[9]);
     network.runSeconds(1);
 
     assertThat(away.heard).isEmpty();
@@ -362,7 +362,7 @@ class WitnessTest {
 
   @Test
   void theChannelOfReportsCannotBeOpened() {
-    assertThatThrownBy(() -> away.channels.open(Witness.REPORTS, away))
+    assertThatThrownBy(() -> away.channels.open(LossReporter.REPORTS, away))
         .hasMessageContaining("choose another name");
   }
 }

@@ -9,12 +9,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The due times that are waiting on this instance, in one queue per job with the oldest first. */
-final class Backlog {
+final class PendingRuns {
 
   private final Map<String, Deque<DueTime>> queues = new LinkedHashMap<>();
 
   boolean hasRoomFor(String job) {
-    return queues.containsKey(job) || queues.size() < Ledger.MOST_JOBS;
+    return queues.containsKey(job) || queues.size() < RunHistory.MOST_JOBS;
   }
 
   /** Returns the queue of a job. Adding to it is left to {@link #insert}. */

@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.function.BiPredicate;
 
 /** The checked settings of an ownership. */
-public record Settings(
+public record OwnershipSettings(
     String application,
     Duration takeoverDelay,
     int minMembers,
@@ -16,7 +16,7 @@ public record Settings(
   static final int LONGEST_APPLICATION = 512;
 
   /** Checks the settings, and puts the name of the application into lower case. */
-  public Settings {
+  public OwnershipSettings {
     application = applicationName(application);
     if (takeoverDelay.isNegative() || takeoverDelay.compareTo(Duration.ofDays(1)) > 0) {
       throw new IllegalArgumentException(

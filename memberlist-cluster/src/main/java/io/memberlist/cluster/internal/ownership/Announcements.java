@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Tags would do without messages, but they may be full or belong to a {@code Delegate}.
  */
-final class Peers {
+final class Announcements {
 
   /** A message can arrive before the member list has its sender, so the entry waits this long. */
   private static final long UNLISTED_NANOS = SECONDS.toNanos(60);
@@ -56,7 +56,7 @@ final class Peers {
   private @Nullable Node local;
   private volatile List<String> audience = List.of();
 
-  Peers(Memberlist node, Channel channel, BiPredicate<String, Node> candidates) {
+  Announcements(Memberlist node, Channel channel, BiPredicate<String, Node> candidates) {
     this.node = node;
     this.channel = channel;
     this.candidates = candidates;
@@ -207,8 +207,8 @@ final class Peers {
   }
 
   /** Returns the ready instances of an application that have announced another roster. */
-  Map<Roster, Set<String>> dissenting(String application, Roster own) {
-    var dissent = new HashMap<Roster, Set<String>>();
+  Map<ShardAssignment, Set<String>> dissenting(String application, ShardAssignment own) {
+    var dissent = new HashMap<ShardAssignment, Set<String>>();
     peers.forEach(
         (name, peer) -> {
           var said = peer.member == null ? null : peer.said;
@@ -216,7 +216,7 @@ final class Peers {
               && said.ready()
               && said.application().equals(application)
               && !said.roster().equals(own)
-              && !said.roster().equals(Roster.EMPTY)) {
+              && !said.roster().equals(ShardAssignment.EMPTY)) {
             dissent.computeIfAbsent(said.roster(), key -> new HashSet<>()).add(name);
           }
         });

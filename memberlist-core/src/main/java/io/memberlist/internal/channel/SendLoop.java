@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a sender's rounds on a worker, one at a time: when it is woken, and when one is due. */
-final class Rounds {
+final class SendLoop {
 
   private static final long RETRY_NANOS = 100_000_000;
 
@@ -26,7 +26,7 @@ final class Rounds {
   private @Nullable Future<?> timer;
 
   /** Takes the round, which returns when the next one is due. */
-  Rounds(ChannelHost host, LongSupplier round) {
+  SendLoop(ChannelHost host, LongSupplier round) {
     this.host = host;
     this.round = round;
   }

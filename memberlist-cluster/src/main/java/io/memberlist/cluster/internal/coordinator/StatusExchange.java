@@ -4,39 +4,39 @@ import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.channel.Channel;
 import io.memberlist.channel.Refusal;
-import io.memberlist.cluster.internal.coordinator.Message.Status;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Status;
 import java.util.Collection;
 import java.util.List;
 
 /** Keeps the other instances informed of this one's status, and asks for theirs. */
-final class Conversation {
+final class StatusExchange {
 
   private final Memberlist node;
   private final Channel channel;
-  private final Peers peers;
-  private final Ledger ledger;
-  private final Doubt doubt;
-  private final Bequest bequest;
-  private final boolean inherits;
+  private final Candidates candidates;
+  private final RunHistory history;
+  private final BlindPeriods blindPeriods;
+  private final RunsToPassOn runsToPassOn;
+  private final boolean adopts;
 
   private Role role = Role.WAITING;
   private boolean released;
 
-  Conversation(
+  StatusExchange(
       Memberlist node,
       Channel channel,
-      Peers peers,
-      Ledger ledger,
-      Doubt doubt,
-      Bequest bequest,
-      boolean inherits) {
+      Candidates candidates,
+      RunHistory history,
+      BlindPeriods blindPeriods,
+      RunsToPassOn runsToPassOn,
+      boolean adopts) {
     this.node = node;
     this.channel = channel;
-    this.peers = peers;
-    this.ledger = ledger;
-    this.doubt = doubt;
-    this.bequest = bequest;
-    this.inherits = inherits;
+    this.candidates = candidates;
+    this.history = history;
+    this.blindPeriods = blindPeriods;
+    this.runsToPassOn = runsToPassOn;
+    this.adopts = adopts;
   }
 
   void reset() {
@@ -48,32 +48,32 @@ final class Conversation {
   void declare(Role newRole, boolean nowReleased) {
     boolean news = newRole != role;
     // The first in line may have started too late to hear of the hand-over from the predecessor.
-    var first = nowReleased && !released ? peers.first(Peer::isInLine) : null;
+    var first = nowReleased && !released ? candidates.first(Peer::isInLine) : null;
     role = newRole;
     released = nowReleased;
     if (news) {
-      peers.tell(status());
-      bequest.toldAll();
-    } else if (first != null && first.takesPart() && peers.isAhead(first)) {
-      peers.tell(List.of(first.name()), status());
+      candidates.tell(status());
+      runsToPassOn.toldAll();
+    } else if (first != null && first.takesPart() && candidates.isAhead(first)) {
+      candidates.tell(List.of(first.name()), status());
     }
   }
 
   /** Says goodbye, with the due times that have come since the retirement. */
   void declareEnd(boolean nowReleased) {
-    if (role == Role.RETIRED && !bequest.waiting().isEmpty()) {
-      peers.tell(status());
+    if (role == Role.RETIRED && !runsToPassOn.waiting().isEmpty()) {
+      candidates.tell(status());
     }
     declare(Role.RETIRED, nowReleased);
   }
 
   /** Follows the member list, and greets the instances that are new. */
   void membersChanged() {
-    node.node(peers.localName()).ifPresent(local -> ask(peers.refresh(local)));
+    node.node(candidates.localName()).ifPresent(local -> ask(candidates.refresh(local)));
   }
 
   void askAll() {
-    ask(peers.all().stream().filter(Peer::takesPart).toList());
+    ask(candidates.all().stream().filter(Peer::takesPart).toList());
   }
 
   void ask(Collection<Peer> asked) {
@@ -83,21 +83,21 @@ final class Conversation {
     long question = channel.random().nextLong() | 1;
     for (var peer : asked) {
       peer.question = question;
-      peers.tell(List.of(peer.name()), status(question, 0, addressOf(peer.name())));
+      candidates.tell(List.of(peer.name()), status(question, 0, addressOf(peer.name())));
     }
   }
 
   void received(String sender, Status status) {
-    status.runs().forEach(ledger::add);
+    status.runs().forEach(history::add);
     if (status.role() == Role.RETIRED) {
-      peers.retired(sender);
+      candidates.retired(sender);
     }
-    var known = peers.get(sender);
+    var known = candidates.get(sender);
     boolean fresh = known != null && status.answer() != 0 && status.answer() == known.question;
     if (known != null) {
-      var peer = peers.heard(known, status);
+      var peer = candidates.heard(known, status);
       if (status.question() != 0 || status.answer() != 0) {
-        peer.overlooksLocal = !status.listedAs().equals(addressOf(peers.localName()));
+        peer.overlooksLocal = !status.listedAs().equals(addressOf(candidates.localName()));
       }
       correctStart(peer);
       // A question that was sent before the peer could take it will never be answered.
@@ -106,30 +106,32 @@ final class Conversation {
         ask(List.of(peer));
       }
     }
-    doubt.heard(status, fresh);
+    blindPeriods.heard(status, fresh);
     if (status.question() != 0) {
       if (known == null) {
-        peers.askedByStranger(sender);
+        candidates.askedByStranger(sender);
       }
-      peers.tell(
+      candidates.tell(
           List.of(sender), status(0, status.question(), known == null ? "" : addressOf(sender)));
     }
   }
 
   void refused(Node member, Refusal reason) {
-    var peer = peers.get(member.name());
+    var peer = candidates.get(member.name());
     if (peer != null) {
-      peers.refused(peer, reason).ifPresentOrElse(p -> ask(List.of(p)), () -> correctStart(peer));
+      candidates
+          .refused(peer, reason)
+          .ifPresentOrElse(p -> ask(List.of(p)), () -> correctStart(peer));
     }
   }
 
   private void correctStart(Peer peer) {
-    if (peers.queueBehind(peer)) {
+    if (candidates.queueBehind(peer)) {
       Election.LOG.info(
           "{} started after {}, although the clocks say otherwise, and gets in line behind it",
-          peers.localName(),
+          candidates.localName(),
           peer.name());
-      peers.tell(status());
+      candidates.tell(status());
     }
   }
 
@@ -143,17 +145,17 @@ final class Conversation {
 
   private Status status(long question, long answer, String listedAs) {
     return new Status(
-        peers.life(),
-        peers.start(),
-        peers.uptimeNanos(),
+        candidates.startId(),
+        candidates.start(),
+        candidates.uptimeNanos(),
         role,
         released,
         question,
         answer,
-        doubt.informedNanos(),
+        blindPeriods.informedNanos(),
         listedAs,
-        ledger.all(),
-        inherits,
-        bequest.waiting());
+        history.all(),
+        adopts,
+        runsToPassOn.waiting());
   }
 }

@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** What travels on the channel of requests: a type byte, the request's number, and the rest. */
-sealed interface Message {
+sealed interface RequestMessage {
 
   int HEADER_BYTES = 1 + Long.BYTES;
 
@@ -17,7 +17,7 @@ sealed interface Message {
   byte[] encode();
 
   /** Is followed by the timeout in four bytes, the type's name after its length, and the body. */
-  record Question(long id, int timeoutMillis, String type, byte[] body) implements Message {
+  record Question(long id, int timeoutMillis, String type, byte[] body) implements RequestMessage {
     @Override
     public byte[] encode() {
       var name = type.getBytes(UTF_8);
@@ -26,7 +26,7 @@ sealed interface Message {
     }
   }
 
-  record Value(long id, byte[] body) implements Message {
+  record Value(long id, byte[] body) implements RequestMessage {
     @Override
     public byte[] encode() {
       return header(2, id, body.length).put(body).array();
@@ -34,7 +34,7 @@ sealed interface Message {
   }
 
   /** Is followed by the ordinal of the cause in one byte, and the text. */
-  record Failure(long id, Cause cause, String text) implements Message {
+  record Failure(long id, Cause cause, String text) implements RequestMessage {
 
     private static final int MAX_TEXT = 1000;
 
@@ -54,7 +54,7 @@ sealed interface Message {
   }
 
   /** Returns null if the bytes are not a message. */
-  static @Nullable Message decode(byte[] bytes) {
+  static @Nullable RequestMessage decode(byte[] bytes) {
     var in = ByteBuffer.wrap(bytes);
     try {
       int type = in.get();

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
  *
  * <p>The four queries may be called from any thread, all else only in turn with the channel.
  */
-public final class Standing {
+public final class QuorumGuard {
 
   /** What the coordinator or ownership supplies. It is called in turn with the channel. */
   public interface User {
@@ -48,7 +48,7 @@ public final class Standing {
 
   private final Channel channel;
   private final User user;
-  private final RollCall rollCall;
+  private final Heartbeat heartbeat;
   private final Majority majority;
   private final Confirmation confirmation;
 
@@ -58,17 +58,17 @@ public final class Standing {
   private final AtomicLong pauses = new AtomicLong();
 
   /**
-   * Creates an instance that is in no good standing before {@link #started}.
+   * Creates an instance that has no quorum before {@link #started}.
    *
    * @param minMembers how many instances make a majority, the local one included; with 1, nothing
    *     is sent except after a pause
    */
-  public Standing(Memberlist node, Channel channel, int minMembers, User user) {
+  public QuorumGuard(Memberlist node, Channel channel, int minMembers, User user) {
     this.channel = channel;
     this.user = user;
-    this.rollCall = new RollCall(node, channel, user);
-    this.majority = new Majority(rollCall, minMembers);
-    this.confirmation = new Confirmation(rollCall);
+    this.heartbeat = new Heartbeat(node, channel, user);
+    this.majority = new Majority(heartbeat, minMembers);
+    this.confirmation = new Confirmation(heartbeat);
   }
 
   /** Returns whether the instance is awake, confirmed and in a majority. Allocates nothing. */
@@ -100,7 +100,7 @@ public final class Standing {
 
   /** Begins a run of the node. The user is not told of this change. */
   public void started() {
-    rollCall.reset();
+    heartbeat.reset();
     majority.reset();
     confirmation.reset();
     inMajority = majority.isHeld();
@@ -122,14 +122,14 @@ public final class Standing {
 
   /** Handles a message, and returns false if it is the user's. */
   public boolean received(String sender, byte[] message) {
-    rollCall.heardFrom(sender);
-    if (!RollCall.isOwn(message)) {
+    heartbeat.heardFrom(sender);
+    if (!Heartbeat.isOwn(message)) {
       return false;
     }
-    if (RollCall.isAlarm(message)) {
+    if (Heartbeat.isAlarm(message)) {
       majority.alarmed(channel.nanoTime());
     } else {
-      rollCall.received(sender, message);
+      heartbeat.received(sender, message);
     }
     update();
     return true;
@@ -137,7 +137,7 @@ public final class Standing {
 
   /** Says that a member cannot answer. It then counts for as long as it is not suspected. */
   public void refused(Node member) {
-    rollCall.refused(member);
+    heartbeat.refused(member);
     update();
   }
 
@@ -145,7 +145,7 @@ public final class Standing {
     channel.schedule(TICK, this::tick);
     update();
     long now = channel.nanoTime();
-    rollCall.forgetFormerMembers();
+    heartbeat.forgetFormerMembers();
     majority.tick(now);
     confirmation.tick(now);
     user.tick();

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
  * <p>A witness passes on the introductions of senders that cannot reach a member. To a member that
  * returns, it repeats those, and reports its own links that have ended meanwhile.
  */
-final class Witness {
+final class LossReporter {
 
   static final String REPORTS = "memberlist.witness";
   static final String INTRODUCTIONS = "memberlist.introductions";
@@ -50,7 +50,7 @@ final class Witness {
   private final ExpectedLinks expected;
   private volatile boolean forgot;
 
-  Witness(ChannelSession session) {
+  LossReporter(ChannelSession session) {
     this.session = session;
     host = session.host;
     expected = new ExpectedLinks(session);
@@ -163,10 +163,10 @@ final class Witness {
 
   /** Reports a gap, if the link is news here and has had a message since this node started. */
   private void missed(LinkReport link, String reason) {
-    var lane = session.lanes.get(link.channel());
-    if (lane != null && link.lastMessageAt() >= 0 && !session.knows(link) && isNew(link)) {
-      lane.addGap(new Gap(link.sender(), Gap.Cause.SENDER_FAILED), Level.WARN, reason);
-      lane.wake();
+    var handlerQueue = session.handlerQueues.get(link.channel());
+    if (handlerQueue != null && link.lastMessageAt() >= 0 && !session.knows(link) && isNew(link)) {
+      handlerQueue.addGap(new Gap(link.sender(), Gap.Cause.SENDER_FAILED), Level.WARN, reason);
+      handlerQueue.wake();
     }
   }
 

@@ -9,7 +9,7 @@ import io.memberlist.internal.channel.Transmitter.Context;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the bytes of links over streams, of which the node may use only a few at a time. */
-final class Batches {
+final class StreamSender {
 
   /** Each stream leaves a closed connection behind in the system, so partial batches are paced. */
   private static final long STREAM_INTERVAL_NANOS = MILLISECONDS.toNanos(10);
@@ -32,7 +32,7 @@ final class Batches {
   private int streams;
   private int doubtfulStreams;
 
-  Batches(ChannelHost host, Pings pings, Context context, Attempts attempts) {
+  StreamSender(ChannelHost host, Pings pings, Context context, Attempts attempts) {
     this.host = host;
     this.pings = pings;
     this.context = context;
@@ -41,22 +41,22 @@ final class Batches {
 
   /** Opens a stream if the link may have one now, and otherwise returns when to ask again. */
   long offer(Link link, long end, boolean bulk, long now) {
-    var flight = link.flight;
+    var sendWindow = link.sendWindow;
     var route = link.peer.route;
     int batch = Math.min(route.batchBytes, MAX_STREAM_BYTES / context.busyLinks(MAX_STREAMS));
     int length = (int) Math.min(batch, end - link.needed());
-    if (now < flight.nextStreamAt && (flight.lastStreamFailed || length < batch)) {
-      if (bulk && !flight.lastStreamFailed) {
-        flight.packetsHeldUntil = flight.nextStreamAt;
+    if (now < sendWindow.nextStreamAt && (sendWindow.lastStreamFailed || length < batch)) {
+      if (bulk && !sendWindow.lastStreamFailed) {
+        sendWindow.packetsHeldUntil = sendWindow.nextStreamAt;
       }
-      return flight.nextStreamAt;
+      return sendWindow.nextStreamAt;
     }
     boolean doubtful = route.isDoubtful(now);
     if (streams >= MAX_STREAMS || (doubtful && doubtfulStreams >= MAX_DOUBTFUL_STREAMS)) {
       return now + (doubtful ? STREAM_RETRY_NANOS : STREAM_INTERVAL_NANOS);
     }
-    if (bulk && !flight.lastStreamFailed) {
-      flight.packetsHeldUntil = now + STREAM_HEAD_START_NANOS;
+    if (bulk && !sendWindow.lastStreamFailed) {
+      sendWindow.packetsHeldUntil = now + STREAM_HEAD_START_NANOS;
     }
     openStream(link, length, doubtful, now);
     return Long.MAX_VALUE;
@@ -66,12 +66,12 @@ final class Batches {
     var route = link.peer.route;
     var relay = route.streamRelay;
     var data = attempts.data(link, link.needed(), length, now);
-    var attempt = new Attempt(link, link.flight, relay, data.activity(), data.end(), now);
+    var attempt = new Attempt(link, link.sendWindow, relay, data.activity(), data.end(), now);
     var to = (relay == null ? link.peer : relay).knownNode();
     var frame = relay == null ? data : new Forward(link.peer.name, data);
     long timeout = route.connectTimeout();
-    link.flight.streaming = true;
-    link.flight.nextStreamAt = now + STREAM_INTERVAL_NANOS;
+    link.sendWindow.streaming = true;
+    link.sendWindow.nextStreamAt = now + STREAM_INTERVAL_NANOS;
     streams++;
     doubtfulStreams += doubtful ? 1 : 0;
     Runnable stream =
@@ -91,18 +91,19 @@ final class Batches {
   private void streamEnded(Attempt attempt, boolean doubtful, @Nullable Receipt receipt) {
     long now = host.uptime();
     var peer = attempt.link().peer;
-    var flight = attempt.flight();
+    var sendWindow = attempt.sendWindow();
     streams--;
     doubtfulStreams -= doubtful ? 1 : 0;
-    flight.streaming = false;
-    flight.packetsHeldUntil = 0;
-    flight.lastStreamFailed = receipt == null || attempts.isPlainAckOfRelay(attempt, receipt, now);
-    if (receipt != null && !flight.lastStreamFailed) {
+    sendWindow.streaming = false;
+    sendWindow.packetsHeldUntil = 0;
+    sendWindow.lastStreamFailed =
+        receipt == null || attempts.isPlainAckOfRelay(attempt, receipt, now);
+    if (receipt != null && !sendWindow.lastStreamFailed) {
       peer.route.streamSucceeded();
-      flight.segments.removeIf(segment -> segment.length == 0);
+      sendWindow.segments.removeIf(segment -> segment.length == 0);
       attempts.take(attempt, receipt, now);
     } else {
-      flight.nextStreamAt = now + STREAM_RETRY_NANOS;
+      sendWindow.nextStreamAt = now + STREAM_RETRY_NANOS;
       if (peer.route.streamFailed(now)) {
         peer.route.streamRelay = context.pickRelay(peer, now);
       }

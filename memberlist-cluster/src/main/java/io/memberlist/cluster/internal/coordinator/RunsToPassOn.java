@@ -1,0 +1,76 @@
+package io.memberlist.cluster.internal.coordinator;
+
+import io.memberlist.channel.Channel;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Waiting;
+import io.memberlist.cluster.internal.standing.QuorumGuard;
+import java.util.List;
+import java.util.Set;
+
+/** Selects the pending runs that others may adopt, and finds those that nobody would. */
+final class RunsToPassOn {
+
+  /** The most due times in one status. */
+  private static final int MOST = 1000;
+
+  private final Channel channel;
+  private final PendingRuns pendingRuns;
+  private final RunHistory history;
+  private final Candidates candidates;
+  private final BlindPeriods blindPeriods;
+  private final QuorumGuard quorum;
+
+  RunsToPassOn(
+      Channel channel,
+      PendingRuns pendingRuns,
+      RunHistory history,
+      Candidates candidates,
+      BlindPeriods blindPeriods,
+      QuorumGuard quorum) {
+    this.channel = channel;
+    this.pendingRuns = pendingRuns;
+    this.history = history;
+    this.candidates = candidates;
+    this.blindPeriods = blindPeriods;
+    this.quorum = quorum;
+  }
+
+  /** Returns what a status tells the others. */
+  List<Waiting> waiting() {
+    long now = channel.nanoTime();
+    return certain().stream()
+        .map(time -> new Waiting(time.job, time.due, now - time.since, time.overlapped))
+        .toList();
+  }
+
+  /** Notes that a status has gone to all. From then on, reporting a skip is up to the adopters. */
+  void toldAll() {
+    if (candidates.any(Peer::canAdopt)) {
+      certain().forEach(time -> time.passedOn = true);
+    }
+  }
+
+  /** Returns the pending runs that no instance can have started. Only these are passed on. */
+  private List<DueTime> certain() {
+    if (!quorum.isConfirmed()
+        || candidates.awaitsFirstWord()
+        || candidates.any(peer -> peer.overlooksLocal && peer.role() == Role.HOLDING)) {
+      return List.of();
+    }
+    return pendingRuns
+        .all()
+        .filter(time -> !time.cutOff && !time.leftOut && !blindPeriods.covers(time))
+        .filter(time -> history.covering(time.job, time.due) == null)
+        .limit(MOST)
+        .toList();
+  }
+
+  /** Returns the due times that would be lost if this instance stopped now. */
+  List<DueTime> unshared() {
+    var adopted = candidates.any(Peer::canAdopt) ? Set.copyOf(certain()) : Set.<DueTime>of();
+    return pendingRuns
+        .all()
+        .filter(time -> !time.passedOn && !adopted.contains(time) && !history.ranElsewhere(time))
+        .filter(time -> !candidates.any(peer -> peer.canMakeUpFor(time)))
+        .toList();
+  }
+}
