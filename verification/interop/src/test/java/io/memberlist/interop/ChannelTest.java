@@ -18,7 +18,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Members without channels get nothing from them and do not complain, by packet or by stream. */
+/**
+ * Members that lack channels, or the one in use, get nothing from it and do not complain, by packet
+ * or by stream.
+ */
 class ChannelTest {
 
   private static final Pattern COMPLAINT = Pattern.compile("(?i)\\b(warn|err|error)\\b");
@@ -26,7 +29,7 @@ class ChannelTest {
   @RegisterExtension final Cluster cluster = new Cluster();
 
   /** Sends while one side is blocked, and waits until every message has come back. */
-  private static void assertRefused(JavaNode node, Side blocked) {
+  private static void assertRefused(JavaNode node, Side blocked, Refusal expected) {
     List<Refusal> refusals = new CopyOnWriteArrayList<>();
     var handler =
         new ChannelHandler() {
@@ -48,7 +51,7 @@ class ChannelTest {
       Await.until("all refusals", () -> refusals.size() == 100);
     }
     node.restore();
-    assertThat(refusals).containsOnly(Refusal.NO_CHANNELS);
+    assertThat(refusals).containsOnly(expected);
   }
 
   private static boolean isGoProgram(JavaNode node, String member) throws IOException {
@@ -57,11 +60,11 @@ class ChannelTest {
     }
   }
 
-  private void assertUntouched(ClusterNode other, boolean go) throws IOException {
+  private void assertUntouched(ClusterNode other, boolean go, Refusal expected) throws IOException {
     for (var blocked : List.of(Side.TCP_OUT, Side.UDP_OUT)) {
       var node = cluster.startJava(NodeSpec.named("ours-" + blocked));
       node.join(other);
-      assertRefused(node, blocked);
+      assertRefused(node, blocked, expected);
       assertThat(isGoProgram(node, other.name())).isEqualTo(go);
       node.send(true, other.name(), new byte[] {(byte) blocked.ordinal()});
       Await.until(
@@ -76,13 +79,14 @@ class ChannelTest {
   @ParameterizedTest
   @EnumSource(names = {"GO_0_5_0", "GO_0_5_4", "GO_0_7_0"})
   void aGoProgram(Kind kind) throws IOException {
-    assertUntouched(cluster.start(kind, NodeSpec.named("go")), true);
+    assertUntouched(cluster.start(kind, NodeSpec.named("go")), true, Refusal.NO_CHANNELS);
   }
 
   @ParameterizedTest
   @MethodSource("io.memberlist.interop.ReleasedVersion#all")
   void anOlderRelease(String version) throws IOException {
-    assertUntouched(cluster.startReleased(version, NodeSpec.named("old")), false);
+    var expected = ReleasedVersion.hasChannels(version) ? Refusal.NOT_OPEN : Refusal.NO_CHANNELS;
+    assertUntouched(cluster.startReleased(version, NodeSpec.named("old")), false, expected);
   }
 
   @Test
@@ -102,7 +106,7 @@ class ChannelTest {
       node.tryJoin(agent.address());
       int before = agent.log().length();
 
-      assertRefused(node, Side.TCP_OUT);
+      assertRefused(node, Side.TCP_OUT, Refusal.NO_CHANNELS);
 
       assertThat(agent.log().substring(before)).doesNotContainPattern(COMPLAINT);
     }
@@ -115,7 +119,7 @@ class ChannelTest {
       node.tryJoin(manager.address());
       int before = manager.log().length();
 
-      assertRefused(node, Side.TCP_OUT);
+      assertRefused(node, Side.TCP_OUT, Refusal.NO_CHANNELS);
 
       assertThat(manager.log().substring(before)).doesNotContainPattern(COMPLAINT);
     }

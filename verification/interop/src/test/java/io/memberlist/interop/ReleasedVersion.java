@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -16,6 +17,7 @@ final class ReleasedVersion {
   private static final Path VERSIONS = Path.of("src", "test", "resources", "released-versions");
   private static final Path BUILD_SCRIPT = Path.of("..", "..", ".ci", "build-release");
   private static final Map<String, Path> JARS = new ConcurrentHashMap<>();
+  private static final Set<String> WITHOUT_CHANNELS = Set.of("a2d0281", "52ba3408", "c9f3a529");
 
   private ReleasedVersion() {}
 
@@ -23,6 +25,10 @@ final class ReleasedVersion {
   static Stream<String> all() throws IOException {
     return Files.readAllLines(VERSIONS).stream()
         .filter(line -> !line.isBlank() && !line.startsWith("#"));
+  }
+
+  static boolean hasChannels(String version) {
+    return !WITHOUT_CHANNELS.contains(version);
   }
 
   /** Returns the command that starts the release, and fails the test if it cannot be built. */

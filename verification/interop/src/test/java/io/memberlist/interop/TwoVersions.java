@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 /**
- * Processes of one Spring application. Those whose name begins with "old" run on the last release
- * without channels, and the others on this version.
+ * Processes of one Spring application. Those whose name begins with "old" run on a release without
+ * channels, and the others on this version.
  */
 final class TwoVersions implements AutoCloseable {
 
