@@ -1,0 +1,72 @@
+package io.memberlist.cluster.internal.coordinator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Answer;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Run;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Status;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Waiting;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The coordinator's messages as release 09d45f0a wrote them. Old and new members exchange them
+ * during an upgrade, so a new format adds a sample and changes none.
+ */
+class ReleasedBytesTest {
+
+  private static final HexFormat HEX = HexFormat.of();
+  private static final Run RUN = new Run("report", 1_700_000_000_000L, 9, true);
+
+  @Test
+  void aStatus() {
+    assertReleased(
+        new Status(
+            1,
+            2,
+            3,
+            Role.HOLDING,
+            true,
+            4,
+            5,
+            6,
+            "größe-1",
+            List.of(RUN),
+            false,
+            List.of(new Waiting("mail", 7, 8, true))),
+        "01000000000000000100000000000000020000000000000003020100000000000000040000000000"
+            + "000005000000000000000600096772c3b6c39f652d31000100067265706f72740000018bcfe56800"
+            + "00000000000000090100000100046d61696c0000000000000007000000000000000801");
+  }
+
+  @Test
+  void aStatusOfAnHeir() {
+    assertReleased(
+        new Status(1, 2, 3, Role.WANTING, false, 4, 5, 6, "", List.of(), true, List.of()),
+        "01000000000000000100000000000000020000000000000003010000000000000000040000000000"
+            + "000005000000000000000600000000010000");
+  }
+
+  @Test
+  void aRun() {
+    assertReleased(RUN, "0200067265706f72740000018bcfe56800000000000000000901");
+  }
+
+  @Test
+  void anAnswer() {
+    assertReleased(
+        new Answer(RUN, false), "0300067265706f72740000018bcfe5680000000000000000090100");
+  }
+
+  @Test
+  void theCodesOfRolesKeepTheirMeaning() {
+    assertThat(Role.values())
+        .startsWith(Role.WAITING, Role.WANTING, Role.HOLDING, Role.DRAINING, Role.RETIRED);
+  }
+
+  private static void assertReleased(CoordinatorMessage message, String hex) {
+    assertThat(HEX.formatHex(message.encode())).isEqualTo(hex);
+    assertThat(CoordinatorMessage.decode(HEX.parseHex(hex))).contains(message);
+  }
+}

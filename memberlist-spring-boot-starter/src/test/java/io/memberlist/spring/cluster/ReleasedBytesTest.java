@@ -1,0 +1,91 @@
+package io.memberlist.spring.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Cluster events as release 09d45f0a wrote them. Old and new members exchange them during an
+ * upgrade, so a new format adds a sample and changes none.
+ */
+class ReleasedBytesTest {
+
+  private static final HexFormat HEX = HexFormat.of();
+  private static final UUID ID = new UUID(1, 2);
+  private static final byte[] BODY = {3, 4};
+  private static final Envelope ENVELOPE =
+      new Envelope(
+          ID.toString(), "größe-1", 1_700_000_000_000L, "placed", "json", BODY, new byte[] {5});
+
+  enum State {
+    OPEN
+  }
+
+  record Placed(String id, long count, boolean paid, State state, List<String> items, Instant at) {}
+
+  @Test
+  void anEventForAll() {
+    assertReleased(
+        new EventMessage(ID, 1_700_000_000_000L, EventMessage.ALL, "placed", "json", BODY, null),
+        "01000000000000000100000000000000020000018bcfe5680000000006706c6163656400046a736f"
+            + "6e000000020304ffffffff");
+  }
+
+  @Test
+  void anEventForOneMember() {
+    assertReleased(
+        new EventMessage(ID, 6, EventMessage.ONE_MEMBER, "größe", "json", BODY, new byte[] {5}),
+        "0100000000000000010000000000000002000000000000000600012000076772c3b6c39f6500046a"
+            + "736f6e0000000203040000000105");
+  }
+
+  @Test
+  void anEnvelopeForMembersWithoutChannels() {
+    var hex =
+        "9d4d4c450187a26964d92430303030303030302d303030302d303030312d303030302d3030303030"
+            + "30303030303032a66f726967696ea96772c3b6c39f652d31a26174cf0000018bcfe56800a46e616d"
+            + "65a6706c61636564a5636f646563a46a736f6ea4626f6479c4020304a6636f6d6d6f6ec40105";
+
+    assertThat(HEX.formatHex(ENVELOPE.encode())).isEqualTo(hex);
+    assertEnvelope(HEX.parseHex(hex), false);
+  }
+
+  @Test
+  void aPaddedCopyOfAnEnvelope() {
+    var hex =
+        "9d4d4c450188a4636f7079c5000e0000000000000000000000000000a26964d92430303030303030"
+            + "302d303030302d303030312d303030302d303030303030303030303032a66f726967696ea96772c3"
+            + "b6c39f652d31a26174cf0000018bcfe56800a46e616d65a6706c61636564a5636f646563a46a736f"
+            + "6ea4626f6479c4020304a6636f6d6d6f6ec40105";
+
+    assertThat(HEX.formatHex(ENVELOPE.encodeCopy(140))).isEqualTo(hex);
+    assertEnvelope(HEX.parseHex(hex), true);
+  }
+
+  @Test
+  void theBodyOfARecord() {
+    var hex =
+        "86a26964a76772c3b6c39f65a5636f756e74cd012ca470616964c3a57374617465a44f50454ea569"
+            + "74656d7391a161a26174b4313937302d30312d30315430303a30303a30375a";
+    var codec = new RecordClusterEventCodec();
+    var event = new Placed("größe", 300, true, State.OPEN, List.of("a"), Instant.ofEpochSecond(7));
+
+    assertThat(HEX.formatHex(codec.write(event))).isEqualTo(hex);
+    assertThat(codec.read(HEX.parseHex(hex), Placed.class)).isEqualTo(event);
+  }
+
+  private static void assertEnvelope(byte[] bytes, boolean copy) {
+    assertThat(Envelope.isOne(bytes)).isTrue();
+    assertThat(Envelope.isCopy(bytes)).isEqualTo(copy);
+    assertThat(Envelope.decode(bytes)).usingRecursiveComparison().isEqualTo(ENVELOPE);
+  }
+
+  private static void assertReleased(EventMessage event, String hex) {
+    assertThat(HEX.formatHex(event.encode())).isEqualTo(hex);
+    assertThat(EventMessage.decode(HEX.parseHex(hex))).usingRecursiveComparison().isEqualTo(event);
+  }
+}
