@@ -11,7 +11,6 @@ import io.memberlist.spring.event.MemberlistEvent;
 import io.memberlist.spring.event.MemberlistFailedEvent;
 import io.memberlist.spring.event.MemberlistStartedEvent;
 import io.memberlist.spring.event.MemberlistStoppedEvent;
-import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.Listeners;
 import io.memberlist.spring.internal.jobs.Elections;
 import io.memberlist.spring.internal.jobs.TaggedInstances;
@@ -231,24 +230,13 @@ public final class MemberlistCoordinator
     }
     granted = held;
     if (held) {
-      warnIfUnnamed();
+      TaggedInstances.warnOfAmbiguousName(memberlist.get());
     }
     var event = held ? new CoordinatorGrantedEvent(this) : new CoordinatorRevokedEvent(this);
     try {
       publisher.publishEvent(event);
     } catch (RuntimeException e) {
       log.error("A listener of {} failed", event.getClass().getSimpleName(), e);
-    }
-  }
-
-  private void warnIfUnnamed() {
-    var node = memberlist.get();
-    if (node.node(node.config().name()).filter(n -> !ApplicationInstances.isNamed(n)).isPresent()) {
-      log.warn(
-          "This node's metadata has no application name, so all members without one are treated as"
-              + " the same application, and the first by name is the coordinator ({}). A Delegate"
-              + " bean that supplies metadata can add the name with Tags.encode(nodeTags.all())",
-          node.config().name());
     }
   }
 

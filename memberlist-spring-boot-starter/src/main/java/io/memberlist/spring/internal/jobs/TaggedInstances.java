@@ -6,6 +6,7 @@ import io.memberlist.NodeState;
 import io.memberlist.cluster.Roster;
 import io.memberlist.spring.discovery.ServiceTags;
 import io.memberlist.spring.internal.ApplicationInstances;
+import io.memberlist.spring.internal.ApplicationInstances.Match;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -13,6 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds the instances of an application by the starter's tags. Members that do not name their
@@ -20,6 +23,8 @@ import java.util.function.LongConsumer;
  * application and ranked by name.
  */
 public final class TaggedInstances implements Roster {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.coordinator");
 
   private final LongConsumer correction;
   private final BooleanSupplier formerlyBlank;
@@ -32,6 +37,34 @@ public final class TaggedInstances implements Roster {
   public TaggedInstances(LongConsumer correction, BooleanSupplier formerlyBlank) {
     this.formerlyBlank = formerlyBlank;
     this.correction = correction;
+  }
+
+  /** Warns if the name of the application joins members that differ, or splits its instances. */
+  public static void warnOfAmbiguousName(Memberlist node) {
+    var local = node.node(node.config().name()).orElse(null);
+    if (local == null) {
+      return;
+    }
+    var application = local.tags().get(ServiceTags.APP);
+    if (application == null) {
+      log.warn(
+          "This node's metadata has no application name, so all members without one are treated as"
+              + " the same application, and the first by name is the coordinator ({}). A Delegate"
+              + " bean that supplies metadata can add the name with Tags.encode(nodeTags.all())",
+          local.name());
+      return;
+    }
+    node.members().stream()
+        .filter(other -> ApplicationInstances.match(application, other) == Match.YES)
+        .filter(other -> !ApplicationInstances.shareCoordinator(local, other))
+        .findFirst()
+        .ifPresent(
+            other ->
+                log.warn(
+                    "The applications '{}' and '{}' have a coordinator each, so their jobs run twice."
+                        + " If they are one, spell spring.application.name alike on all instances",
+                    application,
+                    other.tags().get(ServiceTags.APP)));
   }
 
   @Override
