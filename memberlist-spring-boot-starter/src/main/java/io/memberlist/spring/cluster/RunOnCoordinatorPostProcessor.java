@@ -6,6 +6,7 @@ import io.memberlist.spring.internal.jobs.CronJobs;
 import io.memberlist.spring.internal.jobs.CronScheduler;
 import io.memberlist.spring.internal.jobs.JobGuard;
 import io.memberlist.spring.internal.jobs.JobShapes;
+import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -30,6 +31,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
 import org.springframework.core.Ordered;
+import org.springframework.core.type.classreading.SimpleMetadataReaderFactory;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
@@ -64,6 +66,7 @@ public final class RunOnCoordinatorPostProcessor
   private final Set<String> guardedNames = ConcurrentHashMap.newKeySet();
   private @Nullable CronJobs cronJobs;
   private @Nullable BeanFactory beans;
+  private @Nullable ScheduledTaskRegistrar registrar;
 
   /** Creates a post-processor that looks up the coordinator lazily and checks it on each call. */
   public RunOnCoordinatorPostProcessor(Supplier<MemberlistCoordinator> coordinator) {
@@ -108,6 +111,7 @@ public final class RunOnCoordinatorPostProcessor
     shapes.checkMethods(proxy);
     cronJobs().add(beanName, proxy, shapes);
     guardedNames.addAll(shapes.guardedNames());
+    wrapSchedulerIfNeeded();
     return proxy;
   }
 
@@ -120,14 +124,27 @@ public final class RunOnCoordinatorPostProcessor
   }
 
   /**
-   * Lets guarded cron jobs know the instant that they were scheduled for. There may be none yet,
-   * because lazy beans and those in the refresh scope are created later.
+   * Lets guarded cron jobs know the instant that they were scheduled for. The registrar keeps the
+   * application's scheduler until there is a bean with a guarded method.
    */
   @Override
-  public void configureTasks(ScheduledTaskRegistrar tasks) {
-    var scheduler = tasks.getScheduler();
-    if (scheduler != null) {
-      tasks.setTaskScheduler(new CronScheduler(scheduler, guardedNames::contains, this::offerJobs));
+  public synchronized void configureTasks(ScheduledTaskRegistrar tasks) {
+    registrar = tasks;
+    wrapSchedulerIfNeeded();
+  }
+
+  /**
+   * Lazy beans and those in the refresh scope are created after the registrar is configured. Spring
+   * schedules their jobs after this processor has seen them, on the scheduler that is set by then.
+   */
+  private synchronized void wrapSchedulerIfNeeded() {
+    if (registrar == null || guardedNames.isEmpty()) {
+      return;
+    }
+    var scheduler = registrar.getScheduler();
+    if (scheduler != null && !(scheduler instanceof CronScheduler)) {
+      registrar.setTaskScheduler(
+          new CronScheduler(scheduler, guardedNames::contains, this::offerJobs));
     }
   }
 
@@ -167,7 +184,7 @@ public final class RunOnCoordinatorPostProcessor
 
   private boolean hasGuard(Class<?> type) {
     boolean guarded = false;
-    for (var method : type.getDeclaredMethods()) {
+    for (var method : declaredMethods(type)) {
       if (method.isAnnotationPresent(RunOnCoordinator.class)) {
         guarded = true;
         if (method.getAnnotationsByType(Scheduled.class).length > 0
@@ -183,6 +200,35 @@ public final class RunOnCoordinatorPostProcessor
       }
     }
     return guarded;
+  }
+
+  /**
+   * Spring does not look at the methods of a {@code FactoryBean}'s product, so they may mention an
+   * absent class. That fails the start only if one of them would be left without its guard.
+   */
+  private static Method[] declaredMethods(Class<?> type) {
+    try {
+      return type.getDeclaredMethods();
+    } catch (LinkageError e) {
+      if (hasGuardInClassFile(type)) {
+        throw new IllegalStateException(
+            "@RunOnCoordinator needs a proxy of %s, whose methods mention a class that cannot be loaded."
+                .formatted(type.getName()),
+            e);
+      }
+      return new Method[0];
+    }
+  }
+
+  private static boolean hasGuardInClassFile(Class<?> type) {
+    try {
+      return new SimpleMetadataReaderFactory(type.getClassLoader())
+          .getMetadataReader(type.getName())
+          .getAnnotationMetadata()
+          .hasAnnotatedMethods(RunOnCoordinator.class.getName());
+    } catch (IOException e) {
+      return false; // A generated class has no file.
+    }
   }
 
   private static boolean isOurs(Class<?> event) {
