@@ -11,7 +11,8 @@ import org.springframework.boot.autoconfigure.preinitialize.BackgroundPreinitial
 
 /**
  * Loads and verifies the classes that every start of a node needs, on Boot's thread for that
- * purpose while the application reads its configuration: most of what a start costs.
+ * purpose while the application reads its configuration: most of what a start costs. A disabled
+ * starter loads nothing.
  */
 final class StartClasses implements BackgroundPreinitializer {
 
@@ -19,6 +20,7 @@ final class StartClasses implements BackgroundPreinitializer {
   static final String LIST = "META-INF/memberlist/start.classes";
 
   private final ClassLoader loader;
+  private final boolean enabled = StartClassesSwitch.isOn();
 
   StartClasses() {
     this(StartClasses.class.getClassLoader());
@@ -30,6 +32,9 @@ final class StartClasses implements BackgroundPreinitializer {
 
   @Override
   public void preinitialize() throws IOException {
+    if (!enabled) {
+      return;
+    }
     var list = Objects.requireNonNull(loader.getResourceAsStream(LIST), LIST);
     try (var lines = new BufferedReader(new InputStreamReader(list, StandardCharsets.UTF_8))) {
       for (var name = lines.readLine(); name != null; name = lines.readLine()) {

@@ -13,13 +13,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.preinitialize.BackgroundPreinitializer;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.support.SpringFactoriesLoader;
 import org.springframework.util.ClassUtils;
@@ -32,6 +37,12 @@ class StartClassesTest {
         .getContentAsString(StandardCharsets.UTF_8)
         .lines()
         .toList();
+  }
+
+  /** An earlier test may have started an application with the starter disabled. */
+  @BeforeEach
+  void enable() {
+    StartClassesSwitch.read(new StandardEnvironment());
   }
 
   /** A name of old costs nothing, a list of such is of no use. */
@@ -105,6 +116,30 @@ class StartClassesTest {
     assertThat(
             SpringFactoriesLoader.forDefaultResourceLocation().load(BackgroundPreinitializer.class))
         .hasAtLeastOneElementOfType(StartClasses.class);
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  static class Empty {}
+
+  @ParameterizedTest
+  @CsvSource({"true, true", "false, false", "off, false", "perhaps, false", "${unknown}, false"})
+  void onlyAnEnabledStarterLoadsThem(String enabled, boolean loads) throws Exception {
+    var asked = new ArrayList<String>();
+    var loader =
+        new ClassLoader(getClass().getClassLoader()) {
+          @Override
+          public Class<?> loadClass(String name) throws ClassNotFoundException {
+            asked.add(name);
+            throw new ClassNotFoundException(name);
+          }
+        };
+    var application = new SpringApplication(Empty.class);
+    application.setWebApplicationType(WebApplicationType.NONE);
+    application.run("--memberlist.enabled=" + enabled).close();
+
+    new StartClasses(loader).preinitialize();
+
+    assertThat(asked).isEqualTo(loads ? names() : List.of());
   }
 
   /** Most of the starter's classes cannot be verified without Spring. */

@@ -1,0 +1,41 @@
+package io.memberlist.spring.autoconfigure;
+
+import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
+import org.springframework.boot.context.logging.LoggingApplicationListener;
+import org.springframework.context.ApplicationListener;
+import org.springframework.core.Ordered;
+import org.springframework.core.convert.ConversionException;
+import org.springframework.core.env.Environment;
+
+/**
+ * Tells {@code StartClasses} whether the starter is enabled. Spring Boot gives a preinitializer no
+ * environment, and runs it once in a JVM, so the answer is static.
+ */
+final class StartClassesSwitch
+    implements ApplicationListener<ApplicationEnvironmentPreparedEvent>, Ordered {
+
+  private static volatile boolean on = true;
+
+  static boolean isOn() {
+    return on;
+  }
+
+  /** Runs when the configuration has been read, and before Boot creates its preinitializers. */
+  @Override
+  public int getOrder() {
+    return LoggingApplicationListener.DEFAULT_ORDER;
+  }
+
+  @Override
+  public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {
+    read(event.getEnvironment());
+  }
+
+  static void read(Environment environment) {
+    try {
+      on = environment.getProperty("memberlist.enabled", Boolean.class, true);
+    } catch (ConversionException | IllegalArgumentException e) {
+      on = false; // The auto-configuration's condition reports the value.
+    }
+  }
+}
