@@ -1,8 +1,8 @@
 package io.memberlist.spring.internal.cache;
 
 import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,7 +18,6 @@ import org.springframework.cache.interceptor.AbstractCacheInvoker;
 import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.cache.interceptor.CacheEvictOperation;
 import org.springframework.cache.interceptor.CacheOperation;
-import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.cache.interceptor.CacheOperationSource;
 import org.springframework.cache.interceptor.CachePutOperation;
 import org.springframework.cache.interceptor.CacheResolver;
@@ -43,34 +42,43 @@ public final class CacheAnnotations {
     this.caches = caches;
   }
 
-  /** Returns a proxy of a resolver that hands out the proxies of shared caches. */
+  /** Returns a resolver that hands out the proxies of shared caches. */
   private CacheResolver intercept(CacheResolver resolver) {
     caches.addManagerOf(resolver);
     var proxies = caches.proxies();
-    return Proxies.of(
-        CacheResolver.class,
-        resolver,
-        call -> {
-          var result = call.proceed();
-          return call.name().equals("resolveCaches")
-                  && result instanceof Collection<?> resolved
-                  && call.arguments()[0] instanceof CacheOperationInvocationContext<?> context
-              ? resolved(resolved, proxies, isPut(context.getOperation()))
-              : result;
-        });
+    return context -> {
+      var resolved = resolver.resolveCaches(context);
+      boolean put = isPut(context.getOperation());
+      return put || lacksProxy(resolved) ? withProxies(resolved, proxies, put) : resolved;
+    };
   }
 
-  private List<Cache> resolved(Collection<?> resolved, UnaryOperator<Cache> proxies, boolean put) {
-    return resolved.stream()
-        .map(cache -> proxies.apply((Cache) cache))
-        .map(cache -> put ? caches.replacing(cache) : cache)
-        .toList();
+  /** Runs for every hit, so it uses no stream. A manager bean returns proxies already. */
+  private boolean lacksProxy(Collection<? extends Cache> resolved) {
+    for (var cache : resolved) {
+      if (caches.needsProxy(cache)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private Collection<Cache> withProxies(
+      Collection<? extends Cache> resolved, UnaryOperator<Cache> proxies, boolean put) {
+    var result = new ArrayList<Cache>(resolved.size());
+    for (var cache : resolved) {
+      var proxy = proxies.apply(cache);
+      result.add(put ? caches.replacing(proxy) : proxy);
+    }
+    return result;
   }
 
   private static boolean isPut(Object operation) {
+    if (operation instanceof CacheOperation) {
+      return operation instanceof CachePutOperation;
+    }
     var type = operation.getClass().getName();
-    return operation instanceof CachePutOperation
-        || type.startsWith(JCACHE + "CachePutOperation")
+    return type.startsWith(JCACHE + "CachePutOperation")
         || (type.startsWith(JCACHE + "CacheResultOperation") && skipsGet(operation));
   }
 
@@ -192,13 +200,23 @@ public final class CacheAnnotations {
     public @Nullable Collection<CacheOperation> getCacheOperations(
         Method method, @Nullable Class<?> type) {
       var operations = source.getCacheOperations(method, type);
-      return operations == null || operations.stream().noneMatch(Operations::namesManager)
+      return operations == null || !anyNamesManager(operations)
           ? operations
           : operations.stream()
               .map(
                   each ->
                       namesManager(each) ? copies.computeIfAbsent(each, this::hideManager) : each)
               .toList();
+    }
+
+    /** Runs for every hit, so it uses no stream. */
+    private static boolean anyNamesManager(Collection<CacheOperation> operations) {
+      for (var operation : operations) {
+        if (namesManager(operation)) {
+          return true;
+        }
+      }
+      return false;
     }
 
     private static boolean namesManager(CacheOperation operation) {

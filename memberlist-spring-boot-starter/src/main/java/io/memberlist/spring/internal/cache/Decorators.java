@@ -23,6 +23,14 @@ final class Decorators {
     return target == cache ? cache : unwrap(target);
   }
 
+  /** A transaction-aware manager may return a new decorator of the same cache for each call. */
+  static boolean areAlike(Cache one, Cache other) {
+    return one == other
+        || (PRESENT
+            && one.getClass() == other.getClass()
+            && Transactional.target(one) == Transactional.target(other));
+  }
+
   /**
    * Removes the proxy behind a decorator, which would send a second eviction after the commit. The
    * proxy in front is the one to keep: a decorator does nothing if a commit's outcome is unknown.

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
@@ -32,6 +33,7 @@ final class Loads {
     }
 
     void start() {
+      stored.accept(key);
       started = true;
       running.add(this);
     }
@@ -46,9 +48,19 @@ final class Loads {
   }
 
   private final Set<Load> running = ConcurrentHashMap.newKeySet();
+  private final Consumer<Object> stored;
+
+  /** Tells {@code stored} of each key before the cache may store it. */
+  Loads(Consumer<Object> stored) {
+    this.stored = stored;
+  }
 
   /** Proceeds with a call of {@link Cache#get(Object, Callable)} that ends in the given cache. */
   @Nullable Object get(Call call, Cache cache, Object key, Callable<?> loader) throws Throwable {
+    // Other kinds of cache may store a key without a load, for example from a second level.
+    if (!Stores.isMapOrCaffeine(cache)) {
+      stored.accept(key);
+    }
     var load = new Load(cache, key);
     call.arguments()[1] =
         (Callable<@Nullable Object>)
@@ -68,6 +80,7 @@ final class Loads {
       throws Throwable {
     // Other kinds of cache may start a load at any time, so that nothing would end it.
     if (!Stores.isMapOrCaffeine(cache)) {
+      stored.accept(key);
       return call.proceed();
     }
     var load = new Load(cache, key);

@@ -9,10 +9,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
 import org.springframework.cglib.proxy.Callback;
 import org.springframework.cglib.proxy.CallbackFilter;
+import org.springframework.cglib.proxy.Dispatcher;
 import org.springframework.cglib.proxy.Enhancer;
 import org.springframework.cglib.proxy.Factory;
 import org.springframework.cglib.proxy.MethodInterceptor;
@@ -45,7 +49,7 @@ final class Proxies {
     }
   }
 
-  /** Stands between a proxy and its target. */
+  /** Stands between a proxy and its target. The plain reads of a cache may bypass it. */
   @FunctionalInterface
   interface Advice {
     @Nullable Object around(Call call) throws Throwable;
@@ -66,9 +70,17 @@ final class Proxies {
   private static final Object[] NO_ARGUMENTS = {};
   private static final SpringObjenesis OBJENESIS = new SpringObjenesis();
 
-  /** A finalizer must not run on the target when one of its proxies is collected. */
-  private static final CallbackFilter FINALIZER =
-      method -> method.getName().equals("finalize") ? 1 : 0;
+  // The positions of a proxy's callbacks.
+  private static final int ADVISED = 0;
+  private static final int ON_PROXY = 1;
+  private static final int ON_TARGET = 2;
+  private static final int GET_CACHE = 3;
+
+  private static final Class<?>[] CALLBACK_TYPES = {
+    MethodInterceptor.class, NoOp.class, Dispatcher.class, MethodInterceptor.class
+  };
+
+  private static final CallbackFilter CALLBACKS = Proxies::callbackOf;
 
   private static final ClassValue<Optional<Subclass>> SUBCLASSES =
       new ClassValue<>() {
@@ -87,6 +99,26 @@ final class Proxies {
    * @param role the only interface of the proxy in a native image, which cannot define classes
    */
   static <T> T of(Class<T> role, T target, Advice advice) {
+    return create(role, target, advice, null);
+  }
+
+  /**
+   * Returns a proxy like {@link #of}. Every cache hit calls {@code getCache}, so that method may
+   * bypass the advice, and then passes its result through {@code caches}.
+   */
+  static CacheManager ofManager(CacheManager target, Advice advice, UnaryOperator<Cache> caches) {
+    return create(
+        CacheManager.class,
+        target,
+        advice,
+        (self, method, arguments, unused) -> {
+          var cache = target.getCache((String) arguments[0]);
+          return cache == null ? null : caches.apply(cache);
+        });
+  }
+
+  private static <T> T create(
+      Class<T> role, T target, Advice advice, @Nullable MethodInterceptor getCache) {
     InvocationHandler handler =
         (proxy, method, arguments) -> call(target, method, arguments, advice);
     var type = target.getClass();
@@ -102,8 +134,40 @@ final class Proxies {
     subclass.copy(target, proxy);
     MethodInterceptor interceptor =
         (self, method, arguments, unused) -> call(target, method, arguments, advice);
-    proxy.setCallbacks(new Callback[] {interceptor, NoOp.INSTANCE});
+    Dispatcher onTarget = () -> target;
+    proxy.setCallbacks(
+        new Callback[] {
+          interceptor, NoOp.INSTANCE, onTarget, getCache != null ? getCache : interceptor
+        });
     return role.cast(proxy);
+  }
+
+  private static int callbackOf(Method method) {
+    if (method.getName().equals("finalize")) {
+      return ON_PROXY; // It must not run on the target when one of its proxies is collected.
+    }
+    if (isRead(method)) {
+      return ON_TARGET;
+    }
+    return is(method, CacheManager.class, "getCache", String.class)
+            && method.getReturnType() == Cache.class
+        ? GET_CACHE
+        : ADVISED;
+  }
+
+  private static boolean isRead(Method method) {
+    // A call without reflection needs access to the class that declares the method.
+    return Modifier.isPublic(method.getDeclaringClass().getModifiers())
+        && (is(method, Cache.class, "get", Object.class)
+            || is(method, Cache.class, "get", Object.class, Class.class)
+            || is(method, Cache.class, "retrieve", Object.class)
+            || is(method, Cache.class, "getName"));
+  }
+
+  private static boolean is(Method method, Class<?> role, String name, Class<?>... parameters) {
+    return role.isAssignableFrom(method.getDeclaringClass())
+        && method.getName().equals(name)
+        && Arrays.equals(method.getParameterTypes(), parameters);
   }
 
   /** Brings the fields of a proxy up to date with those of its target. */
@@ -176,8 +240,8 @@ final class Proxies {
     enhancer.setSuperclass(base);
     enhancer.setInterfaces(interfaces(type));
     enhancer.setClassLoader(loader(type));
-    enhancer.setCallbackTypes(new Class<?>[] {MethodInterceptor.class, NoOp.class});
-    enhancer.setCallbackFilter(FINALIZER);
+    enhancer.setCallbackTypes(CALLBACK_TYPES);
+    enhancer.setCallbackFilter(CALLBACKS);
     return enhancer.createClass();
   }
 

@@ -21,7 +21,7 @@ final class SharedCache {
   private final String name;
   private final Iterable<CacheManager> managers;
   private final KeyCodec keys = new KeyCodec();
-  private final Loads loads = new Loads();
+  private final Loads loads = new Loads(keys::learn);
   private final AtomicLong keyClears = new AtomicLong();
 
   /** The caches that were in use, since not every cache has a manager that lists it. */

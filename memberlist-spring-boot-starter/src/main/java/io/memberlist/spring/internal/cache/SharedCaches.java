@@ -61,7 +61,7 @@ public final class SharedCaches implements LocalCaches {
       add(manager);
       var proxies = proxies();
       Set<String> resetBefore = ConcurrentHashMap.newKeySet();
-      return Proxies.of(CacheManager.class, manager, call -> onManager(call, proxies, resetBefore));
+      return Proxies.ofManager(manager, call -> onManager(call, proxies, resetBefore), proxies);
     }
     return bean instanceof Cache cache ? proxies().apply(cache) : bean;
   }
@@ -104,18 +104,27 @@ public final class SharedCaches implements LocalCaches {
     var latest = new ConcurrentHashMap<String, Proxied>();
     return cache -> {
       var name = cache.getName();
-      if (cache instanceof Intercepted || !caches.containsKey(name)) {
+      var known = name == null ? null : latest.get(name);
+      if (known != null && Decorators.areAlike(known.target, cache)) {
+        return known.proxy;
+      }
+      if (!needsProxy(cache)) {
         return cache;
       }
-      var known = latest.get(name);
-      if (known == null || known.target != cache) {
-        cache(name).add(Decorators.unwrap(cache));
-        var target = Decorators.withoutInnerProxy(cache);
-        known = new Proxied(cache, Proxies.of(Cache.class, target, call -> onCache(name, call)));
-        latest.put(name, known);
-      }
-      return known.proxy;
+      var proxy = proxy(name, cache);
+      latest.put(name, new Proxied(cache, proxy));
+      return proxy;
     };
+  }
+
+  boolean needsProxy(Cache cache) {
+    return caches.containsKey(cache.getName()) && !(cache instanceof Intercepted);
+  }
+
+  private Cache proxy(String name, Cache cache) {
+    cache(name).add(Decorators.unwrap(cache));
+    var target = Decorators.withoutInnerProxy(cache);
+    return Proxies.of(Cache.class, target, call -> onCache(name, call));
   }
 
   /** Returns a view of a cache for {@code @CachePut}, in which a put evicts on other members. */
@@ -167,7 +176,6 @@ public final class SharedCaches implements LocalCaches {
       }
       case "put", "putIfAbsent", "get", "retrieve" -> {
         if (key != null && arguments.length == 2 && !(arguments[1] instanceof Class)) {
-          cache(name).stored(key);
           if (call.name().equals("get") && arguments[1] instanceof Callable<?> loader) {
             var cache = Decorators.unwrap((Cache) call.target());
             return cache(name).loads().get(call, cache, key, loader);
@@ -176,6 +184,7 @@ public final class SharedCaches implements LocalCaches {
             var cache = Decorators.unwrap((Cache) call.target());
             return cache(name).loads().retrieve(call, cache, key, loader);
           }
+          cache(name).stored(key);
         }
       }
       default -> {}
