@@ -38,6 +38,13 @@ final class Loads {
       running.add(this);
     }
 
+    Callable<@Nullable Object> startedBy(Callable<?> loader) {
+      return () -> {
+        start();
+        return loader.call();
+      };
+    }
+
     /** Is called once the cache has stored what was loaded. */
     void end() {
       // A hit starts no load, and should not pay for a look into the set.
@@ -55,24 +62,33 @@ final class Loads {
     this.stored = stored;
   }
 
+  /** Calls {@link Cache#get(Object, Callable)} of a target that ends in the given cache. */
+  @Nullable Object get(Cache target, Cache cache, Object key, Callable<?> loader) {
+    var load = prepare(cache, key);
+    try {
+      return target.get(key, load.startedBy(loader));
+    } finally {
+      load.end();
+    }
+  }
+
   /** Proceeds with a call of {@link Cache#get(Object, Callable)} that ends in the given cache. */
   @Nullable Object get(Call call, Cache cache, Object key, Callable<?> loader) throws Throwable {
-    // Other kinds of cache may store a key without a load, for example from a second level.
-    if (!Stores.isMapOrCaffeine(cache)) {
-      stored.accept(key);
-    }
-    var load = new Load(cache, key);
-    call.arguments()[1] =
-        (Callable<@Nullable Object>)
-            () -> {
-              load.start();
-              return loader.call();
-            };
+    var load = prepare(cache, key);
+    call.arguments()[1] = load.startedBy(loader);
     try {
       return call.proceed();
     } finally {
       load.end();
     }
+  }
+
+  private Load prepare(Cache cache, Object key) {
+    // Other kinds of cache may store a key without a load, for example from a second level.
+    if (!Stores.isMapOrCaffeine(cache)) {
+      stored.accept(key);
+    }
+    return new Load(cache, key);
   }
 
   /** Proceeds with a call of {@link Cache#retrieve(Object, Supplier)} that ends in the cache. */

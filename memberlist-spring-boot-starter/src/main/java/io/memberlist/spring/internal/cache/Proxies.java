@@ -8,7 +8,9 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
@@ -55,6 +57,12 @@ final class Proxies {
     @Nullable Object around(Call call) throws Throwable;
   }
 
+  /** Takes the place of {@link Cache#get(Object, Callable)}. */
+  @FunctionalInterface
+  interface LoadingGet {
+    @Nullable Object get(Object key, Callable<?> loader);
+  }
+
   private record Subclass(Class<?> type, List<Field> fields) {
 
     void copy(Object target, Object proxy) {
@@ -75,9 +83,14 @@ final class Proxies {
   private static final int ON_PROXY = 1;
   private static final int ON_TARGET = 2;
   private static final int GET_CACHE = 3;
+  private static final int LOADING_GET = 4;
 
   private static final Class<?>[] CALLBACK_TYPES = {
-    MethodInterceptor.class, NoOp.class, Dispatcher.class, MethodInterceptor.class
+    MethodInterceptor.class,
+    NoOp.class,
+    Dispatcher.class,
+    MethodInterceptor.class,
+    MethodInterceptor.class
   };
 
   private static final CallbackFilter CALLBACKS = Proxies::callbackOf;
@@ -99,7 +112,7 @@ final class Proxies {
    * @param role the only interface of the proxy in a native image, which cannot define classes
    */
   static <T> T of(Class<T> role, T target, Advice advice) {
-    return create(role, target, advice, null);
+    return create(role, target, advice, Map.of());
   }
 
   /**
@@ -107,18 +120,29 @@ final class Proxies {
    * bypass the advice, and then passes its result through {@code caches}.
    */
   static CacheManager ofManager(CacheManager target, Advice advice, UnaryOperator<Cache> caches) {
-    return create(
-        CacheManager.class,
-        target,
-        advice,
+    MethodInterceptor getCache =
         (self, method, arguments, unused) -> {
           var cache = target.getCache((String) arguments[0]);
           return cache == null ? null : caches.apply(cache);
-        });
+        };
+    return create(CacheManager.class, target, advice, Map.of(GET_CACHE, getCache));
+  }
+
+  /**
+   * Returns a proxy like {@link #of}. A hit of {@code @Cacheable(sync = true)} may go to {@code
+   * get} instead of the advice, which saves the reflective call.
+   */
+  static Cache ofCache(Cache target, Advice advice, LoadingGet get) {
+    MethodInterceptor loadingGet =
+        (self, method, arguments, unused) ->
+            arguments[0] != null && arguments[1] instanceof Callable<?> loader
+                ? get.get(arguments[0], loader)
+                : call(target, method, arguments, advice);
+    return create(Cache.class, target, advice, Map.of(LOADING_GET, loadingGet));
   }
 
   private static <T> T create(
-      Class<T> role, T target, Advice advice, @Nullable MethodInterceptor getCache) {
+      Class<T> role, T target, Advice advice, Map<Integer, MethodInterceptor> direct) {
     InvocationHandler handler =
         (proxy, method, arguments) -> call(target, method, arguments, advice);
     var type = target.getClass();
@@ -137,7 +161,11 @@ final class Proxies {
     Dispatcher onTarget = () -> target;
     proxy.setCallbacks(
         new Callback[] {
-          interceptor, NoOp.INSTANCE, onTarget, getCache != null ? getCache : interceptor
+          interceptor,
+          NoOp.INSTANCE,
+          onTarget,
+          direct.getOrDefault(GET_CACHE, interceptor),
+          direct.getOrDefault(LOADING_GET, interceptor)
         });
     return role.cast(proxy);
   }
@@ -148,6 +176,9 @@ final class Proxies {
     }
     if (isRead(method)) {
       return ON_TARGET;
+    }
+    if (is(method, Cache.class, "get", Object.class, Callable.class)) {
+      return LOADING_GET;
     }
     return is(method, CacheManager.class, "getCache", String.class)
             && method.getReturnType() == Cache.class

@@ -122,9 +122,14 @@ public final class SharedCaches implements LocalCaches {
   }
 
   private Cache proxy(String name, Cache cache) {
-    cache(name).add(Decorators.unwrap(cache));
+    var store = Decorators.unwrap(cache);
+    cache(name).add(store);
+    var loads = cache(name).loads();
     var target = Decorators.withoutInnerProxy(cache);
-    return Proxies.of(Cache.class, target, call -> onCache(name, call));
+    return Proxies.ofCache(
+        target,
+        call -> onCache(name, call),
+        (key, loader) -> loads.get(target, store, key, loader));
   }
 
   /** Returns a view of a cache for {@code @CachePut}, in which a put evicts on other members. */

@@ -56,6 +56,19 @@ class LoadsTest {
         new TransactionAwareCacheManagerProxy(new CaffeineCacheManager()));
   }
 
+  record Sku(String code) {}
+
+  @ParameterizedTest
+  @MethodSource("localManagers")
+  void aLoadMakesTheTypeOfItsKeyKnown(CacheManager manager) {
+    var prices = prices(manager);
+    var key = new Sku("tea");
+    prices.get(key, () -> "old");
+
+    assertThat(caches.evict("prices", new KeyCodec().write(key))).isTrue();
+    assertThat(prices.get(key)).isNull();
+  }
+
   @ParameterizedTest
   @MethodSource("localManagers")
   void aSlowLoadDelaysNoEvictionAndItsOutdatedValueIsNotKept(CacheManager manager) {
