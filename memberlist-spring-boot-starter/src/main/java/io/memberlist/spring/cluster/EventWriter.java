@@ -9,7 +9,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.springframework.core.ResolvableType;
-import org.springframework.util.function.SingletonSupplier;
 
 /** Serializes the events that this application publishes. */
 final class EventWriter {
@@ -21,8 +20,11 @@ final class EventWriter {
   private final int maxBytes;
   private final Map<Class<?>, Type> known = new ConcurrentHashMap<>();
 
-  /** Ids count up from one random UUID, because a secure random number for each is slow. */
-  private final Supplier<UUID> firstId = SingletonSupplier.of(UUID::randomUUID);
+  /**
+   * Ids count up from one random UUID, because a secure random number for each is slow. It is drawn
+   * here because that reads a file, which a thread that publishes may be forbidden to do.
+   */
+  private final UUID firstId = UUID.randomUUID();
 
   private final AtomicLong written = new AtomicLong();
 
@@ -39,9 +41,8 @@ final class EventWriter {
       type = new Type(event.getClass());
       known.put(event.getClass(), type);
     }
-    var first = firstId.get();
-    long low = first.getLeastSignificantBits() ^ written.getAndIncrement();
-    return type.write(event, new UUID(first.getMostSignificantBits(), low), target);
+    long low = firstId.getLeastSignificantBits() ^ written.getAndIncrement();
+    return type.write(event, new UUID(firstId.getMostSignificantBits(), low), target);
   }
 
   /** Returns the bytes to send, without the second form of the event if only that makes it fit. */
