@@ -14,6 +14,7 @@ import io.memberlist.spring.internal.cache.Intercepted;
 import io.memberlist.spring.internal.cache.Outbox;
 import io.memberlist.spring.internal.cache.SharedCaches;
 import io.memberlist.spring.internal.lifecycle.BackgroundTasks;
+import io.memberlist.spring.internal.transaction.CommitRepeats;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,7 +38,7 @@ import org.springframework.context.event.EventListener;
  * Repeats cache evictions on all other members, by giving every cache manager and shared cache a
  * proxy. {@code @CachePut} evicts the key on the others; storing a value after a cache miss does
  * not. Within a transaction the eviction is sent after the commit, so that the others cannot reload
- * the old value.
+ * the old value. Within a reactive one it is sent at once, and again after the commit.
  *
  * @hidden
  */
@@ -55,6 +56,8 @@ public final class CacheEvictions
   private final CacheAnnotations annotations;
   private final CacheBeans cacheBeans;
   private final Outbox outbox = new Outbox();
+  private final CommitRepeats<Eviction> repeats =
+      new CommitRepeats<>(this::send, eviction -> new Eviction(eviction.cache(), null));
   private final Map<Clear, Long> clears = new ConcurrentHashMap<>();
   private @Nullable BeanFactory beans;
   private @Nullable EvictionChannel channel;
@@ -83,7 +86,7 @@ public final class CacheEvictions
     this.caches =
         new SharedCaches(
             CacheNames.asMeant(names),
-            eviction -> AfterCommit.unlessRolledBack(() -> send(eviction)));
+            eviction -> AfterCommit.unlessRolledBack(() -> sendFirst(eviction)));
     this.annotations = new CacheAnnotations(caches);
     this.cacheBeans = new CacheBeans(caches);
   }
@@ -98,6 +101,7 @@ public final class CacheEvictions
 
   @Override
   public Object postProcessAfterInitialization(Object bean, String beanName) {
+    repeats.watch(bean);
     return cacheBeans.initialized(bean, beanName);
   }
 
@@ -106,6 +110,9 @@ public final class CacheEvictions
   public void afterSingletonsInstantiated() {
     if (beans == null || events != null) {
       return;
+    }
+    if (beans instanceof ConfigurableListableBeanFactory all) {
+      repeats.watchExisting(all);
     }
     for (var manager : managers.get()) {
       caches.add(manager);
@@ -155,6 +162,11 @@ public final class CacheEvictions
     } catch (BeansException e) {
       return null;
     }
+  }
+
+  private void sendFirst(Eviction eviction) {
+    repeats.remember(eviction);
+    send(eviction);
   }
 
   private void send(Eviction eviction) {
@@ -225,6 +237,7 @@ public final class CacheEvictions
 
   @Override
   public void destroy() {
+    repeats.close();
     if (kept != null) {
       kept.shutdown();
     }

@@ -11,7 +11,8 @@ public interface ClusterEventPublisher {
    *
    * <p>Within a transaction, blocking or reactive, the event is sent after the commit, so that
    * receivers can see the related changes in the database. It is not sent after a rollback, or if
-   * the outcome is unknown.
+   * the outcome is unknown. Finding a reactive transaction takes deprecated hooks in Reactor, which
+   * affect the whole JVM; use {@link ReactiveClusterEventPublisher} there instead.
    *
    * @param event an instance of a type annotated with {@link ClusterEvent}
    * @return the id that receivers see

@@ -37,7 +37,7 @@ public final class ClusterEvents
   private final ApplicationEventPublisher publisher;
   private final ClusterEventCounts counts = new ClusterEventCounts();
   private final EventLosses losses = new EventLosses(counts);
-  private final Transactions transactions = new Transactions();
+  private final Transactions transactions;
   private final TransmitLimitedQueue broadcasts;
   private final EventWriter writer;
   private final EventChannel.Parts parts;
@@ -69,6 +69,7 @@ public final class ClusterEvents
     var listeners = new EventListeners(this, publisher, counts);
     var reader = new EventReader(this.types, knownCodecs, listeners, counts, losses);
     var settings = EventSettings.of(publisher);
+    this.transactions = new Transactions(settings.reactorHooks());
     var old = new OldMembers(options, settings.sendToOldMembers(), reader, counts);
     this.writer = new EventWriter(this.types, knownCodecs, options.maxBytes());
     this.parts =
@@ -140,15 +141,14 @@ public final class ClusterEvents
 
   private void watchTransactions(boolean publishing) {
     if (publisher instanceof ConfigurableApplicationContext context && context.isActive()) {
-      transactions.watch(context.getBeanFactory(), () -> publishing || mayPublish(context));
+      transactions.watch(context.getBeanFactory(), () -> publishing || isObtained(context));
     }
   }
 
-  private boolean mayPublish(ConfigurableApplicationContext context) {
+  private boolean isObtained(ConfigurableApplicationContext context) {
     var name = beanName;
     return (name != null && context.getBeanFactory().getDependentBeans(name).length > 0)
-        || context.getBeanNamesForType(CacheEvictions.class, false, false).length > 0
-        || types.get().size() > 0;
+        || PublisherUsers.areDeclaredIn(context.getBeanFactory());
   }
 
   /**
@@ -176,7 +176,25 @@ public final class ClusterEvents
     return new Targeted(this, EventMessage.ONE_MEMBER, member.name());
   }
 
+  /** Returns the publisher for reactive code. It needs Reactor on the class path. */
+  public ReactiveClusterEventPublisher reactive() {
+    return new ReactiveEvents(this, EventMessage.ALL, null);
+  }
+
   private String publish(Object event, String target, @Nullable String member) {
+    var prepared = prepare(event, target, member);
+    if (!used) {
+      used = true;
+      watchTransactions(true);
+    }
+    Transactions.afterCommit(prepared.send(), prepared.inDoubt(), prepared.commitFailed());
+    return prepared.id();
+  }
+
+  /** An encoded event, and what to do with it for each outcome of its transaction. */
+  record Prepared(String id, Runnable send, Runnable inDoubt, Runnable commitFailed) {}
+
+  Prepared prepare(Object event, String target, @Nullable String member) {
     var message = writer.write(event, target);
     var open = connection.channel();
     var bytes = writer.encode(message, open.node().config().channelBacklogBytes());
@@ -186,15 +204,11 @@ public final class ClusterEvents
               + " after @PostConstruct and stops before @PreDestroy; publish from an"
               + " ApplicationRunner or on ContextClosedEvent instead");
     }
-    if (!used) {
-      used = true;
-      watchTransactions(true);
-    }
-    Transactions.afterCommit(
+    return new Prepared(
+        message.id().toString(),
         () -> send(open, event, message, bytes, member),
         () -> unsent(message, "it is unknown whether its transaction committed"),
         () -> commitFailed(message));
-    return message.id().toString();
   }
 
   private void send(

@@ -10,19 +10,24 @@ import org.springframework.context.ApplicationEventPublisher;
  * @param application the application's name, or null outside a context
  * @param sendToOldMembers whether members without channels get events, or null if their looks
  *     decide
+ * @param reactorHooks whether Reactor is hooked, or null if the beans decide
  */
-record EventSettings(@Nullable String application, @Nullable Boolean sendToOldMembers) {
+record EventSettings(
+    @Nullable String application,
+    @Nullable Boolean sendToOldMembers,
+    @Nullable Boolean reactorHooks) {
 
   static final String SEND_TO_OLD_MEMBERS = "memberlist.cluster-events.send-to-old-members";
 
   static EventSettings of(ApplicationEventPublisher publisher) {
     if (!(publisher instanceof ApplicationContext context)) {
-      return new EventSettings(null, null);
+      return new EventSettings(null, null, null);
     }
     var environment = context.getEnvironment();
     var name = environment.getProperty("spring.application.name", "application");
     return new EventSettings(
         environment.getProperty("memberlist.discovery.service-id", name),
-        environment.getProperty(SEND_TO_OLD_MEMBERS, Boolean.class));
+        environment.getProperty(SEND_TO_OLD_MEMBERS, Boolean.class),
+        environment.getProperty("memberlist.cluster-events.reactor-hooks", Boolean.class));
   }
 }

@@ -1,6 +1,8 @@
 package io.memberlist.spring.cluster;
 
 import java.lang.reflect.Executable;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
 import java.util.Arrays;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -16,11 +18,16 @@ final class PublisherUsers {
 
   private static boolean isOne(ConfigurableListableBeanFactory beans, String name) {
     try {
-      for (var type = beans.getType(name, false);
+      var declared = beans.getType(name, false);
+      if (declared == CacheEvictions.class || declared == ReactiveEvents.class) {
+        return false; // They hold the publisher, but find their transactions without hooks.
+      }
+      for (var type = declared;
           type != null && !HeardTypes.isOfSpring(type);
           type = type.getSuperclass()) {
         if (Arrays.stream(type.getDeclaredConstructors()).anyMatch(PublisherUsers::takesPublisher)
-            || Arrays.stream(type.getDeclaredFields()).anyMatch(f -> isPublisher(f.getType()))) {
+            || Arrays.stream(type.getDeclaredFields())
+                .anyMatch(f -> isPublisher(f.getGenericType()))) {
           return true;
         }
       }
@@ -33,10 +40,15 @@ final class PublisherUsers {
   }
 
   private static boolean takesPublisher(Executable creator) {
-    return Arrays.stream(creator.getParameterTypes()).anyMatch(PublisherUsers::isPublisher);
+    return Arrays.stream(creator.getGenericParameterTypes()).anyMatch(PublisherUsers::isPublisher);
   }
 
-  private static boolean isPublisher(Class<?> type) {
-    return ClusterEventPublisher.class.isAssignableFrom(type);
+  /** A provider counts too, because Spring records no dependency when a bean asks it. */
+  private static boolean isPublisher(Type type) {
+    if (type instanceof ParameterizedType generic) {
+      return isPublisher(generic.getRawType())
+          || Arrays.stream(generic.getActualTypeArguments()).anyMatch(PublisherUsers::isPublisher);
+    }
+    return type instanceof Class<?> raw && ClusterEventPublisher.class.isAssignableFrom(raw);
   }
 }

@@ -43,6 +43,7 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.support.TransactionTemplate;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /** With whole applications: what one removes from its cache, the others remove as well. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -70,6 +71,8 @@ class CacheEvictionTest {
     all.add("memberlist.name=" + name);
     all.add("memberlist.cache-eviction.enabled=true");
     all.add("memberlist.cache-eviction.caches=prices");
+    // One test publishes an event, which would hook Reactor for those that follow.
+    all.add("memberlist.cluster-events.reactor-hooks=false");
     return TestApplication.startWithoutWeb(List.of(Caches.class), all.toArray(String[]::new));
   }
 
@@ -293,8 +296,7 @@ class CacheEvictionTest {
   }
 
   @Test
-  void withinAReactiveTransactionOthersAreToldAfterTheCommit() {
-    long before = published(a);
+  void withinAReactiveTransactionOthersAreToldAgainAfterTheCommit() {
     fill(b, "A-1");
     var change = a.context().getBean(Prices.class).changedLater("A-1");
 
@@ -302,7 +304,12 @@ class CacheEvictionTest {
         .transactional(
             change
                 .then(ReactiveDatabase.query())
-                .doOnSuccess(unused -> assertThat(published(a)).isEqualTo(before)))
+                .publishOn(Schedulers.boundedElastic())
+                .doOnSuccess(
+                    unused -> {
+                      await().until(() -> !has(b, "A-1"));
+                      fill(b, "A-1");
+                    }))
         .block();
 
     await().until(() -> !has(b, "A-1"));

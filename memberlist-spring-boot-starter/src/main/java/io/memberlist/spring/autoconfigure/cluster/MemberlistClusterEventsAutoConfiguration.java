@@ -12,6 +12,7 @@ import io.memberlist.spring.cluster.ClusterEventTypes;
 import io.memberlist.spring.cluster.ClusterEvents;
 import io.memberlist.spring.cluster.JacksonClusterEventCodec;
 import io.memberlist.spring.cluster.JsonClusterEventCodec;
+import io.memberlist.spring.cluster.ReactiveClusterEventPublisher;
 import io.memberlist.spring.cluster.RecordClusterEventCodec;
 import io.memberlist.spring.internal.boot3.Jackson2Mapping;
 import io.micrometer.core.instrument.Tag;
@@ -133,6 +134,16 @@ public final class MemberlistClusterEventsAutoConfiguration {
           options,
           properties.isPublishLocally(),
           context);
+    }
+
+    /** Looks the events up, because a bean that has them injected gets hooks in Reactor. */
+    @Bean
+    @Lazy
+    @ConditionalOnClass(name = "reactor.core.publisher.Mono")
+    @ConditionalOnSingleCandidate(ClusterEvents.class)
+    @ConditionalOnMissingBean
+    ReactiveClusterEventPublisher memberlistReactiveClusterEventPublisher(BeanFactory beans) {
+      return beans.getBean(ClusterEvents.class).reactive();
     }
   }
 

@@ -45,6 +45,12 @@ public class MemberlistClusterEventsProperties implements CheckedProperties {
    */
   private @Nullable Boolean sendToOldMembers;
 
+  /**
+   * Whether Reactor gets the hooks with which ClusterEventPublisher finds reactive transactions.
+   * Default: if a bean obtains that publisher and reactive transactions are possible.
+   */
+  private @Nullable Boolean reactorHooks;
+
   public boolean isEnabled() {
     return enabled;
   }
@@ -105,6 +111,14 @@ public class MemberlistClusterEventsProperties implements CheckedProperties {
 
   public void setSendToOldMembers(@Nullable Boolean sendToOldMembers) {
     this.sendToOldMembers = sendToOldMembers;
+  }
+
+  public @Nullable Boolean getReactorHooks() {
+    return reactorHooks;
+  }
+
+  public void setReactorHooks(@Nullable Boolean reactorHooks) {
+    this.reactorHooks = reactorHooks;
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.memberlist.spring.internal.transaction;
 import io.memberlist.spring.internal.transaction.HeldTasks.Task;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -14,15 +15,29 @@ import org.springframework.util.ClassUtils;
 /** Holds tasks back until the caller's transaction ends. Works without spring-tx and Reactor. */
 public final class Transactions implements AutoCloseable {
 
-  private static final boolean PRESENT =
-      isPresent("org.springframework.transaction.TransactionManager");
+  static final boolean PRESENT = isPresent("org.springframework.transaction.TransactionManager");
 
   /** Whether Reactor has been hooked in this JVM, and so is on the class path. */
   private static volatile boolean reactive;
 
+  private final @Nullable Boolean hooks;
   private boolean watching;
   private boolean hooked;
   private boolean advising;
+
+  /** Creates an instance that hooks Reactor only where that is needed. */
+  public Transactions() {
+    this(null);
+  }
+
+  /**
+   * Creates an instance that follows no manager yet.
+   *
+   * @param hooks whether to hook Reactor, or null to do so only where that is needed
+   */
+  public Transactions(@Nullable Boolean hooks) {
+    this.hooks = hooks;
+  }
 
   /**
    * Runs {@code committed} now or, within a transaction, after its commit. If the outcome is
@@ -56,8 +71,8 @@ public final class Transactions implements AutoCloseable {
   /**
    * Follows the transactions of those managers that bind nothing to the thread.
    *
-   * @param needed whether the application sends anything; asked only if it may have reactive
-   *     transactions, because following them needs hooks in Reactor
+   * @param needed whether the application publishes with a plain method call; asked only if it may
+   *     have reactive transactions, which such a call finds only through hooks in Reactor
    */
   public synchronized void watch(ConfigurableListableBeanFactory beans, BooleanSupplier needed) {
     if (!PRESENT) {
@@ -86,11 +101,11 @@ public final class Transactions implements AutoCloseable {
     if (PRESENT
         && !hooked
         && isPresent("reactor.core.publisher.Mono")
-        && Managers.mayBeReactive(beans)
-        && needed.getAsBoolean()) {
+        && (hooks != null ? hooks : Managers.mayBeReactive(beans) && needed.getAsBoolean())) {
       hooked = true;
       ReactorScope.install();
       reactive = true;
+      HookNotices.installed();
     }
   }
 

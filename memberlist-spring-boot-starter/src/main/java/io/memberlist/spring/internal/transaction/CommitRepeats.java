@@ -1,0 +1,297 @@
+package io.memberlist.spring.internal.transaction;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.ReactiveTransactionManager;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
+
+/**
+ * Sends an eviction again when a reactive transaction commits that was open when it was first sent.
+ * A plain method call cannot tell which reactive transaction it belongs to, but an eviction may be
+ * repeated, so all of them count. Works without spring-tx and Reactor. Thread-safe.
+ *
+ * @param <T> an eviction; equal ones are repeated once
+ */
+public final class CommitRepeats<T> implements AutoCloseable {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
+
+  static final int MOST_REMEMBERED = 10_000;
+  private static final long PAUSE_MILLIS = 50;
+  private static final long NONE = Long.MAX_VALUE;
+
+  /** A commit in progress, and the number of the last eviction before its transaction began. */
+  private record Commit(long begunAt, BooleanSupplier completed) {}
+
+  private final Consumer<T> sender;
+  private final UnaryOperator<T> clearOf;
+  private final Executor afterPause;
+
+  /** The number of each eviction, oldest first. */
+  private final Map<T, Long> remembered = new LinkedHashMap<>();
+
+  /** For the clear of each cache, the number of the last eviction that had to be forgotten. */
+  private final Map<T, Long> forgotten = new HashMap<>();
+
+  /** Weak, because an application that calls a manager itself may never end a transaction. */
+  private final Map<Object, Long> open = new WeakHashMap<>();
+
+  private final Map<Object, Commit> committing = new HashMap<>();
+  private final List<Runnable> listenerRemovals = new CopyOnWriteArrayList<>();
+  private long number;
+  private long dueAfter = NONE;
+  private boolean pausing;
+  private boolean scheduled;
+  private boolean closed;
+
+  /**
+   * Creates an instance that watches no manager yet.
+   *
+   * @param sender sends a repeat
+   * @param clearOf returns the eviction that clears the whole cache of the given one
+   */
+  public CommitRepeats(Consumer<T> sender, UnaryOperator<T> clearOf) {
+    this(sender, clearOf, timer());
+  }
+
+  CommitRepeats(Consumer<T> sender, UnaryOperator<T> clearOf, Executor afterPause) {
+    this.sender = sender;
+    this.clearOf = clearOf;
+    this.afterPause = afterPause;
+  }
+
+  /** Has a thread only while there are repeats, and so needs no shutdown. */
+  @SuppressWarnings("FutureReturnValueIgnored") // the task logs its failures
+  private static Executor timer() {
+    var timer =
+        new ScheduledThreadPoolExecutor(
+            1,
+            task -> {
+              var thread = new Thread(task, "memberlist-eviction-repeats");
+              thread.setDaemon(true);
+              return thread;
+            });
+    timer.setKeepAliveTime(1, TimeUnit.SECONDS);
+    timer.allowCoreThreadTimeOut(true);
+    return task -> timer.schedule(task, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** Follows the transactions of a bean if it is a reactive manager. */
+  public void watch(Object bean) {
+    if (Transactions.PRESENT) {
+      Listener.addTo(bean, this);
+    }
+  }
+
+  /** Follows the managers that no post-processor has seen, such as those of a parent context. */
+  public void watchExisting(ListableBeanFactory beans) {
+    if (Transactions.PRESENT) {
+      Listener.addToExisting(beans, this);
+    }
+  }
+
+  /** Notes an eviction that the caller is sending. */
+  public synchronized void remember(T eviction) {
+    if (open.isEmpty()) {
+      return;
+    }
+    remembered.remove(eviction);
+    remembered.put(eviction, ++number);
+    if (remembered.size() > MOST_REMEMBERED) {
+      var oldest = remembered.entrySet().iterator().next();
+      forgotten.put(clearOf.apply(oldest.getKey()), oldest.getValue());
+      remembered.remove(oldest.getKey());
+    }
+  }
+
+  private synchronized void begun(Object transaction) {
+    open.put(transaction, number);
+  }
+
+  private synchronized void rolledBack(Object transaction) {
+    open.remove(transaction);
+    forgetIfIdle();
+  }
+
+  private synchronized void committing(Object transaction, BooleanSupplier completed) {
+    var begunAt = open.remove(transaction);
+    if (begunAt != null && begunAt < number) {
+      committing.put(transaction, new Commit(begunAt, completed));
+      schedule();
+    }
+    forgetIfIdle();
+  }
+
+  /** The first commit after a pause sends at once; those during the next pause share one batch. */
+  private void committed(Object transaction) {
+    List<T> batch;
+    synchronized (this) {
+      var commit = committing.remove(transaction);
+      if (commit == null) {
+        return;
+      }
+      dueAfter = Math.min(dueAfter, commit.begunAt);
+      batch = pausing ? List.of() : takeBatch();
+    }
+    send(batch);
+  }
+
+  private void endPause() {
+    List<T> batch;
+    synchronized (this) {
+      scheduled = false;
+      batch = takeBatch();
+    }
+    send(batch);
+  }
+
+  private void schedule() {
+    if (!scheduled && !closed) {
+      scheduled = true;
+      afterPause.execute(this::endPause);
+    }
+  }
+
+  private List<T> takeBatch() {
+    // Spring tells no listener of a commit whose afterCommit callback has failed.
+    for (var commits = committing.values().iterator(); commits.hasNext(); ) {
+      var commit = commits.next();
+      if (commit.completed.getAsBoolean()) {
+        dueAfter = Math.min(dueAfter, commit.begunAt);
+        commits.remove();
+      }
+    }
+    var batch = dueAfter == NONE ? List.<T>of() : evictionsAfter(dueAfter);
+    dueAfter = NONE;
+    pausing = !batch.isEmpty();
+    if (pausing || !committing.isEmpty()) {
+      schedule();
+    }
+    forgetIfIdle();
+    return batch;
+  }
+
+  private List<T> evictionsAfter(long begunAt) {
+    var clears = new ArrayList<T>();
+    forgotten.forEach(
+        (clear, last) -> {
+          if (last > begunAt) {
+            clears.add(clear);
+          }
+        });
+    if (!clears.isEmpty()) {
+      log.warn(
+          "More than {} keys were evicted while one reactive transaction was open, so the other"
+              + " members clear these caches after its commit: {}",
+          MOST_REMEMBERED,
+          clears);
+    }
+    var batch = new ArrayList<>(clears);
+    remembered.forEach(
+        (eviction, at) -> {
+          if (at > begunAt && !clears.contains(clearOf.apply(eviction))) {
+            batch.add(eviction);
+          }
+        });
+    return batch;
+  }
+
+  private void forgetIfIdle() {
+    if (!remembered.isEmpty() && open.isEmpty() && committing.isEmpty() && dueAfter == NONE) {
+      remembered.clear();
+      forgotten.clear();
+    }
+  }
+
+  /** A failure must not reach the transaction, which has committed. */
+  private void send(List<T> batch) {
+    try {
+      batch.forEach(sender);
+    } catch (RuntimeException e) {
+      log.error("Could not repeat cache evictions after a reactive transaction", e);
+    }
+  }
+
+  /** Sends what is due, and leaves the managers, which may outlive this application. */
+  @Override
+  public void close() {
+    listenerRemovals.forEach(Runnable::run);
+    synchronized (this) {
+      closed = true;
+    }
+    endPause();
+  }
+
+  /** Loaded only if spring-tx is present. */
+  private record Listener(CommitRepeats<?> repeats) implements TransactionExecutionListener {
+
+    static void addToExisting(ListableBeanFactory beans, CommitRepeats<?> repeats) {
+      BeanFactoryUtils.beansOfTypeIncludingAncestors(
+              beans, ReactiveTransactionManager.class, false, false)
+          .values()
+          .forEach(manager -> addTo(manager, repeats));
+    }
+
+    /** Replaces the list of listeners, because transactions on other threads may be reading it. */
+    static void addTo(Object bean, CommitRepeats<?> repeats) {
+      if (bean instanceof ReactiveTransactionManager
+          && bean instanceof ConfigurableTransactionManager manager) {
+        var listener = new Listener(repeats);
+        var all = new CopyOnWriteArrayList<>(manager.getTransactionExecutionListeners());
+        if (all.addIfAbsent(listener)) {
+          manager.setTransactionExecutionListeners(all);
+          repeats.listenerRemovals.add(() -> listener.removeFrom(manager));
+        }
+      }
+    }
+
+    private void removeFrom(ConfigurableTransactionManager manager) {
+      var all = new CopyOnWriteArrayList<>(manager.getTransactionExecutionListeners());
+      all.remove(this);
+      manager.setTransactionExecutionListeners(all);
+    }
+
+    @Override
+    public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
+      if (failure == null && !transaction.isNested()) {
+        repeats.begun(transaction);
+      }
+    }
+
+    @Override
+    public void beforeCommit(TransactionExecution transaction) {
+      repeats.committing(transaction, transaction::isCompleted);
+    }
+
+    /** A commit that has failed may have reached the database all the same. */
+    @Override
+    public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {
+      repeats.committed(transaction);
+    }
+
+    /** Spring also reports some failed commits as a rollback. */
+    @Override
+    public void afterRollback(TransactionExecution transaction, @Nullable Throwable failure) {
+      repeats.committed(transaction);
+      repeats.rolledBack(transaction);
+    }
+  }
+}

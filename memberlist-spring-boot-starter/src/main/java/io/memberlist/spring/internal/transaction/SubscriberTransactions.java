@@ -1,0 +1,75 @@
+package io.memberlist.spring.internal.transaction;
+
+import io.memberlist.spring.internal.transaction.HeldTasks.Task;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.PriorityOrdered;
+import org.springframework.transaction.reactive.TransactionContext;
+import org.springframework.transaction.reactive.TransactionSynchronization;
+import reactor.core.publisher.Mono;
+import reactor.util.context.ContextView;
+
+/** Holds tasks back until the transaction in a subscriber's context ends. Needs no hooks. */
+public final class SubscriberTransactions {
+
+  private SubscriberTransactions() {}
+
+  /** Like {@link Transactions#afterCommit}, which it calls if the context has no transaction. */
+  public static void afterCommit(
+      ContextView context, Runnable committed, Runnable inDoubt, Runnable commitFailed) {
+    var tasks = Transactions.PRESENT ? Synchronization.tasksIn(context) : null;
+    if (tasks == null) {
+      Transactions.afterCommit(committed, inDoubt, commitFailed);
+    } else {
+      tasks.add(new Task(committed, inDoubt, commitFailed, false));
+    }
+  }
+
+  /** Loaded only if spring-tx is present. */
+  private record Synchronization(HeldTasks tasks)
+      implements TransactionSynchronization, PriorityOrdered {
+
+    static @Nullable HeldTasks tasksIn(ContextView context) {
+      if (!context.hasKey(TransactionContext.class)) {
+        return null;
+      }
+      var transaction = context.get(TransactionContext.class);
+      // The operators of one transaction may run on several threads, and Spring's set has no lock.
+      synchronized (transaction) {
+        var all = transaction.getSynchronizations();
+        if (all == null || !transaction.isActualTransactionActive()) {
+          return null;
+        }
+        for (var each : all) {
+          if (each instanceof Synchronization own) {
+            return own.tasks;
+          }
+        }
+        var own = new Synchronization(new HeldTasks());
+        all.add(own);
+        return own.tasks;
+      }
+    }
+
+    /** What a transaction has published precedes what its after-commit listeners publish. */
+    @Override
+    public int getOrder() {
+      return HIGHEST_PRECEDENCE;
+    }
+
+    @Override
+    public Mono<Void> beforeCommit(boolean readOnly) {
+      return Mono.fromRunnable(tasks::beforeCommit);
+    }
+
+    /** Spring skips {@code afterCompletion} if another {@code afterCommit} fails. */
+    @Override
+    public Mono<Void> afterCommit() {
+      return afterCompletion(STATUS_COMMITTED);
+    }
+
+    @Override
+    public Mono<Void> afterCompletion(int status) {
+      return Mono.fromRunnable(() -> tasks.complete(status));
+    }
+  }
+}
