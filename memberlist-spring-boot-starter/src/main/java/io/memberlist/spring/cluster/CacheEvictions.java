@@ -151,7 +151,7 @@ public final class CacheEvictions
     CacheNames.check(caches, beans);
     var node = beans.getBeanProvider(Memberlist.class).getIfUnique();
     if (node != null && found instanceof ClusterEvents own) {
-      channel = new EvictionChannel(node, caches, outbox, new Listener(own));
+      channel = EvictionChannel.open(node, caches, outbox, new Listener(own));
     }
     events = found;
   }

@@ -1,5 +1,6 @@
 package io.memberlist.spring.cluster;
 
+import io.memberlist.spring.internal.ApplicationInstances;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
@@ -24,9 +25,8 @@ record EventSettings(
       return new EventSettings(null, null, null);
     }
     var environment = context.getEnvironment();
-    var name = environment.getProperty("spring.application.name", "application");
     return new EventSettings(
-        environment.getProperty("memberlist.discovery.service-id", name),
+        ApplicationInstances.nameIn(environment),
         environment.getProperty(SEND_TO_OLD_MEMBERS, Boolean.class),
         environment.getProperty("memberlist.cluster-events.reactor-hooks", Boolean.class));
   }

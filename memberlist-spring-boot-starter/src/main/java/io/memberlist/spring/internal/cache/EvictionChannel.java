@@ -16,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,6 +69,7 @@ public final class EvictionChannel implements AutoCloseable {
   private final Listener listener;
   private final Senders senders;
   private final UnheardEnds ends;
+  private final Handler handler = new Handler();
   private final Channel channel;
   private final Channel reports;
   private final Witness witness;
@@ -84,8 +84,24 @@ public final class EvictionChannel implements AutoCloseable {
   private boolean malformedLogged;
 
   /** Opens the channel, through which the outbox sends from now on. */
-  public EvictionChannel(Memberlist node, LocalCaches caches, Outbox outbox, Listener listener) {
+  public static EvictionChannel open(
+      Memberlist node, LocalCaches caches, Outbox outbox, Listener listener) {
+    return Channel.open(
+            node,
+            "memberlist.caches",
+            channel -> {
+              var handler = new EvictionChannel(node, channel, caches, outbox, listener).handler;
+              outbox.connect(channel);
+              channel.watch(handler);
+              return handler;
+            })
+        .owner();
+  }
+
+  private EvictionChannel(
+      Memberlist node, Channel channel, LocalCaches caches, Outbox outbox, Listener listener) {
     this.node = node;
+    this.channel = channel;
     this.caches = caches;
     this.outbox = outbox;
     this.listener = listener;
@@ -93,21 +109,14 @@ public final class EvictionChannel implements AutoCloseable {
     var shortly = probes.compareTo(SHORTLY) > 0 ? probes : SHORTLY;
     this.senders = new Senders(shortly);
     this.ends = new UnheardEnds(node, shortly);
-    var handler = new Handler();
-    try {
-      this.channel = node.channel("memberlist.caches", handler);
-      this.reports = node.channel("memberlist.caches.reports", new Reports(handler));
-      this.witness = new Witness(node, channel, reports, senders, shortly.multipliedBy(6));
-      this.rollCall = new RollCall(node, channel, ends::isLikeLocal, this::clearAllFor);
-      this.clears = new Batches<>(channel, GATHER, BETWEEN_CLEARS, this::clear);
-      this.sentClears =
-          new Batches<>(channel, Duration.ZERO, BETWEEN_SCANS, (cache, all) -> caches.clear(cache));
-      this.searches = new Batches<>(channel, Duration.ZERO, BETWEEN_SCANS, caches::search);
-    } finally {
-      handler.constructed.complete(true);
-    }
-    outbox.connect(channel);
-    channel.watch(handler);
+
+    this.reports = node.channel("memberlist.caches.reports", new Reports());
+    this.witness = new Witness(node, channel, reports, senders, shortly.multipliedBy(6));
+    this.rollCall = new RollCall(node, channel, ends::isLikeLocal, this::clearAllFor);
+    this.clears = new Batches<>(channel, GATHER, BETWEEN_CLEARS, this::clear);
+    this.sentClears =
+        new Batches<>(channel, Duration.ZERO, BETWEEN_SCANS, (cache, all) -> caches.clear(cache));
+    this.searches = new Batches<>(channel, Duration.ZERO, BETWEEN_SCANS, caches::search);
   }
 
   private void apply(Eviction eviction) {
@@ -186,12 +195,6 @@ public final class EvictionChannel implements AutoCloseable {
   /** Hands the reports of witnesses to the thread of the evictions. */
   private final class Reports implements ChannelHandler {
 
-    private final Handler handler;
-
-    Reports(Handler handler) {
-      this.handler = handler;
-    }
-
     @Override
     public void received(String sender, byte[] bytes) {
       channel.execute(() -> handler.received(sender, bytes));
@@ -205,15 +208,15 @@ public final class EvictionChannel implements AutoCloseable {
 
   private final class Handler implements ChannelHandler, NodeWatcher {
 
-    /** A node that is already running may deliver before the constructor has set the fields. */
-    final CompletableFuture<Boolean> constructed = new CompletableFuture<>();
-
     /** The member that has left and whose gap comes next. By then a successor may have its name. */
     private @Nullable Node left;
 
+    EvictionChannel owner() {
+      return EvictionChannel.this;
+    }
+
     @Override
     public void received(String sender, byte[] bytes) {
-      constructed.join();
       CacheMessage message;
       try {
         message = CacheMessage.decode(bytes);
@@ -242,7 +245,6 @@ public final class EvictionChannel implements AutoCloseable {
 
     @Override
     public void missed(Gap gap) {
-      constructed.join();
       if (gap.cause() == Gap.Cause.SENDER_FAILED) {
         var sender = left != null ? Optional.of(left) : node.node(gap.sender());
         left = null;
@@ -255,7 +257,6 @@ public final class EvictionChannel implements AutoCloseable {
 
     @Override
     public void senderStopped(String sender) {
-      constructed.join();
       witness.senderStopped(sender);
     }
 
@@ -266,7 +267,6 @@ public final class EvictionChannel implements AutoCloseable {
      */
     @Override
     public boolean maySend(Node member) {
-      constructed.join();
       boolean listed = member.state() == NodeState.ALIVE || member.state() == NodeState.SUSPECT;
       boolean unseen =
           listed ? ends.wasAbsentAround(witness.awaySince(member.name())) : endedUnheard(member);

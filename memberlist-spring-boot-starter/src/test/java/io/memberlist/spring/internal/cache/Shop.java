@@ -111,7 +111,7 @@ final class Shop implements AutoCloseable {
 
     Instance(VirtualNode node) {
       this.node = node;
-      new EvictionChannel(node.memberlist(), this, outbox, this);
+      EvictionChannel.open(node.memberlist(), this, outbox, this);
     }
 
     /** Changes a new row that all instances have just read, so no later eviction hides a loss. */
