@@ -46,7 +46,8 @@ final class MemberlistRuntimeHints implements RuntimeHintsRegistrar {
     new BindingReflectionHintsRegistrar()
         .registerReflectionHints(
             hints.reflection(),
-            ClassUtils.resolveClassName("io.memberlist.spring.cluster.Envelope", classLoader));
+            ClassUtils.resolveClassName(
+                "io.memberlist.spring.internal.events.legacy.Envelope", classLoader));
   }
 
   private static void registerCaches(RuntimeHints hints) {

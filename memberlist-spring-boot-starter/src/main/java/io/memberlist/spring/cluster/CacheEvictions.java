@@ -10,8 +10,8 @@ import io.memberlist.spring.internal.cache.CacheBeans;
 import io.memberlist.spring.internal.cache.CacheNames;
 import io.memberlist.spring.internal.cache.Eviction;
 import io.memberlist.spring.internal.cache.EvictionChannel;
+import io.memberlist.spring.internal.cache.EvictionSender;
 import io.memberlist.spring.internal.cache.Intercepted;
-import io.memberlist.spring.internal.cache.Outbox;
 import io.memberlist.spring.internal.cache.SharedCaches;
 import io.memberlist.spring.internal.lifecycle.BackgroundTasks;
 import io.memberlist.spring.internal.transaction.CommitRepeats;
@@ -55,7 +55,7 @@ public final class CacheEvictions
   private final SharedCaches caches;
   private final CacheAnnotations annotations;
   private final CacheBeans cacheBeans;
-  private final Outbox outbox = new Outbox();
+  private final EvictionSender outbox = new EvictionSender();
   private final CommitRepeats<Eviction> repeats =
       new CommitRepeats<>(this::send, eviction -> new Eviction(eviction.cache(), null));
   private final Map<Clear, Long> clears = new ConcurrentHashMap<>();

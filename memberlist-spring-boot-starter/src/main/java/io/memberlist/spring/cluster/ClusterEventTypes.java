@@ -1,6 +1,7 @@
 package io.memberlist.spring.cluster;
 
 import io.memberlist.Internal;
+import io.memberlist.spring.internal.events.HeardTypes;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -111,14 +112,14 @@ public final class ClusterEventTypes {
    *
    * @throws IllegalStateException if another type has the same name
    */
-  void published(Class<?> type) {
+  public void published(Class<?> type) {
     if (search != null && search.allows(type)) {
       add(type);
     }
   }
 
   /** The type of that name. */
-  Optional<Class<?>> named(String name) {
+  public Optional<Class<?>> named(String name) {
     if (!byName.containsKey(name)) {
       search(name);
     }
@@ -126,7 +127,7 @@ public final class ClusterEventTypes {
   }
 
   /** Returns the types that are heard or published, and scans only if a listener takes any type. */
-  Stream<Class<?>> known() {
+  public Stream<Class<?>> known() {
     search("");
     return byName.values().stream();
   }
@@ -160,7 +161,7 @@ public final class ClusterEventTypes {
    *
    * @throws IllegalArgumentException if it has none
    */
-  static String nameOf(Class<?> type) {
+  public static String nameOf(Class<?> type) {
     var annotation = type.getAnnotation(ClusterEvent.class);
     if (annotation == null || annotation.value().isBlank()) {
       throw new IllegalArgumentException(

@@ -84,7 +84,7 @@ public sealed class JsonClusterEventCodec implements ClusterEventCodec
   }
 
   /** Writes only the common form, or returns null if this value cannot be written in it. */
-  byte @Nullable [] writeCommon(Object event) {
+  public byte @Nullable [] writeCommon(Object event) {
     try {
       return standard == null ? null : standard.get().write(event);
     } catch (RuntimeException e) {

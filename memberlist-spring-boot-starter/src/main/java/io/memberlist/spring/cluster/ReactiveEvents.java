@@ -1,6 +1,7 @@
 package io.memberlist.spring.cluster;
 
 import io.memberlist.Node;
+import io.memberlist.spring.internal.events.EventMessage;
 import io.memberlist.spring.internal.transaction.SubscriberTransactions;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;

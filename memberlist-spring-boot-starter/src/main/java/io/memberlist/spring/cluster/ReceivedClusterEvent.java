@@ -17,7 +17,7 @@ public final class ReceivedClusterEvent<T> implements ResolvableTypeProvider {
   private final Instant instant;
   private final boolean local;
 
-  ReceivedClusterEvent(T event, String origin, String id, Instant instant, boolean local) {
+  public ReceivedClusterEvent(T event, String origin, String id, Instant instant, boolean local) {
     this.event = event;
     this.origin = origin;
     this.id = id;

@@ -1,6 +1,7 @@
 package io.memberlist.spring.cluster;
 
 import io.memberlist.Internal;
+import io.memberlist.spring.internal.events.codec.TextValues;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Array;

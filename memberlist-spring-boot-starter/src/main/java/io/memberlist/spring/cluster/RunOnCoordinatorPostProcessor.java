@@ -2,6 +2,7 @@ package io.memberlist.spring.cluster;
 
 import io.memberlist.Internal;
 import io.memberlist.spring.event.MemberlistEvent;
+import io.memberlist.spring.internal.events.HeardTypes;
 import io.memberlist.spring.internal.jobs.CronJobs;
 import io.memberlist.spring.internal.jobs.CronScheduler;
 import io.memberlist.spring.internal.jobs.JobGuard;

@@ -74,7 +74,7 @@ public final class Heartbeats implements ApplicationListener<MemberlistEvent>, A
       publisher.publishEvent(new LazyRegisteredEvent<>(this, event.getMemberlist()::config));
     }
     if (event instanceof NodeSuspectedEvent || event instanceof NodeLeftEvent) {
-      instances.departures().note(((NodeEvent) event).getNode());
+      instances.recentlyGone().note(((NodeEvent) event).getNode());
     }
     if (event instanceof NodeEvent
         && (hasListener || Listeners.exist(publisher, HeartbeatEvent.class))) {

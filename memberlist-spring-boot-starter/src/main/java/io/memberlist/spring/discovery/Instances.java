@@ -44,12 +44,12 @@ public final class Instances implements SmartInitializingSingleton {
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.discovery");
 
   private final Memberlist memberlist;
-  private final Departures departures;
+  private final RecentlyGone recentlyGone;
   private final @Nullable Watched watched;
   private final LongAdder lastResortCalls = new LongAdder();
   private final WeakReference<Thread> creator = new WeakReference<>(Thread.currentThread());
   private volatile boolean startedOrWarned;
-  private volatile @Nullable Standings standings;
+  private volatile @Nullable AddressStates addressStates;
   private final Suspects suspects;
   private volatile Index index = new Index(0, List.of(), Map.of(), Map.of());
 
@@ -71,8 +71,8 @@ public final class Instances implements SmartInitializingSingleton {
   Instances(Memberlist memberlist, Suspects suspects, boolean listUnavailable, LongSupplier nanos) {
     this.memberlist = memberlist;
     this.suspects = suspects;
-    departures = new Departures(memberlist, nanos);
-    watched = listUnavailable ? new Watched(memberlist, departures) : null;
+    recentlyGone = new RecentlyGone(memberlist, nanos);
+    watched = listUnavailable ? new Watched(memberlist, recentlyGone) : null;
   }
 
   /** Returns the instances of a service, ignoring case, sorted by node name. */
@@ -148,16 +148,16 @@ public final class Instances implements SmartInitializingSingleton {
     startedOrWarned = true;
   }
 
-  Departures departures() {
-    return departures;
+  RecentlyGone recentlyGone() {
+    return recentlyGone;
   }
 
-  Standings standings() {
-    var gone = departures.all();
-    var last = standings;
+  AddressStates addressStates() {
+    var gone = recentlyGone.all();
+    var last = addressStates;
     if (last == null || !last.isBasedOn(gone)) {
-      last = new Standings(memberlist.members(), gone, suspects);
-      standings = last;
+      last = new AddressStates(memberlist.members(), gone, suspects);
+      addressStates = last;
     }
     return last;
   }
@@ -202,7 +202,7 @@ public final class Instances implements SmartInitializingSingleton {
       var node = members.get(position);
       var known = last.byNode.get(node);
       if (known == null && node.state() == NodeState.SUSPECT) {
-        departures.note(node);
+        recentlyGone.note(node);
       }
       var instance = known == null ? toInstance(node) : known.instance;
       byNode.put(node, new Entry(position, instance));

@@ -29,7 +29,7 @@ final class LastResort {
   /** Returns the instances lost within the limit. It is asked only when no instance remains. */
   List<MemberlistServiceInstance> within(Duration limit) {
     var found = new ArrayList<MemberlistServiceInstance>();
-    for (var departure : instances.departures().all()) {
+    for (var departure : instances.recentlyGone().all()) {
       var instance = departure.failedInstance();
       if (instance != null
           && departure.lost()

@@ -68,11 +68,12 @@ public final class OrderedRegistries implements ServiceInstanceListSupplier {
       }
     }
     var sources = new ArrayList<Mono<List<ServiceInstance>>>();
-    UnaryOperator<List<ServiceInstance>> callable = all -> instances.standings().callable(all);
+    UnaryOperator<List<ServiceInstance>> callable = all -> instances.addressStates().callable(all);
     others.stream().filter(o -> o.order < order).forEach(o -> sources.add(ask(o, callable)));
     sources.add(Mono.fromSupplier(members::offered));
     others.stream().filter(o -> o.order >= order).forEach(o -> sources.add(ask(o, callable)));
-    others.forEach(other -> sources.add(ask(other, all -> instances.standings().doubtful(all))));
+    others.forEach(
+        other -> sources.add(ask(other, all -> instances.addressStates().doubtful(all))));
     return Flux.concat(sources)
         .filter(found -> !found.isEmpty())
         .next()

@@ -23,12 +23,12 @@ final class Watched {
   private static final Duration START = Duration.ofMinutes(1);
 
   private final Memberlist memberlist;
-  private final Departures departures;
+  private final RecentlyGone recentlyGone;
   private Set<String> listedAddresses = Set.of();
 
-  Watched(Memberlist memberlist, Departures departures) {
+  Watched(Memberlist memberlist, RecentlyGone recentlyGone) {
     this.memberlist = memberlist;
-    this.departures = departures;
+    this.recentlyGone = recentlyGone;
   }
 
   /** Returns the instances, keyed by the service name in lower case. */
@@ -39,9 +39,9 @@ final class Watched {
           .filter(one -> !isStarting(node) || listedAddresses.contains(Addresses.of(one)))
           .ifPresent(found::add);
     }
-    for (var departure : departures.all()) {
+    for (var departure : recentlyGone.all()) {
       var instance = departure.failedInstance();
-      if (instance != null && departure.age().compareTo(Departures.MEMORY) < 0) {
+      if (instance != null && departure.age().compareTo(RecentlyGone.MEMORY) < 0) {
         found.add(instance);
       }
     }

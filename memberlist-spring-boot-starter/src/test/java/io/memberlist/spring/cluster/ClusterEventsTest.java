@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.memberlist.Delegate;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
 import io.memberlist.spring.event.MessageReceivedEvent;
+import io.memberlist.spring.internal.events.legacy.Envelope;
 import io.memberlist.spring.test.Peers;
 import io.memberlist.spring.test.TestApplication;
 import java.math.BigDecimal;

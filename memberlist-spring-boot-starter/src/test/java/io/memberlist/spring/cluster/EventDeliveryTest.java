@@ -14,6 +14,8 @@ import io.memberlist.channel.Channel;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
 import io.memberlist.spring.cluster.EventMember.Note;
 import io.memberlist.spring.discovery.ServiceTags;
+import io.memberlist.spring.internal.events.EventChannel;
+import io.memberlist.spring.internal.events.EventMessage;
 import io.memberlist.spring.test.Peers;
 import java.time.Duration;
 import java.util.ArrayList;

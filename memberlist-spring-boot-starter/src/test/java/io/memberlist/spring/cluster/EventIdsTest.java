@@ -2,6 +2,7 @@ package io.memberlist.spring.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.memberlist.spring.internal.events.EventWriter;
 import java.io.IOException;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Test;

@@ -9,6 +9,8 @@ import io.memberlist.Config;
 import io.memberlist.Tags;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
 import io.memberlist.spring.discovery.ServiceTags;
+import io.memberlist.spring.internal.events.EventChannel;
+import io.memberlist.spring.internal.events.EventMessage;
 import io.memberlist.spring.test.Peers;
 import io.memberlist.test.VirtualCluster;
 import java.util.List;

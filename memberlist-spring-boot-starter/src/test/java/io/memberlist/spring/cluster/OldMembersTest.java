@@ -22,6 +22,8 @@ import io.memberlist.channel.Refusal;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
 import io.memberlist.spring.cluster.EventMember.Note;
 import io.memberlist.spring.discovery.ServiceTags;
+import io.memberlist.spring.internal.events.EventSettings;
+import io.memberlist.spring.internal.events.legacy.Envelope;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -2,6 +2,8 @@ package io.memberlist.spring.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.memberlist.spring.internal.events.EventMessage;
+import io.memberlist.spring.internal.events.legacy.Envelope;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;

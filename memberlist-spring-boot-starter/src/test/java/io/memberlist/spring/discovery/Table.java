@@ -95,7 +95,7 @@ final class Table {
   private void change(String name, NodeState state, int secondsAgo) {
     var node = nodes.get(name);
     put(name, node.addressBytes(), node.meta(), state, secondsAgo);
-    instances.departures().note(nodes.get(name)); // as Heartbeats does for the event
+    instances.recentlyGone().note(nodes.get(name)); // as Heartbeats does for the event
   }
 
   /** Changes are dated an hour ahead, so that only {@link #pass} makes them older. */

@@ -65,7 +65,7 @@ public final class EvictionChannel implements AutoCloseable {
 
   private final Memberlist node;
   private final LocalCaches caches;
-  private final Outbox outbox;
+  private final EvictionSender evictionSender;
   private final Listener listener;
   private final Senders senders;
   private final UnheardEnds ends;
@@ -74,24 +74,25 @@ public final class EvictionChannel implements AutoCloseable {
   private final Channel reports;
   private final Witness witness;
   private final RollCall rollCall;
-  private final Batches<Gap> clears;
-  private final Batches<Eviction> sentClears;
-  private final Batches<KeyText> searches;
+  private final Debouncer<Gap> clears;
+  private final Debouncer<Eviction> sentClears;
+  private final Debouncer<KeyText> searches;
 
   /** When each cache was last cleared for a gap, or the node started. */
   private final Map<String, Long> freshAt = new HashMap<>();
 
   private boolean malformedLogged;
 
-  /** Opens the channel, through which the outbox sends from now on. */
+  /** Opens the channel, through which the eviction sender sends from now on. */
   public static EvictionChannel open(
-      Memberlist node, LocalCaches caches, Outbox outbox, Listener listener) {
+      Memberlist node, LocalCaches caches, EvictionSender evictionSender, Listener listener) {
     return Channel.open(
             node,
             "memberlist.caches",
             channel -> {
-              var handler = new EvictionChannel(node, channel, caches, outbox, listener).handler;
-              outbox.connect(channel);
+              var handler =
+                  new EvictionChannel(node, channel, caches, evictionSender, listener).handler;
+              evictionSender.connect(channel);
               channel.watch(handler);
               return handler;
             })
@@ -99,11 +100,15 @@ public final class EvictionChannel implements AutoCloseable {
   }
 
   private EvictionChannel(
-      Memberlist node, Channel channel, LocalCaches caches, Outbox outbox, Listener listener) {
+      Memberlist node,
+      Channel channel,
+      LocalCaches caches,
+      EvictionSender evictionSender,
+      Listener listener) {
     this.node = node;
     this.channel = channel;
     this.caches = caches;
-    this.outbox = outbox;
+    this.evictionSender = evictionSender;
     this.listener = listener;
     var probes = node.config().probeInterval().multipliedBy(10);
     var shortly = probes.compareTo(SHORTLY) > 0 ? probes : SHORTLY;
@@ -113,10 +118,10 @@ public final class EvictionChannel implements AutoCloseable {
     this.reports = node.channel("memberlist.caches.reports", new Reports());
     this.witness = new Witness(node, channel, reports, senders, shortly.multipliedBy(6));
     this.rollCall = new RollCall(node, channel, ends::isLikeLocal, this::clearAllFor);
-    this.clears = new Batches<>(channel, GATHER, BETWEEN_CLEARS, this::clear);
+    this.clears = new Debouncer<>(channel, GATHER, BETWEEN_CLEARS, this::clear);
     this.sentClears =
-        new Batches<>(channel, Duration.ZERO, BETWEEN_SCANS, (cache, all) -> caches.clear(cache));
-    this.searches = new Batches<>(channel, Duration.ZERO, BETWEEN_SCANS, caches::search);
+        new Debouncer<>(channel, Duration.ZERO, BETWEEN_SCANS, (cache, all) -> caches.clear(cache));
+    this.searches = new Debouncer<>(channel, Duration.ZERO, BETWEEN_SCANS, caches::search);
   }
 
   private void apply(Eviction eviction) {
@@ -301,8 +306,8 @@ public final class EvictionChannel implements AutoCloseable {
       clears.restart();
       sentClears.restart();
       searches.restart();
-      outbox.endRun();
-      listener.replaced(outbox.flush());
+      evictionSender.endRun();
+      listener.replaced(evictionSender.flush());
     }
 
     @Override
@@ -325,7 +330,7 @@ public final class EvictionChannel implements AutoCloseable {
     /** The next start may send before it has told this watcher. */
     @Override
     public void stopping() {
-      outbox.endRun();
+      evictionSender.endRun();
     }
   }
 }

@@ -310,7 +310,7 @@ class EvictionChannelTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {3, Outbox.MOST_WAITING + 1})
+  @ValueSource(ints = {3, EvictionSender.MOST_WAITING + 1})
   void aNodeThatWasStoppedClearsItsCachesAndSendsWhatItEvictedMeanwhile(int evictions) {
     start(1);
     shop.get("a").node.memberlist().leave(ofSeconds(5));

@@ -103,7 +103,7 @@ final class Shop implements AutoCloseable {
   final class Instance implements LocalCaches, EvictionChannel.Listener {
 
     final VirtualNode node;
-    final Outbox outbox = new Outbox();
+    final EvictionSender outbox = new EvictionSender();
     final Map<String, Integer> prices = new HashMap<>();
     boolean findsKeysAtOnce = true;
     int searches;

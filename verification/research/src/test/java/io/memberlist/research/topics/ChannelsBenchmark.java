@@ -87,7 +87,12 @@ class ChannelsBenchmark {
     ratio("Spring events a second, beside Hazelcast's topic", members, "rate", ours, theirs);
     if (measures.contains("rate")) {
       var nested = trial(Contender.NESTED_EVENTS, members, List.of("rate"));
-      ratio("the same with a list in each event", members, "rate", nested, theirs);
+      ratio(
+          "Spring events with a list in each, a second, beside Hazelcast's topic",
+          members,
+          "rate",
+          nested,
+          theirs);
     }
     ratio("one event alone, ms, beside Hazelcast's topic", members, "latency", ours, theirs);
     if (measures.contains("tenfold")) {

@@ -1,5 +1,7 @@
-package io.memberlist.spring.cluster;
+package io.memberlist.spring.internal.events;
 
+import io.memberlist.spring.cluster.ClusterEvent;
+import io.memberlist.spring.cluster.ReceivedClusterEvent;
 import io.memberlist.spring.event.MemberlistEvent;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -28,7 +30,7 @@ import org.springframework.core.annotation.AnnotationUtils;
  * The types of cluster events that listeners of an application hear, by the declarations of its
  * beans; none is made for it.
  */
-final class HeardTypes {
+public final class HeardTypes {
 
   private final Set<Class<?>> types = new LinkedHashSet<>();
   private final Map<AbstractApplicationContext, Integer> listenerCounts = new HashMap<>();
@@ -38,7 +40,7 @@ final class HeardTypes {
    * Looks at all beans, also at those of parents, which hear the same events; of a context also at
    * listeners that are no beans.
    */
-  HeardTypes(@Nullable BeanFactory beans) {
+  public HeardTypes(@Nullable BeanFactory beans) {
     for (var next = beans;
         next instanceof HierarchicalBeanFactory each;
         next = each.getParentBeanFactory()) {
@@ -57,17 +59,17 @@ final class HeardTypes {
   }
 
   /** Those that are named. */
-  Set<Class<?>> types() {
+  public Set<Class<?>> types() {
     return types;
   }
 
   /** Whether some listener hears more than its declaration names, such as every object. */
-  boolean open() {
+  public boolean open() {
     return open;
   }
 
   /** Whether listeners have been added or removed since this instance was created. */
-  boolean isOutdated() {
+  public boolean isOutdated() {
     return listenerCounts.entrySet().stream()
         .anyMatch(each -> each.getKey().getApplicationListeners().size() != each.getValue());
   }
@@ -137,7 +139,7 @@ final class HeardTypes {
    * The samples of Spring are applications like any other, and the lambda of {@code
    * ApplicationListener.forPayload} listens for an application.
    */
-  static boolean isOfSpring(Class<?> type) {
+  public static boolean isOfSpring(Class<?> type) {
     var name = type.getName();
     return name.startsWith("org.springframework.")
         && !name.startsWith("org.springframework.samples.")

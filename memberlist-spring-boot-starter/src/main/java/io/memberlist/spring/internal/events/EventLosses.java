@@ -1,5 +1,6 @@
-package io.memberlist.spring.cluster;
+package io.memberlist.spring.internal.events;
 
+import io.memberlist.spring.cluster.ClusterEventCounts;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
 import java.util.Arrays;
 import java.util.Map;
@@ -9,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Counts every lost cluster event, and logs each kind of loss at most once a minute. */
-final class EventLosses {
+public final class EventLosses {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
@@ -23,18 +24,18 @@ final class EventLosses {
   private final ClusterEventCounts counts;
   private final Map<Kind, Long> logged = new ConcurrentHashMap<>();
 
-  EventLosses(ClusterEventCounts counts) {
+  public EventLosses(ClusterEventCounts counts) {
     this.counts = counts;
   }
 
   /** Counts lost events and warns of them like {@link #warn}. */
-  void lost(Outcome outcome, long count, String format, String subject, Object... details) {
+  public void lost(Outcome outcome, long count, String format, String subject, Object... details) {
     counts.count(outcome, count);
     warn(format, subject, details);
   }
 
   /** Logs a warning whose first argument is the subject, which has a minute of its own. */
-  void warn(String format, String subject, Object... details) {
+  public void warn(String format, String subject, Object... details) {
     if (isDue(new Kind(format, subject))) {
       var arguments = new Object[details.length + 1];
       Arrays.setAll(arguments, i -> printable(String.valueOf(i == 0 ? subject : details[i - 1])));
@@ -53,7 +54,7 @@ final class EventLosses {
   }
 
   /** Keeps peers from forging log lines. */
-  static String printable(String text) {
+  public static String printable(String text) {
     return text.replaceAll("\\p{Cntrl}", "?");
   }
 }

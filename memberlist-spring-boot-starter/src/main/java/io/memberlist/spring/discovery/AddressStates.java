@@ -2,7 +2,7 @@ package io.memberlist.spring.discovery;
 
 import io.memberlist.Node;
 import io.memberlist.NodeState;
-import io.memberlist.spring.discovery.Departures.Departure;
+import io.memberlist.spring.discovery.RecentlyGone.Departure;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -14,7 +14,7 @@ import org.springframework.cloud.client.ServiceInstance;
  * What the cluster knows about the processes at given addresses. Another registry learns of a
  * change much later, so its entries are checked against this. Immutable.
  */
-final class Standings {
+final class AddressStates {
 
   /** Eureka's default caches together list an instance for 95 s after it has deregistered. */
   private static final Duration LISTED_AFTER_LEAVING = Duration.ofMinutes(2);
@@ -32,15 +32,15 @@ final class Standings {
   private final Map<String, Member> members = new HashMap<>();
   private final Map<String, Departure> departed = new HashMap<>();
 
-  Standings(List<Node> nodes, List<Departure> departures, Instances.Suspects suspects) {
-    basis = departures;
+  AddressStates(List<Node> nodes, List<Departure> recentlyGone, Instances.Suspects suspects) {
+    basis = recentlyGone;
     for (var node : nodes) {
       var member = standing(node, suspects);
       for (var address : Addresses.of(node)) {
         members.merge(address, member, (one, other) -> one.compareTo(other) > 0 ? one : other);
       }
     }
-    for (var departure : departures) {
+    for (var departure : recentlyGone) {
       departure.addresses().forEach(address -> departed.put(address, departure));
     }
   }
@@ -55,8 +55,8 @@ final class Standings {
   }
 
   @SuppressWarnings("ReferenceEquality") // the list keeps its identity until the members change
-  boolean isBasedOn(List<Departure> departures) {
-    return basis == departures;
+  boolean isBasedOn(List<Departure> recentlyGone) {
+    return basis == recentlyGone;
   }
 
   /** Returns the entries against which nothing is known. */
@@ -74,7 +74,7 @@ final class Standings {
       return true;
     }
     boolean left = departure.node().state() == NodeState.LEFT;
-    return departure.age().compareTo(left ? LISTED_AFTER_LEAVING : Departures.MEMORY) > 0;
+    return departure.age().compareTo(left ? LISTED_AFTER_LEAVING : RecentlyGone.MEMORY) > 0;
   }
 
   /**

@@ -1,5 +1,6 @@
-package io.memberlist.spring.cluster;
+package io.memberlist.spring.internal.events.legacy;
 
+import io.memberlist.spring.cluster.RecordClusterEventCodec;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param common the same as every application reads it; empty if that is the body, null if there is
  *     no such form. Older versions ignore it
  */
-record Envelope(
+public record Envelope(
     String id,
     String origin,
     long at,
@@ -39,12 +40,12 @@ record Envelope(
   private static final RecordClusterEventCodec RECORDS = new RecordClusterEventCodec();
 
   /** Whether a user message is one. */
-  static boolean isOne(byte[] message) {
+  public static boolean isOne(byte[] message) {
     return message.length > MAGIC.length
         && Arrays.equals(message, 0, MAGIC.length, MAGIC, 0, MAGIC.length);
   }
 
-  byte[] encode() {
+  public byte[] encode() {
     var fields = RECORDS.write(this);
     var message = Arrays.copyOf(MAGIC, MAGIC.length + fields.length);
     System.arraycopy(fields, 0, message, MAGIC.length, fields.length);
@@ -55,7 +56,7 @@ record Envelope(
    * Encodes the copy of an event that also travels on the channel. An extra field, which older
    * versions skip, marks it as a copy and pads it to the given size.
    */
-  byte[] encodeCopy(int leastBytes) {
+  public byte[] encodeCopy(int leastBytes) {
     var plain = encode();
     int size = plain.length + COPY.length + Short.BYTES;
     int padding = Math.max(0, leastBytes - size);
@@ -67,7 +68,7 @@ record Envelope(
   }
 
   /** Returns whether an envelope is such a copy, which a member with channels already has. */
-  static boolean isCopy(byte[] message) {
+  public static boolean isCopy(byte[] message) {
     int start = MAGIC.length + 1;
     return message.length >= start + COPY.length
         && Arrays.equals(message, start, start + COPY.length, COPY, 0, COPY.length);
@@ -78,7 +79,7 @@ record Envelope(
    *
    * @throws RuntimeException if it is not one, whatever is wrong with it
    */
-  static Envelope decode(byte[] message) {
+  public static Envelope decode(byte[] message) {
     var fields = Arrays.copyOfRange(message, MAGIC.length, message.length);
     var envelope = RECORDS.read(fields, Envelope.class);
     Objects.requireNonNull(envelope.body, "no body");

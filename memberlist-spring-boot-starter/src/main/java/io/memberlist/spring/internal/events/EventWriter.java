@@ -1,6 +1,10 @@
-package io.memberlist.spring.cluster;
+package io.memberlist.spring.internal.events;
 
 import io.memberlist.channel.Channel;
+import io.memberlist.spring.cluster.ClusterEventCodec;
+import io.memberlist.spring.cluster.ClusterEventTypes;
+import io.memberlist.spring.cluster.JsonClusterEventCodec;
+import io.memberlist.spring.cluster.RecordClusterEventCodec;
 import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +15,7 @@ import java.util.function.Supplier;
 import org.springframework.core.ResolvableType;
 
 /** Serializes the events that this application publishes. */
-final class EventWriter {
+public final class EventWriter {
 
   private static final byte[] THE_SAME = {};
 
@@ -28,14 +32,14 @@ final class EventWriter {
 
   private final AtomicLong written = new AtomicLong();
 
-  EventWriter(
+  public EventWriter(
       Supplier<ClusterEventTypes> types, Supplier<List<ClusterEventCodec>> codecs, int maxBytes) {
     this.types = types;
     this.codecs = codecs;
     this.maxBytes = maxBytes;
   }
 
-  EventMessage write(Object event, String target) {
+  public EventMessage write(Object event, String target) {
     var type = known.get(event.getClass());
     if (type == null) {
       type = new Type(event.getClass());
@@ -46,7 +50,7 @@ final class EventWriter {
   }
 
   /** Returns the bytes to send, without the second form of the event if only that makes it fit. */
-  byte[] encode(EventMessage message, int backlogBytes) {
+  public byte[] encode(EventMessage message, int backlogBytes) {
     // The channel checks its limits too, but within a transaction only after the commit.
     int limit = Math.min(Math.min(maxBytes, Channel.MAX_MESSAGE_BYTES), backlogBytes / 4 * 3);
     var bytes = message.encode();
@@ -95,7 +99,7 @@ final class EventWriter {
       plain = codec instanceof JsonClusterEventCodec && isPlain(type);
     }
 
-    EventMessage write(Object event, UUID id, String target) {
+    public EventMessage write(Object event, UUID id, String target) {
       long now = System.currentTimeMillis();
       if (!(codec instanceof JsonClusterEventCodec json)) {
         return new EventMessage(id, now, target, name, codec.name(), codec.write(event), null);

@@ -1,19 +1,22 @@
-package io.memberlist.spring.cluster;
+package io.memberlist.spring.internal.events.legacy;
 
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.channel.Refusal;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
 import io.memberlist.spring.discovery.ServiceTags;
+import io.memberlist.spring.internal.events.EventLosses;
+import io.memberlist.spring.internal.events.EventMessage;
 
 /**
  * Handles the events that a member could not take on the channel. An old application gets them in
  * its own format, and an event whose target it was is reported as lost.
  */
-record RefusedEvents(Memberlist node, OldMembers old, OldMemberQueues queues, EventLosses losses) {
+public record RefusedEvents(
+    Memberlist node, OldMembers old, OldMemberQueues queues, EventLosses losses) {
 
   /** Takes whether any event has had a target; until then, a Go member's need not be read. */
-  void take(Node member, Refusal reason, Iterable<byte[]> messages, boolean targeted) {
+  public void take(Node member, Refusal reason, Iterable<byte[]> messages, boolean targeted) {
     boolean application = reason == Refusal.NO_CHANNELS && old.isApplication(member, node);
     if (!application && !targeted) {
       return;

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Remembers the instances that have left or failed, for longer than the node keeps their records.
  * Thread-safe.
  */
-final class Departures {
+final class RecentlyGone {
 
   /** Eureka's default lease, eviction and caches together list a failed instance this long. */
   static final Duration MEMORY = Duration.ofMinutes(5);
@@ -78,10 +78,10 @@ final class Departures {
   private final Memberlist memberlist;
   private final LongSupplier nanos;
   private final Map<String, Node> suspects = new HashMap<>();
-  private final Map<Key, Departure> departures = new HashMap<>();
+  private final Map<Key, Departure> recentlyGone = new HashMap<>();
   private volatile @Nullable Snapshot snapshot;
 
-  Departures(Memberlist memberlist, LongSupplier nanos) {
+  RecentlyGone(Memberlist memberlist, LongSupplier nanos) {
     this.memberlist = memberlist;
     this.nanos = nanos;
   }
@@ -100,9 +100,9 @@ final class Departures {
     }
     var key = new Key(node.name(), node.stateChange());
     var age = age(node);
-    if (age.compareTo(MEMORY) < 0 && !departures.containsKey(key)) {
-      departures.values().removeIf(other -> other.age().compareTo(MEMORY) > 0);
-      departures.put(key, new Departure(node, age));
+    if (age.compareTo(MEMORY) < 0 && !recentlyGone.containsKey(key)) {
+      recentlyGone.values().removeIf(other -> other.age().compareTo(MEMORY) > 0);
+      recentlyGone.put(key, new Departure(node, age));
       snapshot = null;
     }
   }
@@ -124,7 +124,7 @@ final class Departures {
   private synchronized List<Departure> update(long version) {
     memberlist.allNodes().forEach(this::note);
     memberlist.missing().forEach(this::note);
-    var all = new ArrayList<>(departures.values()); // a new list even if it is empty
+    var all = new ArrayList<>(recentlyGone.values()); // a new list even if it is empty
     all.sort(Comparator.comparing(departure -> departure.node.stateChange()));
     for (int later = 0; later < all.size(); later++) {
       var departure = all.get(later);

@@ -1,13 +1,17 @@
-package io.memberlist.spring.cluster;
+package io.memberlist.spring.internal.events.legacy;
 
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.broadcast.ClusterBroadcast;
 import io.memberlist.broadcast.ClusterBroadcastOptions;
 import io.memberlist.internal.channel.Fingerprint;
+import io.memberlist.spring.cluster.ClusterEventCounts;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
 import io.memberlist.spring.discovery.ServiceTags;
 import io.memberlist.spring.internal.ApplicationInstances;
+import io.memberlist.spring.internal.events.EventLosses;
+import io.memberlist.spring.internal.events.EventReader;
+import io.memberlist.spring.internal.events.EventSettings;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
@@ -22,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * Exchanges events with applications whose version has no channels. They read and write {@link
  * Envelope}s, and gossip on every small one that is new to them.
  */
-final class OldMembers {
+public final class OldMembers {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
@@ -53,7 +57,7 @@ final class OldMembers {
   private final AtomicBoolean namedApplication = new AtomicBoolean();
 
   /** Takes whether all members without channels get events, or none, or null to decide by looks. */
-  OldMembers(
+  public OldMembers(
       ClusterBroadcastOptions options,
       @Nullable Boolean send,
       EventReader reader,
@@ -74,7 +78,7 @@ final class OldMembers {
    *
    * @param relay gets a new envelope that was gossiped, whose sender relies on others to spread it
    */
-  void receive(byte[] message, Consumer<byte[]> relay) {
+  public void receive(byte[] message, Consumer<byte[]> relay) {
     if (Envelope.isCopy(message) || !known.received(message)) {
       counts.count(Outcome.DUPLICATE, 1);
       return;
@@ -100,7 +104,7 @@ final class OldMembers {
    * be a Go program. An application that does not announce its name is known by its events, or by
    * looking like the local one.
    */
-  boolean isApplication(Node member, Memberlist node) {
+  public boolean isApplication(Node member, Memberlist node) {
     if (Identity.of(member, true).equals(identities.get(member.name()))) {
       return false;
     }
@@ -124,7 +128,8 @@ final class OldMembers {
    * Returns whether a member that looks like an application is a Go program after all. It waits for
    * the member's answer, unless that is known.
    */
-  boolean isGoProgram(Node member, Memberlist node, Fingerprint fingerprint) throws IOException {
+  public boolean isGoProgram(Node member, Memberlist node, Fingerprint fingerprint)
+      throws IOException {
     var known = identities.get(member.name());
     if (known == null || !known.equals(Identity.of(member, known.go))) {
       known = Identity.of(member, fingerprint.isGoProgram(member));
@@ -142,7 +147,7 @@ final class OldMembers {
   }
 
   /** Encodes a local event, padded so that the member does not gossip it on. */
-  byte[] encode(Envelope envelope) {
+  public byte[] encode(Envelope envelope) {
     return envelope.encodeCopy(gossipBytes + 1);
   }
 

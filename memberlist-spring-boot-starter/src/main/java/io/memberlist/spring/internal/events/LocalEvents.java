@@ -1,4 +1,4 @@
-package io.memberlist.spring.cluster;
+package io.memberlist.spring.internal.events;
 
 import io.memberlist.channel.Gap;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;

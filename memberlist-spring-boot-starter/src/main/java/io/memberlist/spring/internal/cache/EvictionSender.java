@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * Numbers and sends the evictions of this instance. It keeps them while the node is not running,
  * because an application changes data before its node starts and while it restarts. Thread-safe.
  */
-public final class Outbox {
+public final class EvictionSender {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
@@ -30,8 +30,10 @@ public final class Outbox {
   private long replaced;
   private boolean closed;
 
-  /** Creates an outbox, which keeps evictions until an {@link EvictionChannel} takes it. */
-  public Outbox() {}
+  /**
+   * Creates an eviction sender, which keeps evictions until an {@link EvictionChannel} takes it.
+   */
+  public EvictionSender() {}
 
   synchronized void connect(Channel channel) {
     this.channel = channel;
@@ -64,7 +66,7 @@ public final class Outbox {
   /** Warns of the evictions that will never be sent, now and from now on, once for each cache. */
   public synchronized void close() {
     closed = true;
-    waiting.keySet().forEach(Outbox::warnOfLoss);
+    waiting.keySet().forEach(EvictionSender::warnOfLoss);
   }
 
   private static void warnOfLoss(String cache) {

@@ -1,7 +1,8 @@
-package io.memberlist.spring.cluster;
+package io.memberlist.spring.internal.events.codec;
 
 import static java.util.Map.entry;
 
+import io.memberlist.spring.cluster.RecordClusterEventCodec;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
@@ -28,7 +29,7 @@ import java.util.UUID;
 import java.util.function.Function;
 
 /** The value types that {@link RecordClusterEventCodec} writes as text, also as keys of a map. */
-final class TextValues {
+public final class TextValues {
 
   /** The time to parse a number grows with the square of its length. */
   private static final int LONGEST_NUMBER = 1000;
@@ -66,12 +67,12 @@ final class TextValues {
 
   private TextValues() {}
 
-  static boolean supports(Class<?> type) {
+  public static boolean supports(Class<?> type) {
     return type.isEnum() || PARSERS.containsKey(type);
   }
 
   @SuppressWarnings("JavaUtilDate") // java.sql.Date has no toInstant
-  static String write(Object value) {
+  public static String write(Object value) {
     if (value instanceof Enum<?> constant) {
       return constant.name();
     }
@@ -84,7 +85,7 @@ final class TextValues {
     return value instanceof Number ? number(value.toString()) : value.toString();
   }
 
-  static Object read(String text, Class<?> type) {
+  public static Object read(String text, Class<?> type) {
     var parser = PARSERS.get(type);
     if (parser == null) {
       return Arrays.stream(type.getEnumConstants())

@@ -1,4 +1,4 @@
-package io.memberlist.spring.cluster;
+package io.memberlist.spring.internal.events;
 
 import io.memberlist.Memberlist;
 import java.util.concurrent.CompletableFuture;
@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 /** Keeps the channel of cluster events open on whichever node a supplier returns. */
-final class EventConnection {
+public final class EventConnection {
 
   private static final long PAUSE_MILLIS = 50;
 
@@ -17,13 +17,13 @@ final class EventConnection {
   private volatile @Nullable EventChannel channel;
   private volatile boolean closed;
 
-  EventConnection(Supplier<Memberlist> memberlist, EventChannel.Parts parts) {
+  public EventConnection(Supplier<Memberlist> memberlist, EventChannel.Parts parts) {
     this.memberlist = memberlist;
     this.parts = parts;
   }
 
   /** Returns the channel of the current node, and opens it if necessary. */
-  EventChannel channel() {
+  public EventChannel channel() {
     var node = memberlist.get();
     var open = channel;
     return open != null && open.node() == node ? open : open(node);
@@ -43,7 +43,7 @@ final class EventConnection {
   }
 
   /** Opens the channel, and tries again in the background while the node does not exist yet. */
-  void tryOpen(int retries) {
+  public void tryOpen(int retries) {
     if (closed) {
       return;
     }
@@ -60,14 +60,14 @@ final class EventConnection {
     }
   }
 
-  void stopReceiving() {
+  public void stopReceiving() {
     var open = channel;
     if (open != null) {
       open.stopReceiving();
     }
   }
 
-  synchronized void close() {
+  public synchronized void close() {
     closed = true;
     var open = channel;
     if (open != null) {

@@ -1,7 +1,10 @@
-package io.memberlist.spring.cluster;
+package io.memberlist.spring.internal.events;
 
 import io.memberlist.channel.Gap;
+import io.memberlist.spring.cluster.ClusterEventCounts;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
+import io.memberlist.spring.cluster.ClusterEventsMissedEvent;
+import io.memberlist.spring.cluster.ReceivedClusterEvent;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,7 +21,7 @@ import org.springframework.core.ResolvableType;
 import org.springframework.core.ResolvableTypeProvider;
 
 /** Hands cluster events to the application's listeners, on the calling thread. */
-final class EventListeners {
+public final class EventListeners {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
@@ -32,7 +35,8 @@ final class EventListeners {
   /** The thread that creates the application's beans, until its listeners are registered. */
   private volatile @Nullable Thread starting;
 
-  EventListeners(Object source, ApplicationEventPublisher publisher, ClusterEventCounts counts) {
+  public EventListeners(
+      Object source, ApplicationEventPublisher publisher, ClusterEventCounts counts) {
     this.source = source;
     this.publisher = publisher;
     this.counts = counts;
@@ -42,11 +46,11 @@ final class EventListeners {
    * Makes deliveries wait for {@link #release}. A node that the application starts itself gets
    * events before Spring has registered any {@code @EventListener}.
    */
-  void hold() {
+  public void hold() {
     starting = Thread.currentThread();
   }
 
-  void release() {
+  public void release() {
     starting = null;
   }
 

@@ -1,7 +1,8 @@
-package io.memberlist.spring.cluster;
+package io.memberlist.spring.internal.events;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.memberlist.spring.internal.events.legacy.Envelope;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param common the event as every application reads it; empty if that is the body, null if there
  *     is no such form
  */
-record EventMessage(
+public record EventMessage(
     UUID id,
     long at,
     String target,
@@ -28,10 +29,10 @@ record EventMessage(
     byte[] body,
     byte @Nullable [] common) {
 
-  static final String ALL = "";
+  public static final String ALL = "";
 
   /** No application can be addressed by a blank name. */
-  static final String ONE_MEMBER = " ";
+  public static final String ONE_MEMBER = " ";
 
   private static final byte VERSION = 1;
   private static final int FIXED_BYTES = 1 + 3 * Long.BYTES + 3 * Short.BYTES + 2 * Integer.BYTES;
@@ -42,11 +43,11 @@ record EventMessage(
   }
 
   /** Returns the same event in the form that members without channels read. */
-  Envelope toEnvelope(String origin) {
+  public Envelope toEnvelope(String origin) {
     return new Envelope(id.toString(), origin, at, name, codec, body, common);
   }
 
-  byte[] encode() {
+  public byte[] encode() {
     var texts = new byte[][] {target.getBytes(UTF_8), name.getBytes(UTF_8), codec.getBytes(UTF_8)};
     int size = FIXED_BYTES + body.length + (common == null ? 0 : common.length);
     for (var text : texts) {
@@ -66,7 +67,7 @@ record EventMessage(
    *
    * @throws RuntimeException if it is malformed
    */
-  static EventMessage decode(byte[] message) {
+  public static EventMessage decode(byte[] message) {
     var in = ByteBuffer.wrap(message);
     if (in.get() != VERSION) {
       throw new IllegalArgumentException("unknown version " + message[0]);

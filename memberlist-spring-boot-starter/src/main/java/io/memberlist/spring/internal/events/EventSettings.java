@@ -1,5 +1,6 @@
-package io.memberlist.spring.cluster;
+package io.memberlist.spring.internal.events;
 
+import io.memberlist.spring.cluster.ClusterEvents;
 import io.memberlist.spring.internal.ApplicationInstances;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
@@ -13,14 +14,14 @@ import org.springframework.context.ApplicationEventPublisher;
  *     decide
  * @param reactorHooks whether Reactor is hooked, or null if the beans decide
  */
-record EventSettings(
+public record EventSettings(
     @Nullable String application,
     @Nullable Boolean sendToOldMembers,
     @Nullable Boolean reactorHooks) {
 
-  static final String SEND_TO_OLD_MEMBERS = "memberlist.cluster-events.send-to-old-members";
+  public static final String SEND_TO_OLD_MEMBERS = "memberlist.cluster-events.send-to-old-members";
 
-  static EventSettings of(ApplicationEventPublisher publisher) {
+  public static EventSettings of(ApplicationEventPublisher publisher) {
     if (!(publisher instanceof ApplicationContext context)) {
       return new EventSettings(null, null, null);
     }

@@ -1,10 +1,11 @@
-package io.memberlist.spring.cluster;
+package io.memberlist.spring.internal.events.legacy;
 
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
 import io.memberlist.internal.channel.Fingerprint;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
+import io.memberlist.spring.internal.events.EventLosses;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * repeated, which is safe because those members recognise a duplicate. A member that turns out to
  * be a Go program gets nothing.
  */
-final class OldMemberQueues {
+public final class OldMemberQueues {
 
   private static final long MOST_BYTES = 16 << 20;
   private static final int OVERHEAD_BYTES = 64;
@@ -39,14 +40,14 @@ final class OldMemberQueues {
   private final Map<String, Sender> senders = new HashMap<>();
   private long bytes;
 
-  OldMemberQueues(Memberlist node, Fingerprint goPrograms, EventLosses losses) {
+  public OldMemberQueues(Memberlist node, Fingerprint goPrograms, EventLosses losses) {
     this.node = node;
     this.goPrograms = goPrograms;
     this.losses = losses;
   }
 
   /** The message is built when its turn comes, because it is padded and would take more room. */
-  void add(String member, int size, Supplier<byte[]> message) {
+  public void add(String member, int size, Supplier<byte[]> message) {
     unlessGoProgram(member, size, to -> node.sendReliable(to, message.get()));
   }
 
@@ -71,7 +72,7 @@ final class OldMemberQueues {
   }
 
   /** Waits until nothing is left to send, or the time is up. */
-  synchronized void flush(Duration timeout) {
+  public synchronized void flush(Duration timeout) {
     long end = System.nanoTime() + timeout.toNanos();
     try {
       while (!senders.isEmpty() && end - System.nanoTime() > 0) {
@@ -83,7 +84,7 @@ final class OldMemberQueues {
   }
 
   /** Drops what is waiting, which ends the threads. */
-  synchronized void close() {
+  public synchronized void close() {
     for (var sender : senders.values()) {
       while (!sender.waiting.isEmpty()) {
         sender.dropOldest("this node has stopped");
@@ -101,7 +102,7 @@ final class OldMemberQueues {
       this.name = name;
     }
 
-    void add(Entry entry) {
+    public void add(Entry entry) {
       waiting.add(entry);
       behind += entry.bytes;
       bytes += entry.bytes;

@@ -1,4 +1,4 @@
-package io.memberlist.spring.cluster;
+package io.memberlist.spring.internal.events;
 
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
@@ -12,6 +12,10 @@ import io.memberlist.internal.channel.Fingerprint;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
 import io.memberlist.spring.discovery.ServiceTags;
 import io.memberlist.spring.internal.ApplicationInstances;
+import io.memberlist.spring.internal.events.legacy.Envelope;
+import io.memberlist.spring.internal.events.legacy.OldMemberQueues;
+import io.memberlist.spring.internal.events.legacy.OldMembers;
+import io.memberlist.spring.internal.events.legacy.RefusedEvents;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -19,9 +23,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The channel of cluster events on one node: who gets an event, and what arrives. */
-final class EventChannel {
+public final class EventChannel {
 
-  static final String NAME = "memberlist.events";
+  public static final String NAME = "memberlist.events";
 
   /** How long a stopping node waits for its listeners and for members of older versions. */
   private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(3);
@@ -34,7 +38,7 @@ final class EventChannel {
    * @param application the application's name, for a node that does not announce one
    * @param locally whether the application hears its own events
    */
-  record Parts(
+  public record Parts(
       EventReader reader,
       EventListeners listeners,
       OldMembers old,
@@ -76,7 +80,7 @@ final class EventChannel {
     this.local = new LocalEvents(this::name, channel, parts.listeners, parts.losses);
   }
 
-  Memberlist node() {
+  public Memberlist node() {
     return node;
   }
 
@@ -90,7 +94,7 @@ final class EventChannel {
    *
    * @param member the only receiver, or null
    */
-  synchronized void send(
+  public synchronized void send(
       Object event, EventMessage message, byte[] bytes, @Nullable String member) {
     watch();
     boolean here;
@@ -130,12 +134,12 @@ final class EventChannel {
   }
 
   /** Passes on what a member of an older version has gossiped. */
-  void relay(byte[] envelope) {
+  public void relay(byte[] envelope) {
     watch();
     channel.send(envelope);
   }
 
-  void sendToOldMember(Node member, EventMessage message, int size) {
+  public void sendToOldMember(Node member, EventMessage message, int size) {
     watch();
     oldQueues.add(member.name(), size, () -> parts.old.encode(message.toEnvelope(name())));
     flushIfStopping();

@@ -12,7 +12,7 @@ import java.util.function.BiConsumer;
  * Gathers the reasons for an expensive action on a cache, so that it runs once for many, and rests
  * between two runs. Use it only in turn with the handler of its channel.
  */
-final class Batches<T> {
+final class Debouncer<T> {
 
   private final Channel channel;
   private final Duration gather;
@@ -22,7 +22,7 @@ final class Batches<T> {
   /** Has an entry, which may be empty, for each cache whose timer is running. */
   private final Map<String, List<T>> waiting = new HashMap<>();
 
-  Batches(Channel channel, Duration gather, Duration rest, BiConsumer<String, List<T>> action) {
+  Debouncer(Channel channel, Duration gather, Duration rest, BiConsumer<String, List<T>> action) {
     this.channel = channel;
     this.gather = gather;
     this.rest = rest;

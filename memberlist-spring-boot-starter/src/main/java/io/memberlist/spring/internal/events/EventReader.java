@@ -1,8 +1,14 @@
-package io.memberlist.spring.cluster;
+package io.memberlist.spring.internal.events;
 
-import static io.memberlist.spring.cluster.EventLosses.printable;
+import static io.memberlist.spring.internal.events.EventLosses.printable;
 
+import io.memberlist.spring.cluster.CacheEviction;
+import io.memberlist.spring.cluster.ClusterEventCodec;
+import io.memberlist.spring.cluster.ClusterEventCounts;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
+import io.memberlist.spring.cluster.ClusterEventTypes;
+import io.memberlist.spring.cluster.JsonClusterEventCodec;
+import io.memberlist.spring.internal.events.legacy.Envelope;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Deserializes the events of other members, and hands them to the listeners. */
-final class EventReader {
+public final class EventReader {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
@@ -29,7 +35,7 @@ final class EventReader {
   private final Map<Format, ClusterEventCodec> readers = new ConcurrentHashMap<>();
   private final Set<String> ignored = ConcurrentHashMap.newKeySet();
 
-  EventReader(
+  public EventReader(
       Supplier<ClusterEventTypes> types,
       Supplier<List<ClusterEventCodec>> codecs,
       EventListeners listeners,
@@ -43,7 +49,7 @@ final class EventReader {
   }
 
   /** Delivers an event if a listener accepts its type. Returns false if it cannot be read. */
-  boolean receive(Envelope envelope) {
+  public boolean receive(Envelope envelope) {
     Class<?> type = null;
     Object event;
     try {
@@ -76,7 +82,7 @@ final class EventReader {
     return types.get().known().anyMatch(type -> type != CacheEviction.class);
   }
 
-  void malformed(RuntimeException problem) {
+  public void malformed(RuntimeException problem) {
     losses.lost(
         Outcome.INVALID,
         1,
