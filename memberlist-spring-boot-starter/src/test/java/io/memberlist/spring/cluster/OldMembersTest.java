@@ -4,6 +4,7 @@ import static io.memberlist.spring.cluster.EventMember.note;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.AdditionalAnswers.answerVoid;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
@@ -154,6 +155,7 @@ class OldMembersTest {
     var channel = mock(Channel.class);
     when(channel.isRunning()).thenReturn(true);
     when(channel.random()).thenReturn(new Random(1));
+    doAnswer(answerVoid(Runnable::run)).when(channel).execute(any());
     doAnswer(call -> onChannel.add(call.getArgument(0))).when(channel).send(any());
     doAnswer(
             call -> {
