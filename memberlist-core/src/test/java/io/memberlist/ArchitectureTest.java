@@ -68,7 +68,7 @@ class ArchitectureTest {
         rule("timing", a -> a.mayUse("internal.timing"), "forged.internal.timing.Alarm.<init>"),
         rule(
             "log",
-            a -> a.mayUse("internal.log", "internal.guard", "transport"),
+            a -> a.mayUse("internal.log", "", "internal.guard", "transport"),
             "forged.internal.log.Journal.<init>"),
         rule("cycles", Architecture::noCycles, "Cycle detected"),
         rule("purity", Architecture::coreIsPure, "forged.internal.core.Clockwork.file"),

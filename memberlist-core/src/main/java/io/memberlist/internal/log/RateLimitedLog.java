@@ -1,5 +1,6 @@
 package io.memberlist.internal.log;
 
+import io.memberlist.UntrustedText;
 import io.memberlist.internal.guard.AsyncLog;
 import io.memberlist.internal.log.LogEvent.Level;
 import java.util.EnumMap;
@@ -62,7 +63,7 @@ public final class RateLimitedLog {
       for (var attribute : attributes.entrySet()) {
         event =
             event.addKeyValue(
-                "memberlist." + attribute.getKey(), LogText.escape(attribute.getValue()));
+                "memberlist." + attribute.getKey(), UntrustedText.escape(attribute.getValue()));
       }
       var finalEvent = event;
       AsyncLog.write(() -> finalEvent.log(line));
@@ -121,17 +122,19 @@ public final class RateLimitedLog {
       sink.write(level, text, cause, attributes);
       return;
     }
-    long suppressed = tryAcquire(level, LogText.escape(key)); // escaping also truncates the key
+    long suppressed =
+        tryAcquire(level, UntrustedText.escape(key)); // escaping also truncates the key
     if (suppressed >= 0) {
       var line =
-          LogText.escape(text) + (suppressed == 0 ? "" : " (" + suppressed + " lines suppressed)");
+          UntrustedText.escape(text)
+              + (suppressed == 0 ? "" : " (" + suppressed + " lines suppressed)");
       sink.write(level, line, cause, attributes);
     }
   }
 
   /** Logs without a rate limit, for lines that peers cannot cause at will. */
   public void logUnlimited(Level level, String text, Map<String, String> attributes) {
-    sink.write(level, sink.isRateLimited() ? LogText.escape(text) : text, null, attributes);
+    sink.write(level, sink.isRateLimited() ? UntrustedText.escape(text) : text, null, attributes);
   }
 
   /**
