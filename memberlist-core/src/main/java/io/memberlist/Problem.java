@@ -25,6 +25,10 @@ public record Problem(Code code, String text, Instant since) {
     /** A queue is more than half full. Entries that do not fit are dropped. */
     QUEUE_FILLING,
     /** The operating system has dropped packets because they were not read in time. */
-    PACKETS_LOST
+    PACKETS_LOST,
+    /** Messages or cluster events have waited for their handler for more than ten seconds. */
+    FALLING_BEHIND,
+    /** The node has seeds but could not join any, so it acts as if it were the only instance. */
+    NOT_JOINED
   }
 }

@@ -45,6 +45,7 @@ class ArchitectureTest {
             "io.memberlist.spring.internal",
             INTERNAL + "config..",
             INTERNAL + "relay..",
+            INTERNAL + "status..",
             INTERNAL + "transaction..")
         .should()
         .dependOnClassesThat()

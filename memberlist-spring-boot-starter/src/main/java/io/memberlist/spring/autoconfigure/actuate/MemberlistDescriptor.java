@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.memberlist.Keyring;
 import io.memberlist.Memberlist;
 import io.memberlist.NodeState;
+import io.memberlist.Problem;
 import io.memberlist.cluster.ManagedOwnership;
 import io.memberlist.spring.autoconfigure.JoinStatus;
 import io.memberlist.spring.autoconfigure.MemberlistEventPublisher;
@@ -159,15 +160,18 @@ public record MemberlistDescriptor(
       JoinStatus join,
       List<String> seeds,
       List<MemberlistEventPublisher> publishers,
+      List<Problem> featureProblems,
       @Nullable MemberlistCoordinator coordinator,
       @Nullable ManagedOwnership ownership) {
     var members = MemberDescriptor.all(memberlist, EnumSet.allOf(NodeState.class));
     var missing =
         memberlist.missing().stream().map(node -> MemberDescriptor.of(node, memberlist)).toList();
     var problems =
-        Stream.concat(
+        Stream.of(
                 memberlist.problems().stream(),
-                publishers.stream().flatMap(each -> each.problems().stream()))
+                publishers.stream().flatMap(each -> each.problems().stream()),
+                featureProblems.stream())
+            .flatMap(each -> each)
             .map(
                 each ->
                     new Trouble(each.code().name(), each.text(), IsoInstants.format(each.since())))

@@ -14,6 +14,7 @@ import io.memberlist.spring.autoconfigure.NodeTags;
 import io.memberlist.spring.autoconfigure.Seeds;
 import io.memberlist.spring.cluster.MemberlistCoordinator;
 import io.memberlist.spring.internal.ownership.NodeOwnership;
+import io.memberlist.spring.internal.status.FeatureStatus;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.springframework.beans.factory.ObjectProvider;
@@ -114,6 +115,7 @@ public final class MemberlistEndpointAutoConfiguration {
                   board.status(),
                   seeds.configured(),
                   publisher.stream().toList(),
+                  FeatureStatus.problemsOfAll(beans),
                   coordinator.getIfUnique(),
                   NodeOwnership.ifTakingPart(beans).map(NodeOwnership::ownership).orElse(null)),
           new ConfigReport(memberlist, properties, environment),

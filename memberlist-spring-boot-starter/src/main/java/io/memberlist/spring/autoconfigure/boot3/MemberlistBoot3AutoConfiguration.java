@@ -8,7 +8,7 @@ import io.memberlist.spring.internal.boot3.Boot3CacheMeters;
 import io.memberlist.spring.internal.boot3.Boot3Health;
 import io.memberlist.spring.internal.health.NodeHealth;
 import io.memberlist.spring.internal.spi.HealthChecks;
-import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -35,7 +35,7 @@ public final class MemberlistBoot3AutoConfiguration {
 
     @Bean
     @Lazy
-    HealthChecks memberlistHealthChecks(ListableBeanFactory beans) {
+    HealthChecks memberlistHealthChecks(ConfigurableListableBeanFactory beans) {
       return NodeHealth.ofAll(beans);
     }
   }

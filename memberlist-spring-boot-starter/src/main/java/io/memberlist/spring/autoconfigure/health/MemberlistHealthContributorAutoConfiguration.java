@@ -3,7 +3,7 @@ package io.memberlist.spring.autoconfigure.health;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.internal.health.NodeHealth;
 import java.util.LinkedHashMap;
-import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -27,7 +27,7 @@ public final class MemberlistHealthContributorAutoConfiguration {
 
   @Bean
   @ConditionalOnMissingBean(name = {"memberlistHealthIndicator", "memberlistHealthContributor"})
-  HealthContributor memberlistHealthContributor(ListableBeanFactory beans) {
+  HealthContributor memberlistHealthContributor(ConfigurableListableBeanFactory beans) {
     var indicators = new LinkedHashMap<String, HealthContributor>();
     NodeHealth.ofAll(beans)
         .byNode()

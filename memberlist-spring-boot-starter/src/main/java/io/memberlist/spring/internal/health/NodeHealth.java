@@ -9,6 +9,7 @@ import io.memberlist.spring.autoconfigure.MemberlistEventPublisher;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
 import io.memberlist.spring.internal.spi.HealthChecks;
 import io.memberlist.spring.internal.spi.HealthReport;
+import io.memberlist.spring.internal.status.FeatureStatus;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -16,8 +17,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
  * Reports whether the node is a member of a large enough cluster. It reads a snapshot and never
@@ -31,7 +33,7 @@ public final class NodeHealth implements Supplier<HealthReport> {
   private final Memberlist memberlist;
   private final MemberlistProperties.Health settings;
   private final JoinBoard board;
-  private final Supplier<List<Problem>> listenerProblems;
+  private final Supplier<List<Problem>> starterProblems;
   private final InstantSource clock;
 
   /** The start time of the node for which the membership has settled, or null if it never has. */
@@ -41,24 +43,28 @@ public final class NodeHealth implements Supplier<HealthReport> {
       Memberlist memberlist,
       MemberlistProperties.Health settings,
       JoinBoard board,
-      Supplier<List<Problem>> listenerProblems,
+      Supplier<List<Problem>> starterProblems,
       InstantSource clock) {
     this.memberlist = memberlist;
     this.settings = settings;
     this.board = board;
-    this.listenerProblems = listenerProblems;
+    this.starterProblems = starterProblems;
     this.clock = clock;
   }
 
   /** Returns a check for each node of the application, and none if the starter is disabled. */
-  public static HealthChecks ofAll(ListableBeanFactory beans) {
+  public static HealthChecks ofAll(ConfigurableListableBeanFactory beans) {
     var checks = new LinkedHashMap<String, Supplier<HealthReport>>();
     var board = beans.getBeanProvider(JoinBoard.class).getIfAvailable();
     if (board != null) {
       var settings = beans.getBean(MemberlistProperties.class).getHealth();
       var publishers = beans.getBeanProvider(MemberlistEventPublisher.class);
       Supplier<List<Problem>> problems =
-          () -> publishers.stream().flatMap(each -> each.problems().stream()).toList();
+          () ->
+              Stream.concat(
+                      publishers.stream().flatMap(each -> each.problems().stream()),
+                      FeatureStatus.problemsOfAll(beans).stream())
+                  .toList();
       beans
           .getBeansOfType(Memberlist.class)
           .forEach(
@@ -80,7 +86,7 @@ public final class NodeHealth implements Supplier<HealthReport> {
     var members = memberlist.members();
     var local = memberlist.node(memberlist.config().name()).orElse(null);
     var problems = new ArrayList<>(memberlist.problems());
-    problems.addAll(listenerProblems.get());
+    problems.addAll(starterProblems.get());
     if (!problems.isEmpty()) {
       details.put("problems", problems.stream().map(Problem::text).toList());
     }

@@ -1,0 +1,5 @@
+/** What the features tell an operator about themselves. */
+@NullMarked
+package io.memberlist.spring.internal.status;
+
+import org.jspecify.annotations.NullMarked;
