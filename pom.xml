@@ -712,6 +712,7 @@
       </activation>
       <modules>
         <module>verification/interop</module>
+        <module>verification/application</module>
         <module>verification/eureka</module>
       </modules>
       <properties>
