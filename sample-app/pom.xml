@@ -77,7 +77,6 @@
             <goals>
               <goal>repackage</goal>
               <goal>build-info</goal>
-              <goal>process-aot</goal>
             </goals>
           </execution>
         </executions>
@@ -86,6 +85,30 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>aot</id>
+      <activation>
+        <property>
+          <name>full</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>aot</id>
+                <goals>
+                  <goal>process-aot</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- the page in a real browser: src/browser/java -->
     <profile>
       <id>browser</id>

@@ -16,6 +16,8 @@
   <properties>
     <module.name>io.memberlist.research</module.name>
     <test.jvm>${simulation.jvm}</test.jvm>
+    <!-- the command line needs this module, but its tests wait for -Dfull -->
+    <maven.test.skip>true</maven.test.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
@@ -122,4 +124,24 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>full</id>
+      <activation>
+        <property>
+          <name>full</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.skip>${skipTests}</maven.test.skip>
+      </properties>
+    </profile>
+    <profile>
+      <id>benchmark</id>
+      <properties>
+        <maven.test.skip>${skipTests}</maven.test.skip>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -18,7 +18,7 @@ class SampleAotTest {
   @Test
   void theSampleStartsFromWhatWasProcessedAheadOfTime() {
     if (!"required".equals(System.getProperty("externals"))) {
-      assumeTrue(Files.exists(JAR), "build sample-app first: ./mvnw package");
+      assumeTrue(Files.exists(JAR), "build sample-app first: ./mvnw package -Dfull");
     }
     try (var seed = Applications.seed();
         var application =
