@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Measures what a traffic observer adds to the cost of a packet. Packets are encoded and handed to
- * a place that drops them; {@code docs/figures.md} has the command and the figures.
+ * a place that drops them; {@code docs/dev/measuring.md} has the command.
  */
 class ObserverBenchmark {
 

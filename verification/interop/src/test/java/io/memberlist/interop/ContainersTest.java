@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Gives the examples of the deployment page to Docker and Kubernetes, where they are installed. */
+/** Gives the manual's examples to Docker and Kubernetes, where they are installed. */
 @Execution(ExecutionMode.SAME_THREAD)
 class ContainersTest {
 
@@ -111,9 +111,11 @@ class ContainersTest {
   void kubernetesAcceptsTheManifestsAndHasTheKeyThatTheyReferTo() throws IOException {
     startApiServer();
 
-    shell.run(folder, page.command("kubectl"));
+    var production = Readme.read("docs/production.md");
+    shell.run(folder, production.command("kubectl"));
     for (var kind : List.of("Service", "Deployment", "NetworkPolicy")) {
-      Files.writeString(folder.resolve("manifest.yaml"), page.snippet("yaml", "kind: " + kind));
+      var source = kind.equals("NetworkPolicy") ? page : production;
+      Files.writeString(folder.resolve("manifest.yaml"), source.snippet("yaml", "kind: " + kind));
       assertThat(shell.run(folder, "kubectl apply --validate=strict -f manifest.yaml"))
           .contains("created")
           .doesNotContain("Warning");

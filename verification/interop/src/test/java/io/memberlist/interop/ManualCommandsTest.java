@@ -121,7 +121,7 @@ class ManualCommandsTest {
 
   @Test
   void theCommandLineStartsFromAnArchive() throws IOException {
-    var page = Readme.read("docs/figures.md");
+    var page = Readme.read("docs/dev/measuring.md");
     Files.createSymbolicLink(
         folder.resolve("memberlist-cli"), Readme.ROOT.resolve("memberlist-cli"));
 

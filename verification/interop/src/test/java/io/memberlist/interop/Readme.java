@@ -36,9 +36,9 @@ final class Readme {
     return new Readme(Files.readString(ROOT.resolve(page)));
   }
 
-  /** All pages for users, as one. */
+  /** All pages for users and the commands behind their figures, as one. */
   static Readme manual() throws IOException {
-    var all = new StringBuilder(read().text);
+    var all = new StringBuilder(read().text).append(read("docs/dev/measuring.md").text);
     try (var pages = Files.newDirectoryStream(ROOT.resolve("docs"), "*.md")) {
       for (var page : pages) {
         all.append(Files.readString(page));

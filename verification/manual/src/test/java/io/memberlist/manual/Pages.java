@@ -16,36 +16,21 @@ public final class Pages {
 
   private static final Path FOLDER = ROOT.resolve("docs");
 
-  /** Their names, in the order of the README. */
-  static final List<String> ALL =
-      List.of(
-          "spring-boot.md",
-          "events.md",
-          "calls.md",
-          "jobs.md",
-          "ownership.md",
-          "requests.md",
-          "caches.md",
-          "websocket.md",
-          "bus.md",
-          "configuration.md",
-          "monitoring.md",
-          "deployment.md",
-          "security.md",
-          "troubleshooting.md",
-          "how-it-works.md",
-          "library.md",
-          "go-peers.md",
-          "eureka.md",
-          "coming-from.md",
-          "testing.md",
-          "cli.md",
-          "builds.md",
-          "figures.md");
+  /** Their names, and that of the page with the commands behind the figures. */
+  static final List<String> ALL = names();
 
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\\n(.*?)^```$");
 
   private Pages() {}
+
+  private static List<String> names() {
+    try (var files = Files.list(FOLDER)) {
+      var pages = files.map(file -> file.getFileName().toString()).filter(n -> n.endsWith(".md"));
+      return Stream.concat(pages.sorted(), Stream.of("dev/measuring.md")).toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
 
   /** A block of code and the language that it is marked with. */
   record Block(String page, String language, String text) {

@@ -68,6 +68,15 @@ class ReferencesTest {
     assertThat(broken).isEmpty();
   }
 
+  @Test
+  void onlyThePageOnUpgradingNamesCommits() {
+    var commit = Pattern.compile("`(?=[a-f]*\\d)(?=\\d*[a-f])[0-9a-f]{7,8}`");
+
+    assertThat(Stream.concat(Stream.of("../README.md"), Pages.ALL.stream()))
+        .filteredOn(page -> commit.matcher(Pages.read(page)).find())
+        .containsExactly("upgrading.md");
+  }
+
   private static String target(MatchResult link) {
     return link.group(1) == null ? link.group(2) : link.group(1);
   }
@@ -94,7 +103,8 @@ class ReferencesTest {
   @Test
   void everyLogLineThatTroubleshootingQuotesIsInTheCode() throws IOException {
     var code = new StringBuilder();
-    for (var module : List.of("memberlist-core", "memberlist-spring-boot-starter")) {
+    for (var module :
+        List.of("memberlist-core", "memberlist-cluster", "memberlist-spring-boot-starter")) {
       for (var file : sources(ROOT.resolve(module))) {
         if (file.startsWith(ROOT.resolve(module).resolve("src/main"))) {
           code.append(Files.readString(file).replaceAll("\"\\s*\\+\\s*\"", ""));

@@ -1,0 +1,97 @@
+package io.memberlist.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.memberlist.Config;
+import io.memberlist.research.measure.Gains;
+import io.memberlist.research.measure.SortedTimes;
+import io.memberlist.research.measure.Tuning;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The failure times in {@code docs/figures.md} are what the simulator gives for seeds 1 to n. */
+class FiguresPageTest {
+
+  private static final int RUNS = 100;
+  private static final int RUNS_OF_32 = 40;
+
+  @Tag("long")
+  @Test
+  void threeInstancesNoticeFailuresAsFastAsThePageSays() {
+    var gains = new Gains(true);
+    var cut = Duration.ofMinutes(5);
+
+    assertThat(Pages.read("figures.md").lines())
+        .contains(
+            row("stops gracefully", seed -> gains.leave(seed, 3)),
+            row("is killed", seed -> gains.crash(seed, 3)),
+            row("freezes, or its machine vanishes", seed -> gains.powerOff(seed, 3)),
+            row("is back after a cut of five minutes", seed -> gains.heal(seed, 3, cut).took()));
+    assertThat(Pages.read("figures.md"))
+        .contains("survives a pause of " + longestPause(tuning(3, List.of()), RUNS) + " s");
+  }
+
+  @Tag("extended")
+  @Test
+  void eachSettingHasTheEffectThatThePageSays() {
+    assertThat(Pages.read("figures.md").lines())
+        .contains(
+            settings(),
+            settings("probe-interval=500ms", "probe-timeout=200ms"),
+            settings("probe-interval=500ms", "probe-timeout=200ms", "suspicion-mult=2"),
+            settings("detection.max-pause=4s"),
+            settings("suspicion-mult=8"));
+  }
+
+  private static String row(String what, LongFunction<Duration> run) {
+    var times = SortedTimes.of(RUNS, run::apply);
+    return "| %s | %s | %s |".formatted(what, seconds(times.median()), seconds(times.max()));
+  }
+
+  private static String settings(String... settings) {
+    var name = settings.length == 0 ? "none" : "`" + String.join("`, `", settings) + "`";
+    var row = new StringBuilder("| " + name + " |");
+    for (int members : new int[] {3, 32}) {
+      var tuning = tuning(members, List.of(settings));
+      int runs = members == 3 ? RUNS : RUNS_OF_32;
+      var noticed = SortedTimes.of(runs, tuning::powerOff).median();
+      row.append(" %s | %d s |".formatted(seconds(noticed), longestPause(tuning, runs)));
+    }
+    return row.toString();
+  }
+
+  private static Tuning tuning(int members, List<String> settings) {
+    return new Tuning(
+        members,
+        () -> {
+          var builder = Config.lan();
+          for (var setting : settings) {
+            var parts = setting.split("=", 2);
+            builder.set(parts[0], parts[1]);
+          }
+          return builder;
+        });
+  }
+
+  private static int longestPause(Tuning tuning, int runs) {
+    int seconds = 0;
+    while (survives(tuning, runs, Duration.ofSeconds(seconds + 1))) {
+      seconds++;
+    }
+    return seconds;
+  }
+
+  private static boolean survives(Tuning tuning, int runs, Duration pause) {
+    return LongStream.rangeClosed(1, runs).allMatch(seed -> tuning.survives(seed, pause));
+  }
+
+  private static String seconds(Duration time) {
+    double seconds = time.toMillis() / 1e3;
+    return String.format(Locale.ROOT, seconds < 0.1 ? "%.2f s" : "%.1f s", seconds);
+  }
+}
