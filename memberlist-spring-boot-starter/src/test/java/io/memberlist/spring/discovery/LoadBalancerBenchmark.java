@@ -29,7 +29,7 @@ import org.springframework.web.client.RestClient;
 
 /**
  * CPU time and allocation of a load-balanced call, without the network. With {@code -Ddocs=write}
- * the results replace their table in {@code docs/figures.md}.
+ * the results replace their table in {@code docs/dev/measuring.md}.
  */
 class LoadBalancerBenchmark {
 
@@ -140,7 +140,7 @@ class LoadBalancerBenchmark {
             .collect(joining("", "\n| | CPU, µs | allocated bytes |\n|---|---|---|\n", "\n"));
     System.out.print(table);
     if ("write".equals(System.getProperty("docs"))) {
-      var page = Path.of("../docs/figures.md");
+      var page = Path.of("../docs/dev/measuring.md");
       var marked = "(?s)(?<=<!-- balancer -->\n).*(?=<!-- /balancer -->)";
       Files.writeString(page, Files.readString(page).replaceFirst(marked, table));
     }

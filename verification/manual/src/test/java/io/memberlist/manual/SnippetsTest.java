@@ -246,7 +246,7 @@ class SnippetsTest {
     var calls =
         Pages.blocks("shell").stream()
             .flatMap(block -> block.text().lines())
-            .filter(line -> line.startsWith("curl "))
+            .filter(line -> line.startsWith("curl ") && line.contains(":8080/actuator/memberlist"))
             .toList();
     assertThat(calls).hasSizeGreaterThan(9);
 

@@ -44,14 +44,17 @@ public final class Benchmarks {
   }
 
   /**
-   * Prints a table, and with {@code -Ddocs=write} puts it between its marks on the figures page.
+   * Prints a table, and with {@code -Ddocs=write} puts it between its marks, on whichever page has
+   * them.
    */
   public static void report(String mark, String table) throws IOException {
     System.out.println(table);
     if (WRITE_DOCS) {
-      var page = Path.of("../../docs/figures.md");
       var marked = "(?s)(?<=<!-- %s -->\n).*(?=<!-- /%s -->)".formatted(mark, mark);
-      Files.writeString(page, Files.readString(page).replaceFirst(marked, "\n" + table + "\n"));
+      for (var name : new String[] {"figures.md", "dev/measuring.md"}) {
+        var page = Path.of("../../docs", name);
+        Files.writeString(page, Files.readString(page).replaceFirst(marked, "\n" + table + "\n"));
+      }
     }
   }
 }

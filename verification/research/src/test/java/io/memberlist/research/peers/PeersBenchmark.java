@@ -19,7 +19,7 @@ import org.junit.jupiter.api.condition.OS;
 /**
  * Measures what all libraries cost, side by side. They take turns at every step and are idle at the
  * same time, so whatever else the machine does affects them alike. With {@code -Ddocs=write} the
- * results replace the table and the chart of {@code docs/figures.md}.
+ * results replace the table in {@code docs/dev/measuring.md} and its chart.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "reads /proc")
 class PeersBenchmark {
