@@ -7,13 +7,19 @@ import static org.springframework.transaction.TransactionDefinition.PROPAGATION_
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.reactivestreams.Subscription;
+import org.springframework.transaction.reactive.TransactionalOperator;
+import reactor.core.Fuseable;
+import reactor.core.publisher.BaseSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
+import reactor.util.context.Context;
 
 /** The hooks in Reactor leave pipelines as they were. */
 class ReactorScopeTest extends HookedReactor {
@@ -75,11 +81,42 @@ class ReactorScopeTest extends HookedReactor {
   }
 
   @Test
-  void theUsualOperatorsHaveTheirOwnStackAndFusionOutsideATransaction() {
+  void theUsualOperatorsNeedNoMoreStackOutsideATransaction() {
     long hooked = stackDepthOfAPipeline();
     transactions.close();
 
     assertThat(hooked).isEqualTo(stackDepthOfAPipeline());
+  }
+
+  @Test
+  void theUsualOperatorsKeepTheirFusionOnlyOutsideATransaction() {
+    var pipeline = Flux.range(0, 2).map(n -> n + 1).filter(n -> n > 0);
+    var inTransaction =
+        Mono.deferContextual(context -> Mono.just(fusionOf(pipeline, Context.of(context))));
+
+    assertThat(fusionOf(pipeline, Context.empty())).isEqualTo(Fuseable.SYNC);
+    assertThat(TransactionalOperator.create(database).transactional(inTransaction).block())
+        .isEqualTo(Fuseable.NONE);
+  }
+
+  /** Returns the mode of fusion that a pipeline grants a subscriber with the given context. */
+  private static int fusionOf(Flux<Integer> pipeline, Context context) {
+    var mode = new AtomicInteger(Fuseable.NONE);
+    pipeline.subscribe(
+        new BaseSubscriber<Integer>() {
+          @Override
+          public Context currentContext() {
+            return context;
+          }
+
+          @Override
+          protected void hookOnSubscribe(Subscription subscription) {
+            if (subscription instanceof Fuseable.QueueSubscription<?> queue) {
+              mode.set(queue.requestFusion(Fuseable.ANY));
+            }
+          }
+        });
+    return mode.get();
   }
 
   private static long stackDepthOfAPipeline() {
