@@ -37,6 +37,7 @@
     <module>memberlist-test</module>
     <module>memberlist-cluster</module>
     <module>memberlist-spring-boot3</module>
+    <module>memberlist-spring-boot-reactor</module>
     <module>memberlist-spring-boot-ui</module>
     <module>memberlist-spring-boot-starter</module>
     <module>memberlist-spring-boot-starter-test</module>
@@ -127,6 +128,11 @@
       <dependency>
         <groupId>io.memberlist</groupId>
         <artifactId>memberlist-spring-boot3</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.memberlist</groupId>
+        <artifactId>memberlist-spring-boot-reactor</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

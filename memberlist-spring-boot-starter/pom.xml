@@ -34,6 +34,10 @@
     </dependency>
     <dependency>
       <groupId>io.memberlist</groupId>
+      <artifactId>memberlist-spring-boot-reactor</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.memberlist</groupId>
       <artifactId>memberlist-spring-boot-ui</artifactId>
     </dependency>
     <dependency>

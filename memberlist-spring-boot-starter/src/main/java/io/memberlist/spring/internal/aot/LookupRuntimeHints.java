@@ -6,8 +6,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
-import org.springframework.aot.hint.TypeReference;
-import org.springframework.util.ClassUtils;
 
 /** Registers what the starter looks up by name, which a native image would take to be absent. */
 final class LookupRuntimeHints implements RuntimeHintsRegistrar {
@@ -17,6 +15,7 @@ final class LookupRuntimeHints implements RuntimeHintsRegistrar {
       List.of(
           "com.github.benmanes.caffeine.cache.Cache",
           "com.mongodb.reactivestreams.client.MongoClient",
+          "io.memberlist.spring.internal.reactor.ReactorHooks",
           "io.micrometer.core.instrument.MeterRegistry",
           "java.sql.Timestamp",
           "org.springframework.batch.core.Job",
@@ -34,60 +33,10 @@ final class LookupRuntimeHints implements RuntimeHintsRegistrar {
           "reactor.core.publisher.Flux",
           "reactor.core.publisher.Mono");
 
-  private static final String CONTINUATION = "kotlin.coroutines.Continuation";
-
-  private static final List<String> COROUTINE_TYPES =
-      List.of(
-          CONTINUATION,
-          "kotlin.coroutines.CoroutineContext",
-          "kotlin.jvm.functions.Function2",
-          "kotlinx.coroutines.ThreadContextElementKt",
-          "kotlinx.coroutines.flow.Flow",
-          "kotlinx.coroutines.reactor.FluxKt",
-          "kotlinx.coroutines.reactor.MonoKt",
-          "kotlinx.coroutines.reactor.ReactorFlowKt");
-
-  /** The types whose fields are read to follow a reactive transaction. */
-  private static final List<String> OPERATOR_TYPES =
-      List.of(
-          "kotlinx.coroutines.reactor.FlowAsFlux",
-          "org.springframework.transaction.reactive.TransactionalOperatorImpl",
-          "reactor.core.publisher.FluxContextWriteRestoringThreadLocals",
-          "reactor.core.publisher.FluxDefer",
-          "reactor.core.publisher.FluxDeferContextual",
-          "reactor.core.publisher.FluxSource",
-          "reactor.core.publisher.FluxUsing",
-          "reactor.core.publisher.FluxUsingWhen",
-          "reactor.core.publisher.MonoCreate",
-          "reactor.core.publisher.MonoDelayUntil",
-          "reactor.core.publisher.MonoUsing",
-          "reactor.core.publisher.MonoUsingWhen",
-          "reactor.core.publisher.MonoZip");
-
   @Override
   public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
     var reflection = hints.reflection();
     OPTIONAL_TYPES.forEach(type -> reflection.registerTypeIfPresent(classLoader, type));
-    // A coroutine is kept in its transaction through these, and a proxy of its continuation.
-    for (var type : COROUTINE_TYPES) {
-      reflection.registerTypeIfPresent(classLoader, type, MemberCategory.INVOKE_PUBLIC_METHODS);
-    }
-    reflection.registerTypeIfPresent(
-        classLoader,
-        "reactor.core.publisher.OptimizableOperator",
-        MemberCategory.INVOKE_PUBLIC_METHODS);
-    reflection.registerTypeIfPresent(
-        classLoader, "reactor.core.publisher.Hooks", MemberCategory.INVOKE_DECLARED_METHODS);
-    for (var type : OPERATOR_TYPES) {
-      if (ClassUtils.isPresent(type, classLoader)) {
-        for (var field : ClassUtils.resolveClassName(type, classLoader).getDeclaredFields()) {
-          reflection.registerField(field);
-        }
-      }
-    }
-    if (ClassUtils.isPresent(CONTINUATION, classLoader)) {
-      hints.proxies().registerJdkProxy(TypeReference.of(CONTINUATION));
-    }
     // The node's settings are copied from the getters of the same name.
     for (var type : MemberlistConfigProperties.class.getNestMembers()) {
       reflection.registerType(type, MemberCategory.INVOKE_PUBLIC_METHODS);

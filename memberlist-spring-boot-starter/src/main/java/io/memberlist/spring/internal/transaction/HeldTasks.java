@@ -29,7 +29,6 @@ final class HeldTasks {
   private final Map<Object, Integer> savepoints = new IdentityHashMap<>();
 
   private volatile boolean committing;
-  private volatile boolean decisive;
   private volatile boolean ended;
   private volatile int status;
 
@@ -50,17 +49,6 @@ final class HeldTasks {
 
   void beforeCommit() {
     committing = true;
-  }
-
-  /** Notes that the commit goes to the database, unlike that of a transaction that has joined. */
-  void beforeDecisiveCommit() {
-    decisive = true;
-  }
-
-  void completeIfDecisive(int status) {
-    if (decisive) {
-      complete(status);
-    }
   }
 
   synchronized void savepoint(Object savepoint) {

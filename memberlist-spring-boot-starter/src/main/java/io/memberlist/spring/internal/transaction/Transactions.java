@@ -4,6 +4,7 @@ import io.memberlist.spring.internal.transaction.HeldTasks.Task;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -22,8 +23,8 @@ public final class Transactions implements AutoCloseable {
 
   private final @Nullable Boolean hooks;
   private boolean watching;
-  private boolean hooked;
-  private boolean advising;
+  private boolean hooksWanted;
+  private @Nullable HookedTransactions hooked;
 
   /** Creates an instance that hooks Reactor only where that is needed. */
   public Transactions() {
@@ -57,9 +58,8 @@ public final class Transactions implements AutoCloseable {
 
   private static void hold(Task task) {
     var tasks = PRESENT ? BlockingTransactions.current() : null;
-    if (reactive && (tasks == null || CallStack.isReactiveWithinBlocking())) {
-      var inner = ReactiveTransactions.current();
-      tasks = inner == null ? tasks : inner;
+    if (reactive) {
+      tasks = HookedTransactions.innermost(tasks);
     }
     if (tasks == null) {
       task.committed().run();
@@ -83,12 +83,8 @@ public final class Transactions implements AutoCloseable {
       Managers.watchBlocking(beans);
     }
     hookReactor(beans, needed);
-    if (hooked && !advising) {
-      advising = true;
-      Coroutines.follow(beans);
-    }
-    if (hooked) {
-      ReactiveTransactions.watch(beans);
+    if (hooked != null) {
+      hooked.watch(beans);
     }
   }
 
@@ -99,21 +95,34 @@ public final class Transactions implements AutoCloseable {
   public synchronized void hookReactor(
       ConfigurableListableBeanFactory beans, BooleanSupplier needed) {
     if (PRESENT
-        && !hooked
+        && !hooksWanted
         && isPresent("reactor.core.publisher.Mono")
         && (hooks != null ? hooks : Managers.mayBeReactive(beans) && needed.getAsBoolean())) {
-      hooked = true;
-      ReactorScope.install();
+      hooksWanted = true;
+      installHooks();
+    }
+  }
+
+  private void installHooks() {
+    if (isPresent("io.memberlist.spring.internal.reactor.ReactorHooks")) {
+      hooked = new HookedTransactions();
       reactive = true;
-      HookNotices.installed();
+    } else {
+      LoggerFactory.getLogger("io.memberlist.spring.cluster")
+          .warn(
+              "memberlist-spring-boot-reactor is not on the class path, so in a reactive"
+                  + " transaction ClusterEventPublisher sends an event at once, even if a rollback"
+                  + " follows. Add that module, or use ReactiveClusterEventPublisher there and set"
+                  + " memberlist.cluster-events.reactor-hooks=false");
     }
   }
 
   @Override
   public synchronized void close() {
-    if (hooked) {
-      hooked = false;
-      ReactorScope.uninstall();
+    hooksWanted = false;
+    if (hooked != null) {
+      hooked.close();
+      hooked = null;
     }
   }
 

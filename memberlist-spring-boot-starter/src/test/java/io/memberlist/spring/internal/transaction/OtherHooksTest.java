@@ -77,10 +77,10 @@ class OtherHooksTest {
     Hooks.onEachOperator(HOOK, counting);
     Hooks.onLastOperator(HOOK, counting);
 
-    ReactorScope.install();
+    var hooks = new HookedTransactions();
     Mono.just(1).subscribe(one -> {}, null, null);
     int beside = seen.getAndSet(0);
-    ReactorScope.uninstall();
+    hooks.close();
     Mono.just(1).subscribe(one -> {}, null, null);
 
     assertThat(beside).isEqualTo(seen.get()).isEqualTo(2);

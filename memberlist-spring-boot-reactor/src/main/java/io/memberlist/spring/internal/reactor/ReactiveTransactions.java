@@ -1,4 +1,4 @@
-package io.memberlist.spring.internal.transaction;
+package io.memberlist.spring.internal.reactor;
 
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
@@ -28,33 +28,33 @@ final class ReactiveTransactions {
 
   private ReactiveTransactions() {}
 
-  static @Nullable HeldTasks current() {
+  static @Nullable FollowedTransaction current() {
     var scope = ScopedSubscriber.CURRENT.get();
-    return scope == null || CallStack.isWithinSink() ? null : scope.tasks();
+    return scope == null || ScopeFrames.isWithinSink() ? null : scope.followed();
   }
 
-  static @Nullable HeldTasks tasks(TransactionContext context) {
+  static @Nullable FollowedTransaction follow(TransactionContext context) {
     // The operators of one transaction may run on several threads, and Spring's set has no lock.
     synchronized (context) {
-      var tasks = registered(context);
+      var followed = registered(context);
       var all = context.getSynchronizations();
-      if (tasks == null && all != null && context.isActualTransactionActive()) {
-        tasks = new HeldTasks();
-        all.add(new Synchronization(tasks));
+      if (followed == null && all != null && context.isActualTransactionActive()) {
+        followed = new FollowedTransaction(ReactorHooks.newObserver());
+        all.add(new Synchronization(followed));
       }
-      return tasks;
+      return followed;
     }
   }
 
   /** Registers nothing, since Spring empties the set for a moment when it resumes a transaction. */
-  static @Nullable HeldTasks registered(TransactionContext context) {
+  static @Nullable FollowedTransaction registered(TransactionContext context) {
     synchronized (context) {
       // Spring's synchronization manager would copy and sort the set for each row of an import.
       var all = context.getSynchronizations();
       if (all != null && context.isActualTransactionActive()) {
         for (var each : all) {
           if (each instanceof Synchronization own) {
-            return own.tasks;
+            return own.followed;
           }
         }
       }
@@ -64,9 +64,9 @@ final class ReactiveTransactions {
 
   /** Notes the start of a transaction. Spring calls no listener for a nested one. */
   static void begun(TransactionContext context, TransactionExecution transaction) {
-    var tasks = transaction.isNewTransaction() ? tasks(context) : null;
-    if (tasks != null && transaction.isNested()) {
-      tasks.savepoint(transaction);
+    var followed = transaction.isNewTransaction() ? follow(context) : null;
+    if (followed != null && transaction.isNested()) {
+      followed.observer.savepoint(transaction);
     }
   }
 
@@ -119,7 +119,7 @@ final class ReactiveTransactions {
     }
   }
 
-  private record Synchronization(HeldTasks tasks)
+  private record Synchronization(FollowedTransaction followed)
       implements TransactionSynchronization, PriorityOrdered {
 
     /** What a transaction has published precedes what its after-commit listeners publish. */
@@ -130,7 +130,7 @@ final class ReactiveTransactions {
 
     @Override
     public Mono<Void> beforeCommit(boolean readOnly) {
-      return Mono.fromRunnable(tasks::beforeCommit);
+      return Mono.fromRunnable(followed.observer::beforeCommit);
     }
 
     /**
@@ -139,12 +139,12 @@ final class ReactiveTransactions {
      */
     @Override
     public Mono<Void> afterCommit() {
-      return Mono.fromRunnable(() -> tasks.completeIfDecisive(STATUS_COMMITTED));
+      return Mono.fromRunnable(() -> followed.completeIfDecisive(STATUS_COMMITTED));
     }
 
     @Override
     public Mono<Void> afterCompletion(int status) {
-      return Mono.fromRunnable(() -> tasks.complete(status));
+      return Mono.fromRunnable(() -> followed.observer.complete(status));
     }
   }
 
@@ -153,17 +153,17 @@ final class ReactiveTransactions {
 
     @Override
     public void beforeCommit(TransactionExecution transaction) {
-      var tasks = transaction.isNested() ? null : current();
-      if (tasks != null) {
-        tasks.beforeDecisiveCommit();
+      var followed = transaction.isNested() ? null : current();
+      if (followed != null) {
+        followed.beforeDecisiveCommit();
       }
     }
 
     @Override
     public void beforeRollback(TransactionExecution transaction) {
-      var tasks = transaction.isNested() ? current() : null;
-      if (tasks != null) {
-        tasks.rollBackTo(transaction);
+      var followed = transaction.isNested() ? current() : null;
+      if (followed != null) {
+        followed.observer.rollBackTo(transaction);
       }
     }
   }

@@ -1,4 +1,4 @@
-package io.memberlist.spring.internal.transaction;
+package io.memberlist.spring.internal.reactor;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;

@@ -1,4 +1,4 @@
-package io.memberlist.spring.internal.transaction;
+package io.memberlist.spring.internal.reactor;
 
 import java.util.ConcurrentModificationException;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +26,7 @@ class ScopedSubscriber implements CoreSubscriber<Object>, Fuseable.QueueSubscrip
   private final Context context;
   private final @Nullable TransactionContext transaction;
   private Subscription upstream = Operators.emptySubscription();
-  private volatile @Nullable HeldTasks endedIn;
+  private volatile @Nullable FollowedTransaction endedIn;
 
   ScopedSubscriber(CoreSubscriber<Object> actual) {
     this.actual = actual;
@@ -38,26 +38,28 @@ class ScopedSubscriber implements CoreSubscriber<Object>, Fuseable.QueueSubscrip
     return subscriber.currentContext().hasKey(TransactionContext.class);
   }
 
-  /** Returns the tasks of the transaction to which the code around this subscriber belongs. */
-  @Nullable HeldTasks tasks() {
-    var tasks = endedIn;
-    return tasks != null || transaction == null ? tasks : ReactiveTransactions.tasks(transaction);
+  /** Returns the transaction to which the code around this subscriber belongs. */
+  @Nullable FollowedTransaction followed() {
+    var followed = endedIn;
+    return followed != null || transaction == null
+        ? followed
+        : ReactiveTransactions.follow(transaction);
   }
 
   /**
    * Code may publish after the last signal has ended its transaction: a {@code doFinally}, or
    * cancelled code that runs on after a time-out.
    */
-  private @Nullable HeldTasks rememberTransaction() {
-    var tasks = endedIn;
-    if (tasks == null) {
-      tasks = registeredTasks();
-      endedIn = tasks;
+  private @Nullable FollowedTransaction rememberTransaction() {
+    var followed = endedIn;
+    if (followed == null) {
+      followed = registered();
+      endedIn = followed;
     }
-    return tasks;
+    return followed;
   }
 
-  private @Nullable HeldTasks registeredTasks() {
+  private @Nullable FollowedTransaction registered() {
     while (transaction != null) {
       try {
         return ReactiveTransactions.registered(transaction);
@@ -135,11 +137,11 @@ class ScopedSubscriber implements CoreSubscriber<Object>, Fuseable.QueueSubscrip
   public void onError(Throwable failure) {
     var outer = bind();
     try {
-      var tasks = rememberTransaction();
+      var followed = rememberTransaction();
       actual.onError(failure);
       // Spring drops the synchronizations of a commit that fails with a checked exception.
-      if (tasks != null && tasks != registeredTasks()) {
-        tasks.completeIfDecisive(TransactionSynchronization.STATUS_UNKNOWN);
+      if (followed != null && followed != registered()) {
+        followed.completeIfDecisive(TransactionSynchronization.STATUS_UNKNOWN);
       }
     } finally {
       restore(outer);

@@ -1,4 +1,4 @@
-package io.memberlist.spring.internal.transaction;
+package io.memberlist.spring.internal.reactor;
 
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -15,10 +15,6 @@ import reactor.core.publisher.Operators;
  * <p>Outside a transaction, the usual operators run as they would without the hooks. Only those at
  * which a signal can enter a pipeline are followed, because a pool or a shared {@code Mono} may
  * resume them on the stack of somebody else's transaction.
- *
- * <p>These hooks are frozen and deprecated: they remain for applications that call the released
- * publisher in a reactive transaction. {@link SubscriberTransactions} and {@link CommitRepeats}
- * replace them.
  */
 final class ReactorScope {
 

@@ -1,4 +1,4 @@
-package io.memberlist.spring.internal.transaction;
+package io.memberlist.spring.internal.reactor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,6 +22,12 @@ class HookNoticesTest {
     HookNotices.warnIfUnknown("4.0.0", name -> true);
     HookNotices.warnIfUnknown(null, name -> !name.equals("MonoZip"));
 
-    assertThat(output).contains("version 4.0.0", "missing classes [MonoZip]");
+    assertThat(output).contains("version 4.0.0", "missing [MonoZip]");
+  }
+
+  @Test
+  void aClassOrFieldThatReactorLacksIsNoticed() {
+    assertThat(HookNotices.exists("MonoZipper")).isFalse();
+    assertThat(HookNotices.exists("MonoUsing#factory")).isFalse();
   }
 }

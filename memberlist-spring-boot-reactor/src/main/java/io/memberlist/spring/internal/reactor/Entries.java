@@ -1,4 +1,4 @@
-package io.memberlist.spring.internal.transaction;
+package io.memberlist.spring.internal.reactor;
 
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package io.memberlist.spring.internal.transaction;
+package io.memberlist.spring.internal.reactor;
 
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
