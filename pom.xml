@@ -720,6 +720,7 @@
         <module>verification/interop</module>
         <module>verification/application</module>
         <module>verification/eureka</module>
+        <module>verification/kotlin</module>
       </modules>
       <properties>
         <excluded.tests/>
