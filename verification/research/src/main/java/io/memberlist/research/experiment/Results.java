@@ -60,6 +60,11 @@ public final class Results {
     return over(point::equals, measure);
   }
 
+  /** The sum of the means of some points, in which a point that is run often counts once. */
+  public double sumOfMeans(Predicate<Point> which, Measure measure) {
+    return points(which).stream().mapToDouble(point -> of(point, measure).mean()).sum();
+  }
+
   /** A value over all runs of some points. */
   public SampleStatistics over(Predicate<Point> which, Measure measure) {
     return new SampleStatistics(

@@ -34,6 +34,13 @@ public final class SampleStatistics {
     return Arrays.stream(values).average().orElse(Double.NaN);
   }
 
+  /** The standard error of the mean; 0 for fewer than two values. */
+  public double standardError() {
+    double mean = mean();
+    double squares = Arrays.stream(sorted).map(value -> (value - mean) * (value - mean)).sum();
+    return size() < 2 ? 0 : Math.sqrt(squares / (size() - 1) / size());
+  }
+
   /** Sum of all. */
   public double sum() {
     return Arrays.stream(sorted).sum();

@@ -36,4 +36,11 @@ class SampleStatisticsTest {
     assertThat(interval.high()).isBetween(55.0, 57.0);
     assertThat(TO_HUNDRED.meanInterval()).isEqualTo(interval);
   }
+
+  @Test
+  void aCautiousMeanReachesThreeStandardErrors() {
+    assertThat(Estimate.cautiousMean(new SampleStatistics(8, 12)))
+        .isEqualTo(new Estimate(10, new Interval(4, 16)));
+    assertThat(Estimate.cautiousMean(new SampleStatistics(8))).isEqualTo(Estimate.exact(8));
+  }
 }

@@ -43,6 +43,7 @@ final class LifeguardEffect implements Experiment {
   private static final Duration CYCLES = Duration.ofSeconds(120);
   private static final Duration AFTERWARDS = Duration.ofSeconds(60);
   private static final int FOR_GOOD = 30_000;
+  private static final int RUNS_OF_BURSTS = 32;
 
   @Override
   public String id() {
@@ -67,6 +68,7 @@ final class LifeguardEffect implements Experiment {
       interval(List.of(16), List.of(512), List.of(256), grid);
       interval(List.of(4, 16), List.of(2048, 16_384), List.of(256), grid);
       grid.removeIf(LifeguardEffect::onlyReported);
+      grid.replaceAll(point -> hasRareBursts(point) ? point.times(RUNS_OF_BURSTS) : point);
       // for the comparison of variants: crash evidence needs stream pings
       grid.add(Point.of(MEMBERS, 1).withAlpha(5).with(INTERVAL + "; on", 16, "16384 ms; 256 ms"));
       return grid;
@@ -94,6 +96,14 @@ final class LifeguardEffect implements Experiment {
   private static boolean onlyReported(Point point) {
     boolean alone = List.of(Lifeguard.PROBE, Lifeguard.BUDDY).contains(point.lifeguard());
     return point.alpha() == 2 || alone && !LifeguardVerdicts.harmless(point);
+  }
+
+  /** Where Lifeguard and LHA-Suspicion have their false deaths: from none to 37 in a run. */
+  private static boolean hasRareBursts(Point point) {
+    return point.alpha() == 5
+        && List.of(Lifeguard.SUSPICION, Lifeguard.ALL).contains(point.lifeguard())
+        && point.param2().equals("16")
+        && block(point).toMillis() == 16_384;
   }
 
   /** Sums over the grid are judged, so that each situation is run once. */
@@ -234,13 +244,10 @@ final class LifeguardEffect implements Experiment {
       var byMembers = new ArrayList<double[]>();
       for (int c : LifeguardVerdicts.members(results)) {
         double sum =
-            results
-                .over(
-                    p ->
-                        LifeguardVerdicts.is(p, lifeguard, 5)
-                            && p.param2().equals(Integer.toString(c)),
-                    FP)
-                .sum();
+            results.sumOfMeans(
+                p ->
+                    LifeguardVerdicts.is(p, lifeguard, 5) && p.param2().equals(Integer.toString(c)),
+                FP);
         byMembers.add(new double[] {c, sum});
       }
       var name = lifeguard == Lifeguard.NONE ? "SWIM" : "Lifeguard: " + lifeguard;

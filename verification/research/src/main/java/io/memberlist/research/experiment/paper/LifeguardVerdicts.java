@@ -6,8 +6,12 @@ import io.memberlist.research.experiment.Measure;
 import io.memberlist.research.experiment.Point;
 import io.memberlist.research.experiment.Profile;
 import io.memberlist.research.experiment.Results;
+import io.memberlist.research.experiment.Sample;
+import io.memberlist.research.experiment.SampleStatistics;
 import io.memberlist.research.experiment.Verdicts;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /** Sums over the grid of E4, as shares of SWIM's. */
@@ -58,10 +62,10 @@ final class LifeguardVerdicts {
         ofSwim(LifeguardEffect.FP, Lifeguard.SUSPICION, 5),
         0.10);
     atMost("FP of Lifeguard, share of SWIM's", all, 0.05);
-    atMost(
-        "FP of Lifeguard against LHA-Suspicion's · 1.1",
-        sum(LifeguardEffect.FP, Lifeguard.ALL, 5),
-        1.1 * sum(LifeguardEffect.FP, Lifeguard.SUSPICION, 5));
+    verdicts.atMost(
+        "FP of Lifeguard minus LHA-Suspicion's · 1.1, per run",
+        Estimate.cautiousMean(excessOverSuspicion()),
+        0);
     if (results.profile() == Profile.FULL && swim(LifeguardEffect.FP_OUTSIDE) >= ENOUGH) {
       atMost(
           "FP− of Lifeguard, share of SWIM's",
@@ -134,7 +138,24 @@ final class LifeguardVerdicts {
   }
 
   private double sum(Measure measure, Lifeguard lifeguard, int alpha) {
-    return results.over(point -> is(point, lifeguard, alpha), measure).sum();
+    return results.sumOfMeans(point -> is(point, lifeguard, alpha), measure);
+  }
+
+  /** Compares the runs of the same situation and seed. */
+  private SampleStatistics excessOverSuspicion() {
+    var excess = DoubleStream.builder();
+    for (var point : results.points(each -> is(each, Lifeguard.ALL, 5))) {
+      var all = results.samples(point);
+      var alone = results.samples(point.with(Lifeguard.SUSPICION));
+      for (int run = 0; run < all.size(); run++) {
+        excess.add(falseDeaths(all.get(run)) - 1.1 * falseDeaths(alone.get(run)));
+      }
+    }
+    return new SampleStatistics(excess.build().toArray());
+  }
+
+  private static double falseDeaths(Sample sample) {
+    return Objects.requireNonNull(sample.value(LifeguardEffect.FP));
   }
 
   /** Whether the blocks are too short for a false death, whatever mechanisms are on. */
