@@ -1,0 +1,32 @@
+package io.memberlist.spring.internal.config;
+
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
+
+/** Tells whether an application runs in a test: with the test starter, or {@code standalone}. */
+public final class TestMode {
+
+  /** The test starter sets this to true, unless the test has switched it off with false. */
+  public static final String ENABLED = "memberlist.test.enabled";
+
+  /** The test starter sets this to true for an instance that joins no other instance. */
+  public static final String ALONE = "memberlist.test.alone";
+
+  private static final String STANDALONE = "memberlist.standalone";
+
+  private TestMode() {}
+
+  /** Returns whether the application runs in a test. */
+  public static boolean isOn(Environment environment) {
+    return isSet(environment, STANDALONE) || isSet(environment, ENABLED);
+  }
+
+  /** Returns whether the instance need not wait for others at its start. They may join it later. */
+  public static boolean startsAlone(Environment environment) {
+    return isSet(environment, STANDALONE) || isSet(environment, ALONE);
+  }
+
+  private static boolean isSet(Environment environment, String property) {
+    return Binder.get(environment).bind(property, Boolean.class).orElseGet(() -> false);
+  }
+}
