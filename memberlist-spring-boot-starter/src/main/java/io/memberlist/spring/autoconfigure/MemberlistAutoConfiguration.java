@@ -169,7 +169,7 @@ public final class MemberlistAutoConfiguration implements SmartInitializingSingl
     WorkerThreads.of(environment, factory.name(), "advice")
         .newThread(() -> PropertyAdvice.log(environment))
         .start();
-    return config;
+    return factory.withPortFallback(config, () -> !seeds.anyBesidesConfigured());
   }
 
   @Bean

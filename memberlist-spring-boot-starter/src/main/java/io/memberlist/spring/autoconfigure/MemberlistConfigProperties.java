@@ -73,7 +73,10 @@ public abstract class MemberlistConfigProperties {
   /** IP address to listen on; 0.0.0.0 means all addresses of this machine. */
   private String bindAddr = "0.0.0.0";
 
-  /** Port to listen on over UDP and TCP; 0 picks a free one. */
+  /**
+   * Port to listen on over UDP and TCP; 0 picks a free one. If it is not set, the default is taken
+   * and all seeds are loopback addresses with that port, a free one is picked too.
+   */
   private int bindPort = 7946;
 
   /** IP address at which other members reach this node. Default: derived from the interfaces. */

@@ -43,10 +43,12 @@ public final class Seeds implements Supplier<List<String>> {
 
   /** Returns whether there is any seed or seed provider. */
   public boolean any() {
-    return !standalone
-        && (!details.getSeeds().isEmpty()
-            || providers.stream().findAny().isPresent()
-            || peersFile.stream().anyMatch(file -> !file.delegate.formerMembers().isEmpty()));
+    return !standalone && (!details.getSeeds().isEmpty() || anyBesidesConfigured());
+  }
+
+  boolean anyBesidesConfigured() {
+    return providers.stream().findAny().isPresent()
+        || peersFile.stream().anyMatch(file -> !file.delegate.formerMembers().isEmpty());
   }
 
   /** Returns all seeds and former members, without duplicates. */

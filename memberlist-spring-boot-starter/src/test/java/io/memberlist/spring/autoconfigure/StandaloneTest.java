@@ -8,6 +8,8 @@ import io.memberlist.Memberlist;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code memberlist.standalone}, the one line for the tests of an application. */
 class StandaloneTest {
@@ -34,5 +36,31 @@ class StandaloneTest {
               assertThat(context.getBean(JoinBoard.class).status().attempts()).isZero();
               assertThat(context.getBean(Seeds.class).get()).isEmpty();
             });
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "secret-key=${UNSET_KEY}",
+        "secret-key=${UNSET_KEY:}",
+        "encryption.keys=${UNSET_KEY},${UNSET_OLD_KEY}"
+      })
+  void aKeyWhoseVariableIsUnsetFailsOnlyOutsideOfTests(String key) {
+    var application = runner().withPropertyValues("memberlist." + key);
+
+    application
+        .withPropertyValues("memberlist.standalone=true")
+        .run(
+            context ->
+                assertThat(context.getBean(Memberlist.class).keyring().orElseThrow().size())
+                    .isPositive());
+    application.run(context -> assertThat(context).hasFailed());
+  }
+
+  @Test
+  void aMalformedKeyStillFailsTheStart() {
+    runner()
+        .withPropertyValues("memberlist.standalone=true", "memberlist.secret-key=short")
+        .run(context -> assertThat(context).hasFailed());
   }
 }

@@ -10,7 +10,9 @@ import io.memberlist.spring.autoconfigure.MemberlistConnectionDetails;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /**
@@ -22,6 +24,7 @@ public final class ConfigFactory {
   private final MemberlistProperties properties;
   private final MemberlistConnectionDetails details;
   private final Environment environment;
+  private final boolean mayTakeFreePort;
   private final String name;
 
   public ConfigFactory(
@@ -31,11 +34,34 @@ public final class ConfigFactory {
     this.properties = properties;
     this.details = details;
     this.environment = environment;
+    mayTakeFreePort =
+        !properties.isStandalone()
+            && properties.getBindPort() == LocalPort.DEFAULT
+            && properties.getAdvertisePort() == null
+            && details instanceof PropertiesMemberlistConnectionDetails
+            && LocalPort.areLocal(details.getSeeds())
+            && Binder.get(environment)
+                .bind("memberlist.bind-port", String.class)
+                .orElseGet(() -> "")
+                .isBlank();
     var configured = properties.getName();
-    name =
-        configured != null
-            ? configured
-            : NodeNames.defaultName(properties.isStandalone() ? 0 : properties.getBindPort());
+    name = configured != null ? configured : defaultName();
+  }
+
+  private String defaultName() {
+    boolean freePort =
+        properties.isStandalone()
+            || (mayTakeFreePort && LocalPort.isTaken(properties.getBindAddr()));
+    return NodeNames.defaultName(freePort ? 0 : properties.getBindPort());
+  }
+
+  /** Lets the node take a free port, if the default is taken and all seeds are on this machine. */
+  public Config withPortFallback(Config config, BooleanSupplier noOtherSeeds) {
+    return mayTakeFreePort
+        ? config.toBuilder()
+            .transportFactory(new LocalPort(config.transportFactory(), noOtherSeeds))
+            .build()
+        : config;
   }
 
   /** Returns the configured node name, or else the default. */
@@ -50,7 +76,11 @@ public final class ConfigFactory {
   public @Nullable InvalidMemberlistKeyException addKeys(
       Config.Builder builder, @Nullable Keyring bean) {
     try {
-      var ring = KeyProperties.of(details, properties, environment).keyring(bean);
+      var keys = KeyProperties.of(details, properties, environment);
+      if (bean == null && TestMode.isOn(environment)) {
+        keys = keys.withRandomForUnset();
+      }
+      var ring = keys.keyring(bean);
       builder.keyring(ring != null ? ring : Keyring.empty()); // keys can be added later
       return null;
     } catch (InvalidMemberlistKeyException e) {

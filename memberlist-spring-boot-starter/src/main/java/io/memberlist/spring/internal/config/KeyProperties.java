@@ -28,6 +28,10 @@ record KeyProperties(
 
   /** An encoded key and the property it comes from. {@code toString} omits the key. */
   record SourcedKey(String property, String key) {
+    SourcedKey orRandom() {
+      return new SourcedKey(property, TestKeys.orRandom(property, key));
+    }
+
     @Override
     public String toString() {
       return property;
@@ -54,6 +58,18 @@ record KeyProperties(
         secret == null || secret.isEmpty() ? null : new SourcedKey(SECRET_KEY, secret),
         sourcedKeys(KEYS, properties.getEncryption().getKeys()),
         secret != null ? SECRET_KEY : environment.containsProperty(KEYS) ? KEYS : null);
+  }
+
+  /** Replaces the keys whose variable is unset. Only a test may start that way. */
+  KeyProperties withRandomForUnset() {
+    var first =
+        primary == null && others.isEmpty() && declaredProperty != null
+            ? new SourcedKey(declaredProperty, "")
+            : primary;
+    return new KeyProperties(
+        first == null ? null : first.orRandom(),
+        others.stream().map(SourcedKey::orRandom).toList(),
+        declaredProperty);
   }
 
   private static List<SourcedKey> sourcedKeys(String property, List<String> keys) {

@@ -11,8 +11,6 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 public final class NodeNames {
 
-  private static final int DEFAULT_PORT = 7946;
-
   private NodeNames() {}
 
   /** Returns the host name, followed by a non-default port, or by a random suffix for port 0. */
@@ -25,7 +23,7 @@ public final class NodeNames {
       return "node-" + randomSuffix();
     }
     return switch (bindPort) {
-      case DEFAULT_PORT -> host;
+      case LocalPort.DEFAULT -> host;
       case 0 -> host + "-" + randomSuffix();
       default -> host + "-" + bindPort;
     };

@@ -49,6 +49,10 @@ public final class PropertyAdvice {
           "memberlist.join.retry.delay",
           "memberlist.join.retry.jitter");
 
+  /** An unresolved placeholder in these fails the start, or is expected in a test. */
+  private static final Set<String> KEY_PROPERTIES =
+      Set.of("memberlist.secret-key", "memberlist.encryption.keys");
+
   private final Environment environment;
   private final KnownProperties known;
   private final Set<String> loggedOnce = new LinkedHashSet<>();
@@ -101,7 +105,9 @@ public final class PropertyAdvice {
       warnUnknown(source, name, environmentVariable);
       return;
     }
-    checkPlaceholder(source, name);
+    if (!KEY_PROPERTIES.contains(property)) {
+      checkPlaceholder(source, name);
+    }
     if (known.isDuration(property)) {
       checkDuration(source, name, property);
     } else if (property.equals("memberlist.label")) {

@@ -1,0 +1,83 @@
+package io.memberlist.spring.internal.config;
+
+import io.memberlist.TransportBindException;
+import io.memberlist.internal.net.IpAddress;
+import io.memberlist.internal.net.Seed;
+import io.memberlist.transport.Transport;
+import io.memberlist.transport.TransportFactory;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.net.SocketException;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets several instances start on one machine with one configuration. The first takes the default
+ * port and is thereby the seed, and the others take free ports. With any other seed a busy port is
+ * a mistake, because members elsewhere expect this instance at the default port.
+ *
+ * @param noOtherSeeds is asked only when the port is taken, because it creates the seed providers
+ */
+record LocalPort(TransportFactory transports, BooleanSupplier noOtherSeeds)
+    implements TransportFactory {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.lifecycle");
+
+  static final int DEFAULT = 7946;
+
+  /** Returns whether there is a seed, and each is a loopback address with the default port. */
+  static boolean areLocal(List<String> seeds) {
+    return !seeds.isEmpty() && seeds.stream().allMatch(LocalPort::isLocal);
+  }
+
+  private static boolean isLocal(String text) {
+    if (!PropertyChecks.isUsableSeed(text)) {
+      return false;
+    }
+    var seed = Seed.parse(text, DEFAULT);
+    var ip = IpAddress.parse(seed.host());
+    return seed.port() == DEFAULT
+        && (ip == null
+            ? seed.host().equalsIgnoreCase("localhost")
+            : IpAddress.inetAddress(ip).isLoopbackAddress());
+  }
+
+  /**
+   * Returns whether the default port is taken now, so that the node gets a name of its own early.
+   * Instances that start at the same time all find it free, and are renamed when they join.
+   */
+  static boolean isTaken(String bindAddr) {
+    var ip = IpAddress.parse(bindAddr);
+    if (ip == null) {
+      return false;
+    }
+    try {
+      new DatagramSocket(new InetSocketAddress(IpAddress.inetAddress(ip), DEFAULT)).close();
+      return false;
+    } catch (SocketException e) {
+      return true;
+    }
+  }
+
+  @Override
+  public Transport create(Context context) {
+    try {
+      return transports.create(context);
+    } catch (TransportBindException e) {
+      if (!e.portInUse() || context.bindPort() != DEFAULT || !noOtherSeeds.getAsBoolean()) {
+        throw e;
+      }
+      var transport =
+          transports.create(
+              new Context(context.nodeName(), context.bindAddr(), 0, context.statistics()));
+      log.info(
+          "Port {} is taken and all seeds are on this machine, so this instance uses the free port"
+              + " {}. Set memberlist.bind-port to insist on a port",
+          DEFAULT,
+          transport.boundPort());
+      return transport;
+    }
+  }
+}
