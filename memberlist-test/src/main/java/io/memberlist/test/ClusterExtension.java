@@ -1,12 +1,16 @@
 package io.memberlist.test;
 
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.ReflectionSupport;
 import org.opentest4j.TestAbortedException;
@@ -14,7 +18,8 @@ import org.opentest4j.TestAbortedException;
 /**
  * Creates the clusters for {@link MemberlistCluster}, and reports their state when a test fails.
  */
-final class ClusterExtension implements ParameterResolver, AfterEachCallback {
+final class ClusterExtension
+    implements ParameterResolver, InvocationInterceptor, AfterEachCallback {
 
   private static final ExtensionContext.Namespace NAMESPACE =
       ExtensionContext.Namespace.create(ClusterExtension.class);
@@ -38,6 +43,27 @@ final class ClusterExtension implements ParameterResolver, AfterEachCallback {
         ? store.computeIfAbsent(RealCluster.class, key -> real(context), RealCluster.class)
         : store.computeIfAbsent(
             VirtualCluster.class, key -> virtual(context), VirtualCluster.class);
+  }
+
+  @Override
+  public void interceptTestMethod(
+      Invocation<@Nullable Void> test,
+      ReflectiveInvocationContext<Method> method,
+      ExtensionContext context)
+      throws Throwable {
+    var cluster = context.getStore(NAMESPACE).get(VirtualCluster.class, VirtualCluster.class);
+    try (var unused = cluster == null ? null : cluster.advanceWhileWaiting()) {
+      test.proceed();
+    }
+  }
+
+  @Override
+  public void interceptTestTemplateMethod(
+      Invocation<@Nullable Void> test,
+      ReflectiveInvocationContext<Method> method,
+      ExtensionContext context)
+      throws Throwable {
+    interceptTestMethod(test, method, context);
   }
 
   private static VirtualCluster virtual(ExtensionContext context) {

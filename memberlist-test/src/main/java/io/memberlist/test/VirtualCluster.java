@@ -124,6 +124,17 @@ public final class VirtualCluster implements Cluster {
     time.between(action);
   }
 
+  /**
+   * Lets virtual time pass at the pace of real time whenever the calling thread is blocked, as in
+   * {@code join()} on the answers to a request, until the result is closed. Sleeping does not
+   * count. The JUnit extensions do this for every test.
+   *
+   * @return ends this; its {@code close} throws what a node has thrown meanwhile
+   */
+  public AutoCloseable advanceWhileWaiting() {
+    return WaitingThread.watch(Thread.currentThread(), time);
+  }
+
   @Override
   public void partition(String... names) {
     var one = Arrays.stream(names).map(name -> node(name).sim().number()).toList();

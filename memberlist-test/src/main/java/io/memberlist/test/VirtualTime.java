@@ -4,6 +4,7 @@ import io.memberlist.simulator.SimCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -16,6 +17,7 @@ final class VirtualTime {
   private final SimCluster simulation;
   private final ReentrantLock lock = new ReentrantLock();
   private final List<Runnable> between = new CopyOnWriteArrayList<>();
+  private final AtomicInteger inBetween = new AtomicInteger();
 
   VirtualTime(SimCluster simulation) {
     this.simulation = simulation;
@@ -90,7 +92,35 @@ final class VirtualTime {
 
   private void runBetweenEvents() {
     if (!lock.isHeldByCurrentThread()) {
-      between.forEach(Runnable::run);
+      inBetween.incrementAndGet();
+      try {
+        between.forEach(Runnable::run);
+      } finally {
+        inBetween.decrementAndGet();
+      }
+    }
+  }
+
+  /** Returns whether a thread that advances the time is running the actions between events. */
+  boolean isBetweenEvents() {
+    return inBetween.get() > 0;
+  }
+
+  /**
+   * Runs the events of the given time without the actions between them, which may wait for a thread
+   * that needs this time to pass.
+   *
+   * @return false if another thread is in the middle of an event, so that no time has passed
+   */
+  boolean tryAdvance(Duration time) {
+    if (!lock.tryLock()) {
+      return false;
+    }
+    try {
+      simulation.clock().runUntil(() -> false, time);
+      return true;
+    } finally {
+      lock.unlock();
     }
   }
 
