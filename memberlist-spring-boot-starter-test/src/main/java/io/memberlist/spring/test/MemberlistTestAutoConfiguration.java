@@ -7,7 +7,9 @@ import io.memberlist.spring.autoconfigure.MemberlistConnectionDetails;
 import io.memberlist.spring.autoconfigure.MemberlistEventPublisher;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
 import io.memberlist.test.Seeds;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -33,7 +35,18 @@ public final class MemberlistTestAutoConfiguration {
     return environment.getProperty(TestProperties.PEERS, Integer.class, PEERS);
   }
 
+  private static List<String> seeds(Environment environment) {
+    var first = environment.getProperty(InstanceLauncher.SEED);
+    return first != null
+        ? List.of(first)
+        : IntStream.rangeClosed(1, peers(environment))
+            .mapToObj(number -> "peer-" + number)
+            .toList();
+  }
+
+  /** A further instance has the cluster of the first. */
   @Bean
+  @ConditionalOnMissingBean
   TestCluster memberlistTestCluster(
       Environment environment,
       ObjectProvider<MemberlistEventPublisher> publisher,
@@ -51,7 +64,7 @@ public final class MemberlistTestAutoConfiguration {
   @ConditionalOnMissingBean
   MemberlistConnectionDetails memberlistTestConnectionDetails(
       MemberlistProperties properties, Environment environment) {
-    return new PeerConnectionDetails(properties, peers(environment));
+    return new PeerConnectionDetails(properties, seeds(environment));
   }
 
   @Bean

@@ -4,18 +4,17 @@ import io.memberlist.spring.autoconfigure.MemberlistConnectionDetails;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Supplies the simulated peers as seeds, and the label and keys from the properties. */
+/** Supplies the seeds of the in-memory cluster, and the label and keys from the properties. */
 final class PeerConnectionDetails implements MemberlistConnectionDetails {
 
   private final MemberlistProperties properties;
   private final List<String> seeds;
 
-  PeerConnectionDetails(MemberlistProperties properties, int peers) {
+  PeerConnectionDetails(MemberlistProperties properties, List<String> seeds) {
     this.properties = properties;
-    seeds = IntStream.rangeClosed(1, peers).mapToObj(number -> "peer-" + number).toList();
+    this.seeds = seeds;
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.memberlist.spring.test;
 import io.memberlist.Config;
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistEventPublisher;
+import io.memberlist.spring.autoconfigure.cluster.MemberlistCoordinatorProperties;
 import io.memberlist.spring.internal.ownership.NodeOwnership;
 import io.memberlist.test.VirtualCluster;
 import io.memberlist.test.VirtualNode;
@@ -12,10 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.config.SingletonBeanRegistry;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
  * The in-memory cluster that the application context's node belongs to, and its virtual clock. The
@@ -25,24 +27,27 @@ import org.springframework.beans.factory.config.SingletonBeanRegistry;
 public final class TestCluster {
 
   private static final Duration LISTENER_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration CONVERGENCE_TIME = Duration.ofMinutes(1);
 
   private final VirtualCluster cluster;
   private final int size;
   private final ObjectProvider<MemberlistEventPublisher> publisher;
-  private final SingletonBeanRegistry beans;
+  private final ConfigurableListableBeanFactory beans;
   private final Map<String, TestPeer> peers = new LinkedHashMap<>();
+  private final List<TestInstance> instances = new CopyOnWriteArrayList<>();
+  private int lastInstance = 1;
   private @Nullable VirtualNode local;
 
   TestCluster(
       long seed,
       int size,
       ObjectProvider<MemberlistEventPublisher> publisher,
-      SingletonBeanRegistry beans) {
+      ConfigurableListableBeanFactory beans) {
     this.beans = beans;
     this.size = size;
     this.publisher = publisher;
     cluster = VirtualCluster.of(seed).nodes(0).off();
-    cluster.between(this::awaitListeners);
+    cluster.between(this::awaitDelivered);
   }
 
   /** Adds a node to this cluster. The simulated peers copy the first node's configuration. */
@@ -105,6 +110,47 @@ public final class TestCluster {
   /** Returns all simulated peers. */
   public List<TestPeer> peers() {
     return List.copyOf(peers.values());
+  }
+
+  /**
+   * Starts a further instance of the application in this JVM, configured like the test's own and
+   * with its database. Time advances until it has joined and taken its share of the work. It is
+   * named {@code instance-2} and up, and is stopped when the test method ends.
+   *
+   * @param properties {@code name=value}, for this instance only
+   */
+  public TestInstance startInstance(String... properties) {
+    var name = "instance-" + ++lastInstance;
+    var seed = local().memberlist().localNode().addressText();
+    var context = beans.getBean(InstanceLauncher.class).launch(this, name, seed, properties);
+    var node = cluster.node(context.getBean(Memberlist.class).config().name());
+    var instance = new TestInstance(this, node, context);
+    instances.add(instance);
+    awaitSettled();
+    return instance;
+  }
+
+  /** Leaves the application as it was before the test, with all jobs and keys. */
+  void stopInstances() {
+    if (!instances.isEmpty()) {
+      cluster.heal();
+      instances.forEach(TestInstance::close);
+      instances.clear();
+      awaitSettled();
+    }
+  }
+
+  /** Lets time pass until all know each other, and jobs and keys have found their instances. */
+  void awaitSettled() {
+    // A partition or a peer that is down is the test's business, and no reason to fail.
+    var end = now().plus(CONVERGENCE_TIME);
+    while (!cluster.converged() && now().compareTo(end) < 0) {
+      advance(Duration.ofMillis(100));
+    }
+    beans
+        .getBeanProvider(MemberlistCoordinatorProperties.class)
+        .ifUnique(coordinator -> advance(coordinator.getSettleTime()));
+    advance(ownership().map(NodeOwnership::takeoverDelay).orElse(Duration.ZERO).plusSeconds(2));
   }
 
   /** Isolates the named nodes from all others in both directions. Earlier partitions remain. */
@@ -181,7 +227,15 @@ public final class TestCluster {
 
   /** Waits until the event listeners, which run on their own thread, have handled all events. */
   void awaitListeners() {
-    var present = publisher.getIfAvailable();
+    cluster.advance(Duration.ZERO); // unlike other waits of a test, this one holds the time still
+  }
+
+  private void awaitDelivered() {
+    awaitDelivered(publisher.getIfAvailable());
+    instances.forEach(instance -> awaitDelivered(instance.publisher()));
+  }
+
+  private static void awaitDelivered(@Nullable MemberlistEventPublisher present) {
     if (present != null && present.isRunning() && !present.awaitDelivered(LISTENER_TIMEOUT)) {
       throw new AssertionError(
           "membership event listeners did not finish within " + LISTENER_TIMEOUT);

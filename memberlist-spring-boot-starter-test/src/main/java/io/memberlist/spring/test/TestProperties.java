@@ -1,5 +1,6 @@
 package io.memberlist.spring.test;
 
+import io.memberlist.spring.internal.config.TestMode;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -43,12 +44,18 @@ final class TestProperties implements ContextCustomizerFactory {
                   Map.of(
                       PEERS,
                       peers,
+                      TestMode.ENABLED,
+                      true,
+                      TestMode.ALONE,
+                      true,
                       "memberlist.join.fail-fast",
                       true,
                       "memberlist.trusted-network",
                       true,
                       "memberlist.leave.propagation-delay",
                       "0ms")));
+      Loopback.skip(context);
+      InstanceLauncher.prepare(context, configuration);
     }
   }
 }

@@ -21,11 +21,13 @@ record Application(ConfigurableApplicationContext context) implements AutoClosea
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
   private static final List<String> DEFAULTS =
       List.of(
+          "memberlist.test.enabled=false", // as in production, although the test starter is here
           "memberlist.bind-addr=127.0.0.1",
           "memberlist.bind-port=0",
           "memberlist.preset=local",
           "memberlist.tcp-timeout=30s", // the preset's second is too short for a busy machine
           "memberlist.leave.propagation-delay=0",
+          "spring.cloud.bus.enabled=false",
           "server.port=0",
           "server.address=127.0.0.1",
           "management.endpoints.web.exposure.include=*",

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 
-/** Two applications in one test, without test support. */
+/** Two applications in one test, started by hand. */
 class TwoApplicationsTest {
 
   @BeforeAll
@@ -34,6 +34,7 @@ class TwoApplicationsTest {
   private static SpringApplicationBuilder application() {
     return new SpringApplicationBuilder(TestedApplication.class)
         .properties(
+            "server.port=0",
             "memberlist.preset=local",
             "memberlist.bind-addr=127.0.0.1",
             "memberlist.bind-port=0",

@@ -1,0 +1,66 @@
+package io.memberlist.spring.test.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.memberlist.Memberlist;
+import io.memberlist.spring.autoconfigure.InvalidMemberlistKeyException;
+import io.memberlist.spring.autoconfigure.Seeds;
+import io.memberlist.spring.internal.config.TestMode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+
+/** The test starter also acts on an application that a test starts by hand. No node is started. */
+class StartedByHandTest {
+
+  @TempDir private Path folder;
+
+  private SpringApplicationBuilder application() throws IOException {
+    var file =
+        Files.writeString(
+            folder.resolve("application.yml"),
+            """
+            memberlist:
+              auto-startup: false
+              bind-port: 7950
+              join.seeds: [orders.invalid]
+              secret-key: ${UNSET_GOSSIP_KEY}
+            """);
+    return new SpringApplicationBuilder(TestedApplication.class)
+        .properties("spring.config.location=file:" + file);
+  }
+
+  @Test
+  void itHasNoSeedsAndNeedsNeitherPortNorKey() throws IOException {
+    try (var context = application().run()) {
+      assertThat(context.getBean(Seeds.class).get()).isEmpty();
+      assertThat(context.getBean(Memberlist.class).config().bindPort()).isZero();
+      assertThat(TestMode.startsAlone(context.getEnvironment())).isTrue();
+    }
+  }
+
+  @Test
+  void theSeedsOfTheTestCount() throws IOException {
+    try (var context = application().properties("memberlist.join.seeds[0]=own.invalid").run()) {
+      assertThat(context.getBean(Seeds.class).get()).containsExactly("own.invalid");
+      assertThat(TestMode.startsAlone(context.getEnvironment())).isFalse();
+    }
+  }
+
+  @Test
+  void aTestMayAskForTheNetwork() throws IOException {
+    try (var context = application().run("--memberlist.test.network=true")) {
+      assertThat(context.getBean(Seeds.class).get()).containsExactly("orders.invalid");
+    }
+  }
+
+  @Test
+  void aTestMaySwitchTheTestStarterOff() {
+    assertThatThrownBy(() -> application().run("--memberlist.test.enabled=false"))
+        .hasRootCauseInstanceOf(InvalidMemberlistKeyException.class);
+  }
+}
