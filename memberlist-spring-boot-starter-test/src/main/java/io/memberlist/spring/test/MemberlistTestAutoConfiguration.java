@@ -56,6 +56,11 @@ public final class MemberlistTestAutoConfiguration {
   }
 
   @Bean
+  WaitingRunners memberlistWaitingRunners(TestCluster cluster) {
+    return new WaitingRunners(cluster);
+  }
+
+  @Bean
   MemberlistEvents memberlistEvents() {
     return new MemberlistEvents();
   }

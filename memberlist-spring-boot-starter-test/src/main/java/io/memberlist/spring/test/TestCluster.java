@@ -136,7 +136,9 @@ public final class TestCluster {
       cluster.heal();
       instances.forEach(TestInstance::close);
       instances.clear();
-      awaitSettled();
+      if (local().running()) { // @DirtiesContext may have closed the application
+        awaitSettled();
+      }
     }
   }
 
