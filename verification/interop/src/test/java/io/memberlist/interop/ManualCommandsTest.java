@@ -49,7 +49,9 @@ class ManualCommandsTest {
     var containersTest = "docker run|kubectl create secret";
     var sampleTest = "java -jar sample-app";
     var starterTests = "curl .*/actuator/memberlist";
-    var known = String.join("|", here, readmeTest, containersTest, sampleTest, starterTests);
+    var tutorialTest = "export GOSSIP_KEY|curl .*/prices/|grep .*\\.log|kill -9";
+    var known =
+        String.join("|", here, readmeTest, containersTest, sampleTest, starterTests, tutorialTest);
 
     assertThat(Readme.manual().commands())
         .isNotEmpty()

@@ -67,7 +67,7 @@ class SnippetsTest {
    * {@link TestingPageTest} compiles the snippets of this page that have no imports. The snippet
    * that needs Spring Security is compiled in verification/interop.
    */
-  private static final String ELSEWHERE = "testing.md";
+  private static final String ELSEWHERE = "test-kit.md";
 
   @TempDir private Path folder;
 
@@ -86,6 +86,7 @@ class SnippetsTest {
     var sources = new ArrayList<String>();
     for (var block : Pages.blocks("java")) {
       boolean elsewhere = block.page().equals(ELSEWHERE) && !block.text().startsWith("import ");
+      elsewhere |= block.page().equals("testing.md"); // these are parts of ShopTest
       if (!elsewhere && !block.text().contains("HttpSecurity")) {
         sources.add(source("Snippet" + sources.size(), block.text()));
       }

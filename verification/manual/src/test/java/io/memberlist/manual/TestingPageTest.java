@@ -11,10 +11,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The snippets of {@code docs/testing.md} compile; the long ones are tests of the test kits. */
+/** The snippets of the pages on testing compile; the long ones are tests that run. */
 class TestingPageTest {
 
-  private static final String PAGE = "testing.md";
+  private static final String PAGE = "test-kit.md";
   private static final String BEGIN = "// tag::example[]\n";
   private static final String END = "// end::example[]";
 
@@ -59,6 +59,23 @@ class TestingPageTest {
 
     assertThat(sources).hasSizeGreaterThan(2);
     assertThat(Javac.errors(sources, folder)).isEmpty();
+  }
+
+  @Test
+  void theTestsWithASecondInstanceRunAndHaveTenLinesEach() throws IOException {
+    var source = Files.readString(Path.of("src/test/java/example/shop/ShopTest.java"));
+    var tests =
+        Pages.blocks("java").stream()
+            .filter(block -> block.page().equals("testing.md") && block.text().startsWith("@Test"))
+            .map(Pages.Block::text);
+
+    assertThat(tests)
+        .hasSize(3)
+        .allSatisfy(
+            test -> {
+              assertThat(source).contains(test.indent(2).replaceAll("(?m)^ +$", ""));
+              assertThat(test.lines()).hasSizeLessThanOrEqualTo(10);
+            });
   }
 
   @ParameterizedTest
