@@ -101,6 +101,7 @@ final class InstanceLauncher {
     settings.put(TestMode.ALONE, false);
     settings.put("memberlist.name", name);
     settings.put("memberlist.standalone", false);
+    settings.put("memberlist.join.fail-fast", true); // it joins before its scheduler starts
     settings.put("memberlist.restart", false);
     // A context without a server keeps its values, which also say whether the two ports differ.
     var environment = first.getEnvironment();
