@@ -12,8 +12,6 @@ import io.memberlist.spring.internal.config.PropertyAdvice;
 import io.memberlist.spring.internal.delegate.DelegateBeans;
 import io.memberlist.spring.internal.lifecycle.KeepAlive;
 import io.memberlist.spring.internal.lifecycle.WorkerThreads;
-import io.memberlist.spring.internal.ownership.OwnershipListeners;
-import io.memberlist.spring.request.HandlerScan;
 import io.memberlist.transport.TransportFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -42,21 +40,16 @@ public final class MemberlistAutoConfiguration implements SmartInitializingSingl
 
   private static final String PEERS_FILE = "memberlist.rejoin.peers-file";
 
-  private final ApplicationContext context;
-
-  MemberlistAutoConfiguration(ApplicationContext context) {
-    this.context = context;
-  }
+  MemberlistAutoConfiguration() {}
 
   /**
-   * Looks for listeners and handlers here, because a bean for that would slow down every
-   * application's start.
+   * Does nothing.
+   *
+   * @deprecated each feature looks for its listeners and handlers itself
    */
+  @Deprecated(since = "1.0")
   @Override
-  public void afterSingletonsInstantiated() {
-    OwnershipListeners.createOwnershipIfAny(context);
-    HandlerScan.registerHandlersIfAny(context);
-  }
+  public void afterSingletonsInstantiated() {}
 
   @Bean
   @ConditionalOnMissingBean

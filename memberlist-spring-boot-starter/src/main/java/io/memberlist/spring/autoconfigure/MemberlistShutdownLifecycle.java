@@ -1,8 +1,8 @@
 package io.memberlist.spring.autoconfigure;
 
 import io.memberlist.Memberlist;
-import io.memberlist.spring.cluster.CacheEvictions;
 import io.memberlist.spring.event.MemberlistStoppedEvent;
+import io.memberlist.spring.internal.lifecycle.NodeKeeper;
 import io.memberlist.spring.internal.lifecycle.Phases;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
@@ -44,21 +44,22 @@ public class MemberlistShutdownLifecycle implements SmartLifecycle, ApplicationC
 
   @Override
   public void stop() {
-    if (isKeptForEvictions()) {
+    if (isKept()) {
       events.add(MemberlistStoppedEvent::new); // No event is delivered after the next phase.
     } else {
       shutDown(memberlist, events);
     }
   }
 
-  private boolean isKeptForEvictions() {
+  private boolean isKept() {
     if (!(context instanceof ConfigurableApplicationContext closing) || !closing.isClosed()) {
       return false;
     }
     var beans = closing.getBeanFactory();
-    for (var name : beans.getBeanNamesForType(CacheEvictions.class, false, false)) {
-      if (beans.getSingleton(name) instanceof CacheEvictions evictions) {
-        return evictions.keepForBackgroundTasks(memberlist);
+    for (var name : beans.getBeanNamesForType(NodeKeeper.class, false, false)) {
+      if (beans.getSingleton(name) instanceof NodeKeeper keeper
+          && keeper.keepForBackgroundTasks(memberlist)) {
+        return true;
       }
     }
     return false;

@@ -14,6 +14,7 @@ import io.memberlist.spring.internal.cache.EvictionSender;
 import io.memberlist.spring.internal.cache.Intercepted;
 import io.memberlist.spring.internal.cache.SharedCaches;
 import io.memberlist.spring.internal.lifecycle.BackgroundTasks;
+import io.memberlist.spring.internal.lifecycle.NodeKeeper;
 import io.memberlist.spring.internal.transaction.CommitRepeats;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,11 @@ import org.springframework.context.event.EventListener;
  */
 @Internal
 public final class CacheEvictions
-    implements BeanPostProcessor, BeanFactoryAware, SmartInitializingSingleton, DisposableBean {
+    implements BeanPostProcessor,
+        BeanFactoryAware,
+        SmartInitializingSingleton,
+        DisposableBean,
+        NodeKeeper {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
@@ -223,6 +228,7 @@ public final class CacheEvictions
    *
    * @return false if the caller is to shut the node down now
    */
+  @Override
   public boolean keepForBackgroundTasks(Memberlist node) {
     if (channel == null
         || !(beans instanceof ConfigurableListableBeanFactory all)

@@ -3,6 +3,7 @@ package io.memberlist.spring.request;
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
@@ -23,6 +24,13 @@ import org.springframework.context.annotation.Lazy;
 public final class MemberlistRequestsAutoConfiguration {
 
   MemberlistRequestsAutoConfiguration() {}
+
+  /** The only eager bean: it creates the others if the application has a handler. */
+  @Bean
+  @Lazy(false)
+  static SmartInitializingSingleton memberlistHandlerScan(ConfigurableApplicationContext context) {
+    return () -> HandlerScan.registerHandlersIfAny(context);
+  }
 
   @Bean
   NodeRequests memberlistNodeRequests(

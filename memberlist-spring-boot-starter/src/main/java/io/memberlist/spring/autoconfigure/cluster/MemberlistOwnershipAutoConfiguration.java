@@ -4,8 +4,10 @@ import io.memberlist.Memberlist;
 import io.memberlist.cluster.Ownership;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.internal.ownership.NodeOwnership;
+import io.memberlist.spring.internal.ownership.OwnershipListeners;
 import io.memberlist.spring.ui.ShardTable;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -30,6 +32,14 @@ import org.springframework.context.annotation.Lazy;
 public final class MemberlistOwnershipAutoConfiguration {
 
   MemberlistOwnershipAutoConfiguration() {}
+
+  /** The only eager bean: it creates the others if the application has a listener. */
+  @Bean
+  @Lazy(false)
+  static SmartInitializingSingleton memberlistOwnershipListeners(
+      ConfigurableApplicationContext context) {
+    return () -> OwnershipListeners.createOwnershipIfAny(context);
+  }
 
   @Bean(NodeOwnership.BEAN_NAME)
   NodeOwnership memberlistNodeOwnership(

@@ -80,6 +80,7 @@ class OwnershipBeanTest {
             context ->
                 assertThat(context.getBeanFactory().getSingletonNames())
                     .contains("memberlist")
+                    .filteredOn(name -> !name.equals("memberlistOwnershipListeners")) // the scan
                     .noneMatch(name -> name.contains("Ownership") && !name.contains("Test")));
   }
 
