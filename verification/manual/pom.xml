@@ -134,6 +134,24 @@
       <artifactId>context-propagation</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- for the rows of the README -->
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-websocket</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-bus</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <!-- Spring Boot would configure Spring Integration in every test -->
+        <exclusion>
+          <groupId>org.springframework.integration</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- last, because its jar contains copies of libraries and a logger of its own -->
     <dependency>
       <groupId>io.memberlist</groupId>
