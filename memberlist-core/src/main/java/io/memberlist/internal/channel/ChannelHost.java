@@ -62,6 +62,9 @@ public interface ChannelHost {
   CompletableFuture<byte[]> sendStream(
       Node to, int seqNo, Supplier<byte[]> frame, long connectTimeoutNanos);
 
+  /** Fetches a member's table, from a worker. The future completes when it has been merged. */
+  CompletableFuture<Void> pullMembers(Node from);
+
   /** Pings a node over a stream, from a worker, and returns whether its ack was compressed. */
   CompletableFuture<Boolean> compressesAck(Node to, int seqNo);
 

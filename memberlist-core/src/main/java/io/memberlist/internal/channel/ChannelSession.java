@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class ChannelSession {
 
   final ChannelHost host;
+  final MemberPolling memberPolling;
   final Map<String, HandlerQueue> handlerQueues = new ConcurrentHashMap<>();
   private final Map<String, OpenChannel> channels = new ConcurrentSkipListMap<>();
   private final RestartCheck restarts = new RestartCheck(this);
@@ -39,6 +40,7 @@ public final class ChannelSession {
 
   public ChannelSession(ChannelHost host) {
     this.host = host;
+    memberPolling = new MemberPolling(this);
   }
 
   /** Makes this session one of several starts of a node. */
@@ -166,6 +168,9 @@ public final class ChannelSession {
       started = true;
       channels.values().forEach(OpenChannel::startHandlerQueue);
       return;
+    }
+    if (node.name().equals(host.localName())) {
+      memberPolling.setLeft(node.state() == NodeState.LEFT);
     }
     var currentSender = sender;
     if (currentSender != null) {

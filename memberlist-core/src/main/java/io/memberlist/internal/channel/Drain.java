@@ -32,6 +32,7 @@ record Drain(ChannelSession session) {
     long start = session.host.uptime();
     channels.forEach(OpenChannel::stopping);
     awaitHandlerQueues(channels, Math.min(nanos / 2, HANDLER_NANOS));
+    session.memberPolling.pollBeforeShutdown((nanos - (session.host.uptime() - start)) / 2);
     var sender = session.senderIfUsed();
     if (sender != null) {
       session.await(sender.whenConfirmed(null), nanos - (session.host.uptime() - start));

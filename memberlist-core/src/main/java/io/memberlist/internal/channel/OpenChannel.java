@@ -239,6 +239,9 @@ final class OpenChannel implements Channel {
     if (!session.sender().send(name, to, message)) {
       throw notRunning();
     }
+    if (to instanceof Matching) {
+      session.memberPolling.messageSent();
+    }
   }
 
   @Override

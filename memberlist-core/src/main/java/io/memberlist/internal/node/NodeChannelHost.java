@@ -160,6 +160,11 @@ final class NodeChannelHost implements ChannelHost {
     return Async.call(() -> localNode.client.compressesAck(target, ping(to, seqNo, null)));
   }
 
+  @Override
+  public CompletableFuture<Void> pullMembers(Node from) {
+    return Async.call(() -> localNode.client.pull(Addresses.target(address(from), from.name())));
+  }
+
   private Ping ping(Node to, int seqNo, byte @Nullable [] frame) {
     var local = runtime.advertisedAddress();
     var source = new NodeAddress(local.ip(), local.port());

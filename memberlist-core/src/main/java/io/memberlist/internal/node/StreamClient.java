@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -44,6 +45,21 @@ final class StreamClient {
   /** Performs a push/pull with a member. */
   CompletableFuture<Void> pushPull(Address to) {
     return pushPull(to, false, pushPull::merge);
+  }
+
+  /** Fetches a member's records in a push/pull that offers none, so it changes nothing there. */
+  CompletableFuture<Void> pull(Address from) {
+    return new Request<RemoteState>(from, Kind.EXCHANGE, Metric.MESSAGES_SENT_EXCHANGE) {
+      @Override
+      byte[] message() {
+        return codec.encodePushPull(false, List.of(), null);
+      }
+
+      @Override
+      public RemoteState readResponse(InputStream in) throws IOException {
+        return new RemoteState(false, read(in, MessageType.PUSH_PULL).readPushPull().nodes(), null);
+      }
+    }.send(runtime.nanoTime() + timeout.toNanos()).thenCompose(pushPull::merge);
   }
 
   /** Performs the push/pull of a join, and returns how the two states differed. */

@@ -202,6 +202,11 @@ final class Member implements ChannelHost, ChannelHandler, RateLimitedLog.Sink {
   }
 
   @Override
+  public CompletableFuture<Void> pullMembers(Node from) {
+    return CompletableFuture.completedFuture(null); // The test says who is a member.
+  }
+
+  @Override
   public long uptime() {
     return network.now - startedAt;
   }

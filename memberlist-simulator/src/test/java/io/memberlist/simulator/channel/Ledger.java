@@ -291,6 +291,19 @@ final class Ledger implements NodeObserver {
     cluster.run(Duration.ofSeconds(1)); // The clock throws a failure after its next event.
   }
 
+  /** Checks that each running node has every message since its start, whoever knew of it. */
+  void checkNothingIsMissing() {
+    for (var receiver : lives) {
+      for (var sender : receiver.ended ? List.<Life>of() : lives) {
+        var missing = newestMissing(receiver, sender, sender.sent.size());
+        if (missing != null) {
+          fail("loss: " + describe(receiver, missing));
+        }
+      }
+    }
+    checkAtEnd(true);
+  }
+
   /**
    * Returns whether a sender crashed right after its first message for a receiver, and a leave or a
    * restart kept the receiver from declaring it dead. The manual names this limit.
