@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,7 +67,17 @@ final class Pings {
 
   /** Sends a frame over a stream, from a worker. The result is null if that fails. */
   CompletableFuture<@Nullable Receipt> sendStream(Node to, Frame frame, long connectTimeoutNanos) {
-    return host.sendStream(to, nextSeqNo(), frame::encode, connectTimeoutNanos)
+    return sendStream(to, frame, connectTimeoutNanos, () -> {});
+  }
+
+  CompletableFuture<@Nullable Receipt> sendStream(
+      Node to, Frame frame, long connectTimeoutNanos, Runnable onConnected) {
+    Supplier<byte[]> bytes =
+        () -> {
+          onConnected.run();
+          return frame.encode();
+        };
+    return host.sendStream(to, nextSeqNo(), bytes, connectTimeoutNanos)
         .handle((answer, failure) -> failure == null ? receipt(answer) : null);
   }
 

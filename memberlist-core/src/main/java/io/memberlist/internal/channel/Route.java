@@ -10,8 +10,6 @@ final class Route {
   /** A new attempt is as good as TCP's own repetition of a lost request to connect. */
   static final long CONNECT_TIMEOUT_NANOS = MILLISECONDS.toNanos(1000);
 
-  static final int MAX_BATCH_BYTES = 1024 * 1024;
-  private static final int MIN_BATCH_BYTES = 16 * 1024;
   private static final long MIN_TIMEOUT_NANOS = MILLISECONDS.toNanos(20);
   private static final long MAX_TIMEOUT_NANOS = MILLISECONDS.toNanos(1000);
   private static final long MAX_BACKOFF_NANOS = MILLISECONDS.toNanos(500);
@@ -32,10 +30,7 @@ final class Route {
 
   boolean lastStreamSucceeded;
 
-  /**
-   * Shrinks while streams fail, in case the network is too slow for a batch in {@code tcpTimeout}.
-   */
-  int batchBytes = MAX_BATCH_BYTES;
+  final StreamPace pace = new StreamPace();
 
   private long timeout() {
     return Math.min(MIN_TIMEOUT_NANOS + 2 * roundTrip, MAX_TIMEOUT_NANOS);
@@ -100,17 +95,12 @@ final class Route {
     }
   }
 
-  void streamSucceeded() {
-    lastStreamSucceeded = true;
-    batchBytes = Math.min(2 * batchBytes, MAX_BATCH_BYTES);
-  }
-
   /** Notes a failed stream, and returns whether the next one should go through a relay. */
   boolean streamFailed(long now) {
     boolean wasDirect = streamRelay == null;
     lastStreamSucceeded = false;
     streamRelay = null;
-    batchBytes = Math.max(batchBytes / 2, MIN_BATCH_BYTES);
+    pace.shrink();
     return wasDirect && (packetRelay != null || isMute(now));
   }
 }

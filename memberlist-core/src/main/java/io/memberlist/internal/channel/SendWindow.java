@@ -43,12 +43,22 @@ final class SendWindow {
   /** Until this time, packets leave the bytes to the stream that carries them. */
   long packetsHeldUntil;
 
+  /** The same for a stream that has connected, and is therefore more likely slow than blocked. */
+  long packetsHeldIfConnected;
+
+  /** When the running stream connected. Its worker sets this. */
+  volatile long connectedAt = Link.NEVER;
+
   private boolean receiverBusy;
 
   /** The pause after the receiver last said that it is busy. It grows until bytes get through. */
   private long busyPause;
 
   long busyUntil;
+
+  long packetsHeldUntil() {
+    return connectedAt == Link.NEVER ? packetsHeldUntil : packetsHeldIfConnected;
+  }
 
   boolean isReceiverBusy() {
     return receiverBusy;

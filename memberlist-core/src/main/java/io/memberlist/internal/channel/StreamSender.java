@@ -15,7 +15,6 @@ final class StreamSender {
   private static final long STREAM_INTERVAL_NANOS = MILLISECONDS.toNanos(10);
 
   private static final long STREAM_RETRY_NANOS = MILLISECONDS.toNanos(250);
-  private static final long STREAM_HEAD_START_NANOS = MILLISECONDS.toNanos(200);
 
   /** Leaves half of the node's outgoing streams to probes, push/pulls and relaying. */
   private static final int MAX_STREAMS = 32;
@@ -43,7 +42,8 @@ final class StreamSender {
   long offer(Link link, long end, boolean bulk, long now) {
     var sendWindow = link.sendWindow;
     var route = link.peer.route;
-    int batch = Math.min(route.batchBytes, MAX_STREAM_BYTES / context.busyLinks(MAX_STREAMS));
+    int batch =
+        Math.min(route.pace.batchBytes(), MAX_STREAM_BYTES / context.busyLinks(MAX_STREAMS));
     int length = (int) Math.min(batch, end - link.needed());
     if (now < sendWindow.nextStreamAt && (sendWindow.lastStreamFailed || length < batch)) {
       if (bulk && !sendWindow.lastStreamFailed) {
@@ -56,7 +56,8 @@ final class StreamSender {
       return now + (doubtful ? STREAM_RETRY_NANOS : STREAM_INTERVAL_NANOS);
     }
     if (bulk && !sendWindow.lastStreamFailed) {
-      sendWindow.packetsHeldUntil = now + STREAM_HEAD_START_NANOS;
+      sendWindow.packetsHeldUntil = now + route.pace.headStart(false);
+      sendWindow.packetsHeldIfConnected = now + route.pace.headStart(true);
     }
     openStream(link, length, doubtful, now);
     return Long.MAX_VALUE;
@@ -77,18 +78,21 @@ final class StreamSender {
     Runnable stream =
         () ->
             pings
-                .sendStream(to, frame, timeout)
+                .sendStream(
+                    to, frame, timeout, () -> attempt.sendWindow().connectedAt = host.uptime())
                 .whenComplete(
-                    (receipt, e) -> context.submit(() -> streamEnded(attempt, doubtful, receipt)));
+                    (receipt, e) ->
+                        context.submit(() -> streamEnded(attempt, length, doubtful, receipt)));
     context.afterUnlock(
         () -> {
           if (!host.execute(stream)) {
-            context.submit(() -> streamEnded(attempt, doubtful, null));
+            context.submit(() -> streamEnded(attempt, length, doubtful, null));
           }
         });
   }
 
-  private void streamEnded(Attempt attempt, boolean doubtful, @Nullable Receipt receipt) {
+  private void streamEnded(
+      Attempt attempt, int length, boolean doubtful, @Nullable Receipt receipt) {
     long now = host.uptime();
     var peer = attempt.link().peer;
     var sendWindow = attempt.sendWindow();
@@ -96,10 +100,14 @@ final class StreamSender {
     doubtfulStreams -= doubtful ? 1 : 0;
     sendWindow.streaming = false;
     sendWindow.packetsHeldUntil = 0;
+    sendWindow.packetsHeldIfConnected = 0;
+    long connectedAt = sendWindow.connectedAt;
+    sendWindow.connectedAt = Link.NEVER;
     sendWindow.lastStreamFailed =
         receipt == null || attempts.isPlainAckOfRelay(attempt, receipt, now);
     if (receipt != null && !sendWindow.lastStreamFailed) {
-      peer.route.streamSucceeded();
+      peer.route.lastStreamSucceeded = true;
+      peer.route.pace.succeeded(length, connectedAt - attempt.sentAt(), now - attempt.sentAt());
       sendWindow.segments.removeIf(segment -> segment.length == 0);
       attempts.take(attempt, receipt, now);
     } else {

@@ -89,8 +89,9 @@ final class Transmitter {
     if (!sendWindow.streaming && (bulk || packetsFail(link, now))) {
       streamDue = batches.offer(link, end, bulk, now);
     }
-    if (now < sendWindow.packetsHeldUntil) {
-      return Math.min(streamDue, sendWindow.packetsHeldUntil);
+    long heldUntil = sendWindow.packetsHeldUntil();
+    if (now < heldUntil) {
+      return Math.min(streamDue, heldUntil);
     }
     return Math.min(streamDue, sendPackets(link, end, now));
   }

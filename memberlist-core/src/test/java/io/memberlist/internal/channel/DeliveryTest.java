@@ -144,7 +144,7 @@ class DeliveryTest {
     assertThat(a.channel.flush(ofSeconds(1))).isTrue();
     assertThat(b.heard).isEqualTo(numbers("a", 0, 50_000));
     assertThat(b.payloadReceived).isEqualTo(50_000 * 104);
-    assertThat(a.streams).isEqualTo(10);
+    assertThat(a.streams).as("for each of two, five to reach 1 MiB and then four").isEqualTo(18);
     assertThat(b.statistics.get(Metric.CHANNEL_RECEIVED)).isEqualTo(50_000);
   }
 
@@ -157,7 +157,9 @@ class DeliveryTest {
     network.runSeconds(0.1);
 
     assertThat(b.heard).hasSize(1000);
-    assertThat(a.streams).isLessThanOrEqualTo(101);
+    assertThat(a.streams)
+        .as("the first, small batches are full and do not wait")
+        .isLessThanOrEqualTo(103);
   }
 
   @Test

@@ -29,6 +29,7 @@ public final class SimNetwork {
   private final Map<Long, LinkConditions> links = new HashMap<>();
   private final Map<Long, Firewall> firewalls = new HashMap<>();
   private final Map<Integer, Proxy> proxies = new HashMap<>();
+  private final Map<Integer, Uplink> uplinks = new HashMap<>();
   private final Set<SimStream> keptOpen = new LinkedHashSet<>();
   private final CutLinks cuts = new CutLinks();
   private final Fanout observers = new Fanout();
@@ -80,6 +81,18 @@ public final class SimNetwork {
   /** Removes the conditions of all individual links. */
   public void resetLinks() {
     links.clear();
+  }
+
+  /** Limits the rate at which an endpoint sends packets and the requests of its streams. */
+  public void bandwidth(int endpoint, long bitsPerSecond) {
+    if (bitsPerSecond <= 0) {
+      throw new IllegalArgumentException("a bandwidth must be positive, not " + bitsPerSecond);
+    }
+    uplinks.put(endpoint, new Uplink(clock, bitsPerSecond));
+  }
+
+  @Nullable Uplink uplink(int endpoint) {
+    return uplinks.isEmpty() ? null : uplinks.get(endpoint);
   }
 
   /** Cuts the link from one endpoint to another, in that direction only. */
@@ -159,7 +172,9 @@ public final class SimNetwork {
     }
     var link = linkConditions(from.number(), receiver.number());
     var rule = firewall(from.number(), receiver.number());
+    var uplink = uplink(from.number());
     if (cuts.has(from.number(), receiver.number())
+        || (uplink != null && uplink.isFull())
         || (rule != null && rule.dropsPackets())
         || random.chance(link.loss())) {
       observers.packetLost(clock.now(), from.number(), to, length);
@@ -169,7 +184,7 @@ public final class SimNetwork {
     if (random.chance(link.corruption())) {
       packet = corrupt(packet);
     }
-    deliver(from, to, receiver, packet, delay(link));
+    deliver(from, to, receiver, packet, delay(link) + (uplink == null ? 0 : uplink.queue(length)));
     maybeDuplicate(from, to, receiver, packet, link);
   }
 

@@ -161,7 +161,13 @@ public final class SimStream {
         .observer()
         .streamWritten(network.clock().now(), from.number(), target.number(), request);
     var received = maybeTruncate(from.number(), target.number(), request);
-    transmit(from.number(), target.number(), () -> request(target, received));
+    Runnable sent = () -> transmit(from.number(), target.number(), () -> request(target, received));
+    var uplink = network.uplink(from.number());
+    if (uplink == null) {
+      sent.run();
+    } else {
+      uplink.stream(request.length, sent);
+    }
   }
 
   private void request(NetworkEndpoint target, byte[] request) {
