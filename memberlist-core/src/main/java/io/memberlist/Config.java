@@ -381,7 +381,8 @@ public final class Config {
    * How many bytes of messages on all channels may wait for their receivers, at least 65,536.
    * Beyond that the oldest are dropped, and their receivers are told. A message may take three
    * quarters of this. Incomplete incoming messages may use as much again, and a quarter of it may
-   * wait for the handler of each channel.
+   * wait for the handler of each channel. The default is 32 MiB, or an eighth of a heap below 120
+   * MiB.
    */
   public int channelBacklogBytes() {
     return get(Setting.CHANNEL_BACKLOG_BYTES);

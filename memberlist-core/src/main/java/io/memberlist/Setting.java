@@ -111,7 +111,7 @@ final class Setting<T> {
   static final Setting<Duration> MAX_PAUSE = duration("detection.maxPause", 0);
   static final Setting<Integer> LIMITS_STREAMS = number("limits.streams", atLeast(1), 1024);
   static final Setting<Integer> CHANNEL_BACKLOG_BYTES =
-      number("channels.backlogBytes", atLeast(65_536), 32 * 1024 * 1024);
+      number("channels.backlogBytes", atLeast(65_536), DefaultBacklog.bytes());
   static final Setting<Boolean> MAPPED_ADDRESS = flag("interop.mappedAddress", false);
 
   // The following settings have no text form.

@@ -41,6 +41,8 @@ final class StreamServer {
   private final Measurements measurements;
   private final Logs logs;
   private final KeyRequests keyRequests;
+  private final LargeStreams largeStreams =
+      new LargeStreams(Runtime.getRuntime().maxMemory(), this::largeStreamWaits);
   private final AtomicInteger activePushPulls = new AtomicInteger();
 
   StreamServer(LocalNode localNode) {
@@ -57,10 +59,25 @@ final class StreamServer {
    * Serves a stream. The future never fails, and the caller closes the stream when it completes.
    */
   CompletableFuture<Void> serve(IncomingStream stream) {
+    LargeStreams.Input limited;
+    try {
+      limited = largeStreams.limit(stream.input(), stream::remainingNanos);
+    } catch (IOException e) {
+      logFailure(stream, e);
+      return DONE;
+    }
+    try {
+      return serve(stream, limited);
+    } finally {
+      limited.release();
+    }
+  }
+
+  private CompletableFuture<Void> serve(IncomingStream stream, LargeStreams.Input limited) {
     InputStream input;
     InboundFrame frame;
     try {
-      input = ForeignProtocol.rewindable(stream.input());
+      input = ForeignProtocol.rewindable(limited);
       try {
         frame = codec.accept(input);
       } catch (MalformedMessageException e) {
@@ -71,12 +88,23 @@ final class StreamServer {
       logFailure(stream, e);
       return DONE;
     }
+    if (frame.type() != MessageType.PING) {
+      limited.release(); // The others may wait for a delegate.
+    }
     return Async.call(() -> dispatch(stream, input, frame))
         .exceptionally(
             e -> {
               logFailure(stream, Async.unwrap(e));
               return null;
             });
+  }
+
+  private void largeStreamWaits() {
+    measurements.count(Metric.CHANNEL_BUSY);
+    logs.transport()
+        .log(
+            Level.INFO,
+            "Large streams have to wait, because the heap has room for only a few at a time");
   }
 
   /** Logs a line about a peer. Lines that differ only in the peer's port count as repeats. */
