@@ -481,7 +481,8 @@ public class MemberlistProperties extends MemberlistConfigProperties {
 
     /**
      * How much may wait for confirmation by slow or silent members, at least 64KB. Beyond that the
-     * oldest messages are dropped, and their receivers are told.
+     * oldest messages are dropped, and their receivers are told. Unless it is set, a heap below
+     * 120MB gets an eighth of its size, or what max-size needs.
      */
     private DataSize backlogBytes = DataSize.ofMegabytes(32);
 

@@ -97,6 +97,14 @@ public final class ConfigFactory {
         builder.value(setting, value);
       }
     }
+    var backlog =
+        BacklogSize.unlessSet(
+            properties.getChannels().getBacklogBytes(),
+            environment,
+            Runtime.getRuntime().maxMemory());
+    if (backlog != null) {
+      builder.channelBacklogBytes(backlog);
+    }
     if (properties.getName() == null) {
       builder.nameUnlessTaken(name);
     }
