@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -40,6 +41,17 @@ public interface Channel extends Executor, AutoCloseable {
   interface Timer {
     /** Keeps the task from running, unless it has already begun. */
     void cancel();
+  }
+
+  /**
+   * The messages that have arrived and wait for the handler. Once they fill a quarter of the node's
+   * backlog, further ones wait at their senders and are not counted.
+   *
+   * @param oldest how long the oldest has waited here; zero if none waits
+   */
+  record Pending(long messages, Duration oldest) {
+    /** Nothing waits. */
+    public static final Pending NONE = new Pending(0, Duration.ZERO);
   }
 
   /**
@@ -110,6 +122,21 @@ public interface Channel extends Executor, AutoCloseable {
    * @return false if the time ran out or the node stopped first
    */
   boolean flush(Duration timeout);
+
+  /** Returns how far the handler is behind. */
+  default Pending pending() {
+    return Pending.NONE;
+  }
+
+  /**
+   * Waits for a future on the node's clock, which lets virtual time pass in a simulation. The
+   * handler must not wait for one of its own tasks.
+   *
+   * @return false if the time ran out, the thread was interrupted or the node stopped first
+   */
+  default boolean await(CompletableFuture<?> future, Duration timeout) {
+    return future.isDone();
+  }
 
   /** Runs a task in turn with the handler. The task is dropped if the node is stopped. */
   @Override

@@ -15,6 +15,10 @@ import java.util.concurrent.TimeUnit;
  */
 final class Backlog {
 
+  /** What messages call the limit. */
+  static final String SETTING =
+      "memberlist.channels.backlog-bytes (without Spring Boot, channels.backlogBytes)";
+
   static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   /** The memory of a link's reference to a chunk, in a queue that may be half empty. */

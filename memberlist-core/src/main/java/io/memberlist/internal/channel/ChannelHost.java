@@ -33,6 +33,9 @@ public interface ChannelHost {
   /** Blocks until the future completes. Returns false on a time-out, interrupt or shutdown. */
   boolean await(CompletableFuture<?> future, long timeoutNanos);
 
+  /** Has the node look at its handlers in a few seconds, and again while any of them is busy. */
+  default void scheduleSelfCheck() {}
+
   RandomGenerator random();
 
   String localName();

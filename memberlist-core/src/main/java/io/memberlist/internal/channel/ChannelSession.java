@@ -109,6 +109,11 @@ public final class ChannelSession {
     return channels.keySet().stream().map(handlerQueues::get).filter(Objects::nonNull).toList();
   }
 
+  /** Returns what the handlers of the application's channels are doing. */
+  public List<HandlerState> handlerStates() {
+    return openHandlerQueues().stream().map(HandlerQueue::state).toList();
+  }
+
   /** Returns whether a link, other than a successor's, tells how the process behind a name ends. */
   boolean hasLinkFrom(String sender, String channel, long successor) {
     var current = receiver;

@@ -19,6 +19,14 @@ public final class Channels {
   private final SessionIds ids = new SessionIds();
   private @Nullable ChannelSession session;
 
+  /**
+   * Returns whether a channel is one of this library's features. Each of those knows what a gap or
+   * a delay means for the application, if anything, and reports that itself.
+   */
+  public static boolean belongsToAFeature(String name) {
+    return name.startsWith("memberlist.");
+  }
+
   public Channel open(String name, ChannelHandler handler) {
     Objects.requireNonNull(handler, "handler");
     int length = name.getBytes(UTF_8).length;

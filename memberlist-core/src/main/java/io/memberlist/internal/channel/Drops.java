@@ -40,7 +40,9 @@ final class Drops {
     var why =
         switch (reason) {
           case CHANNEL_DROPPED_FULL ->
-              "the backlog is full; send less, or raise channels.backlogBytes from "
+              "the backlog is full; send less, or raise "
+                  + Backlog.SETTING
+                  + " from "
                   + host.backlogBytes();
           case CHANNEL_DROPPED_EXPIRED ->
               link.peer.node == null

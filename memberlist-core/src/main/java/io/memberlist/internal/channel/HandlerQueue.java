@@ -1,14 +1,17 @@
 package io.memberlist.internal.channel;
 
 import io.memberlist.Node;
+import io.memberlist.channel.Channel;
 import io.memberlist.channel.ChannelHandler;
 import io.memberlist.channel.Gap;
 import io.memberlist.channel.Refusal;
 import io.memberlist.internal.guard.Guard;
 import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.metrics.Metric;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +35,13 @@ final class HandlerQueue {
 
   private static final long WORKER_RETRY_NANOS = 100_000_000;
 
-  /** A call, with the messages that it delivers if it does. */
-  private record Call(Runnable action, int bytes, @Nullable Messages received) {}
+  /** Reading the clock costs as much as a quick handler, so a run of those shares one reading. */
+  private static final int MESSAGES_PER_READING = 8;
+
+  private static final long QUICK_NANOS = 100_000;
+
+  /** A call, with the number of messages that it delivers. */
+  private record Call(Runnable action, int bytes, int messages, long queuedAt) {}
 
   final String name;
   private final ChannelHandler handler;
@@ -43,6 +51,14 @@ final class HandlerQueue {
   private final Runnable gapForAll = this::tellGapForAll;
   private final ArrayDeque<Call> calls = new ArrayDeque<>();
   private long bytes;
+  private long queuedMessages;
+  private int queuedTasks;
+  private @Nullable Call current;
+
+  /** How many messages of the current call have reached the handler, and when the latest did. */
+  private final AtomicInteger begun = new AtomicInteger();
+
+  private volatile long begunAt;
   private int gaps;
   private boolean started;
   private boolean draining;
@@ -63,11 +79,12 @@ final class HandlerQueue {
   }
 
   void addMessages(String sender, Messages messages) {
-    add(() -> deliver(sender, messages), messages.retainedBytes(), messages);
+    add(() -> deliver(sender, messages), messages.retainedBytes(), messages.count());
   }
 
   private void deliver(String sender, Messages messages) {
     int count = 0;
+    int nextReading = 1;
     for (var each = messages.iterator(); each.hasNext(); count++) {
       if (closed) {
         var text = " stopped before it had handled all messages from " + sender;
@@ -85,13 +102,19 @@ final class HandlerQueue {
         tell(gap, Level.WARN, "this node ran out of memory");
         break;
       }
+      if (count == nextReading) {
+        long now = host.uptime();
+        nextReading += now - begunAt < QUICK_NANOS ? MESSAGES_PER_READING : 1;
+        begunAt = now;
+      }
+      begun.lazySet(count + 1);
       Guard.callDelegate(() -> handler.received(sender, message), logFailure);
     }
     host.count(Metric.CHANNEL_RECEIVED, count);
   }
 
   void addRefusal(Node member, Refusal reason, Messages messages) {
-    add(() -> handler.refused(member, reason, messages), messages.retainedBytes(), null);
+    add(() -> handler.refused(member, reason, messages), messages.retainedBytes(), 0);
   }
 
   /** Queues a gap, which is logged and counted when the handler is told. */
@@ -153,12 +176,13 @@ final class HandlerQueue {
         },
         1);
     var from = gap.cause() == Gap.Cause.RESTARTED ? "" : " from " + gap.sender();
-    host.log().log(level, "Channel " + name + " may have missed messages" + from + ": " + reason);
+    var text = "Channel " + name + " may have missed messages" + from + ": " + reason;
+    host.log().log(Channels.belongsToAFeature(name) ? Level.DEBUG : level, text);
     handler.missed(gap);
   }
 
   void addTask(Runnable task) {
-    add(task, 0, null);
+    add(task, 0, 0);
   }
 
   /** Queues a task and starts it in its turn. */
@@ -182,11 +206,31 @@ final class HandlerQueue {
     return closed || (!draining && calls.isEmpty());
   }
 
-  private synchronized void add(Runnable action, int retainedBytes, @Nullable Messages received) {
+  private synchronized void add(Runnable action, int retainedBytes, int messages) {
     if (!closed) {
-      calls.add(new Call(action, CALL_BYTES + retainedBytes, received));
+      calls.add(new Call(action, CALL_BYTES + retainedBytes, messages, host.uptime()));
+      queuedMessages += messages;
+      queuedTasks += messages == 0 ? 1 : 0;
       bytes += CALL_BYTES + retainedBytes;
     }
+  }
+
+  synchronized HandlerState state() {
+    long now = host.uptime();
+    int rest = current == null || closed ? 0 : current.messages - begun.get();
+    var oldest = rest > 0 ? current : firstWithMessages();
+    var age = Duration.ofNanos(oldest == null ? 0 : now - oldest.queuedAt);
+    return new HandlerState(
+        name,
+        worker,
+        current == null ? 0 : now - begunAt,
+        !handler.equals(ChannelHandler.NONE) || !calls.isEmpty(),
+        queuedTasks,
+        new Channel.Pending(queuedMessages + rest, age));
+  }
+
+  private @Nullable Call firstWithMessages() {
+    return calls.stream().filter(call -> call.messages > 0).findFirst().orElse(null);
   }
 
   /** Lets calls begin, once the node can answer what a handler may ask of it. */
@@ -209,6 +253,7 @@ final class HandlerQueue {
   }
 
   private void startWorker() {
+    host.scheduleSelfCheck();
     if (!host.execute(this::drain) && !closed) {
       host.scheduleAt(host.uptime() + WORKER_RETRY_NANOS, this::startWorker);
     }
@@ -222,12 +267,17 @@ final class HandlerQueue {
     Call call;
     synchronized (this) {
       call = calls.poll();
+      current = call;
       draining = call != null;
       worker = draining ? Thread.currentThread() : null;
       if (call == null) {
         return false;
       }
       bytes -= call.bytes;
+      queuedMessages -= call.messages;
+      queuedTasks -= call.messages == 0 ? 1 : 0;
+      begun.set(0);
+      begunAt = host.uptime();
     }
     Guard.callDelegate(call.action, logFailure);
     return true;
@@ -240,10 +290,8 @@ final class HandlerQueue {
   /** Closes because the node stops, counts what is lost, and returns whether calls were waiting. */
   synchronized boolean stop() {
     stopped = true;
-    for (var call : calls) {
-      if (call.received != null) {
-        host.count(Metric.CHANNEL_DROPPED_STOPPED, call.received.count());
-      }
+    if (queuedMessages > 0) {
+      host.count(Metric.CHANNEL_DROPPED_STOPPED, queuedMessages);
     }
     boolean unfinished = !calls.isEmpty();
     close();
@@ -255,5 +303,7 @@ final class HandlerQueue {
     closed = true;
     calls.clear();
     bytes = 0;
+    queuedMessages = 0;
+    queuedTasks = 0;
   }
 }

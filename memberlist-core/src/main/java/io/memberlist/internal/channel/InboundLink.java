@@ -103,7 +103,8 @@ final class InboundLink {
         var reason =
             "a message of "
                 + length
-                + " bytes does not fit; give all members the same channels.backlogBytes";
+                + " bytes does not fit; give all members the same "
+                + Backlog.SETTING;
         handlerQueue.addGap(new Gap(sender, Cause.DROPPED), Level.WARN, reason);
       }
     };

@@ -230,7 +230,7 @@ final class OpenChannel implements Channel {
     if (message.length > limit) {
       var remedy =
           limit < MAX_MESSAGE_BYTES
-              ? "split it, or raise channels.backlogBytes from " + backlogBytes
+              ? "split it, or raise " + Backlog.SETTING + " from " + backlogBytes
               : "split it";
       throw new IllegalArgumentException(
           "a message of %d bytes is too large for channel \"%s\", which takes %d; %s"
@@ -261,6 +261,19 @@ final class OpenChannel implements Channel {
     return sender == null
         || sender.backlog(name) == 0
         || current.session.await(sender.whenConfirmed(name), nanos(timeout));
+  }
+
+  @Override
+  public Pending pending() {
+    var current = running();
+    return current == null ? Pending.NONE : current.handlerQueue.state().pending();
+  }
+
+  @Override
+  public boolean await(CompletableFuture<?> future, Duration timeout) {
+    var current = running();
+    return future.isDone()
+        || (current != null && current.session.host.await(future, nanos(timeout)));
   }
 
   private static long nanos(Duration duration) {

@@ -108,6 +108,7 @@ final class ThreadedSession implements Session {
             runtime.inbox::fillRatio,
             localNode.callbacks(),
             messages,
+            localNode::handlerStates,
             transport::droppedPackets,
             runtime);
     messageThread = messages == null ? null : essentialThread("messages", messages);

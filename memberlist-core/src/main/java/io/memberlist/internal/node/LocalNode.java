@@ -4,6 +4,7 @@ import io.memberlist.Config;
 import io.memberlist.QueueSizes;
 import io.memberlist.VetoException;
 import io.memberlist.internal.channel.ChannelSession;
+import io.memberlist.internal.channel.HandlerState;
 import io.memberlist.internal.codec.CodecSettings;
 import io.memberlist.internal.codec.StreamCodec;
 import io.memberlist.internal.core.Protocol;
@@ -11,6 +12,7 @@ import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.metrics.Metric;
 import io.memberlist.transport.Address;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -210,6 +212,11 @@ public final class LocalNode {
   /** Returns the queue of user messages, or null if the application has no delegate for them. */
   public @Nullable DeliveryQueue messages() {
     return messages;
+  }
+
+  /** Returns what the handlers of the node's channels are doing. */
+  public List<HandlerState> handlerStates() {
+    return channels.handlerStates();
   }
 
   QueueSizes queues() {

@@ -84,6 +84,11 @@ final class NodeChannelHost implements ChannelHost {
   }
 
   @Override
+  public void scheduleSelfCheck() {
+    runtime.scheduleSelfCheck();
+  }
+
+  @Override
   public RandomGenerator random() {
     return runtime.random();
   }

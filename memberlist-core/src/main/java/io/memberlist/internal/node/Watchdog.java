@@ -2,6 +2,8 @@ package io.memberlist.internal.node;
 
 import io.memberlist.Problem;
 import io.memberlist.Problem.Code;
+import io.memberlist.internal.channel.Channels;
+import io.memberlist.internal.channel.HandlerState;
 import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.log.RateLimitedLog;
 import java.time.Duration;
@@ -13,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +37,7 @@ public final class Watchdog {
   private final DoubleSupplier inboxFill;
   private final DeliveryQueue callbacks;
   private final @Nullable DeliveryQueue messages;
+  private final Supplier<List<HandlerState>> handlers;
   private final LongSupplier droppedPackets;
   private final NodeRuntime runtime;
   private final RateLimitedLog log;
@@ -53,12 +57,14 @@ public final class Watchdog {
       DoubleSupplier inboxFill,
       DeliveryQueue callbacks,
       @Nullable DeliveryQueue messages,
+      Supplier<List<HandlerState>> handlers,
       LongSupplier droppedPackets,
       NodeRuntime runtime) {
     this.protocolThread = protocolThread;
     this.inboxFill = inboxFill;
     this.callbacks = callbacks;
     this.messages = messages;
+    this.handlers = handlers;
     this.droppedPackets = droppedPackets;
     this.runtime = runtime;
     this.log = runtime.logs().state();
@@ -100,6 +106,7 @@ public final class Watchdog {
     return logged.isEmpty()
         && halfFullSince.isEmpty()
         && !protocolThread.isRunning()
+        && handlers.get().stream().allMatch(handler -> handler.thread() == null)
         && isIdle(callbacks)
         && (messages == null || isIdle(messages));
   }
@@ -126,6 +133,7 @@ public final class Watchdog {
       checkBlocked("Delegate.notifyMsg", messages.activity(), messages.size(), now, found);
       checkFill("messages for the application", messages.fillRatio(), now, found);
     }
+    handlers.get().forEach(handler -> checkHandler(handler, now, found));
     checkFill("packets for the protocol", inboxFill.getAsDouble(), now, found);
     if (loss.isRecent(now)) {
       var text =
@@ -140,13 +148,39 @@ public final class Watchdog {
 
   private void checkBlocked(
       String delegateName, Activity call, int queued, long now, List<Problem> found) {
-    long blockedNanos = call.elapsedNanos(now);
+    checkBlocked(delegateName, call.thread, call.elapsedNanos(now), queued, now, found);
+  }
+
+  private void checkHandler(HandlerState handler, long now, List<Problem> found) {
+    var name = "handler of channel " + handler.channel();
+    var pending = handler.pending();
+    if (handler.holdsUpOthers()) {
+      long queued = pending.messages() + handler.calls();
+      checkBlocked("The " + name, handler.thread(), handler.runningNanos(), queued, now, found);
+    }
+    if (pending.oldest().compareTo(BLOCKED_THRESHOLD) > 0
+        && !Channels.belongsToAFeature(handler.channel())) {
+      long waited = pending.oldest().toNanos();
+      var text =
+          "%d messages wait for the %s, the oldest for %s; make it faster, or send less"
+              .formatted(pending.messages(), name, seconds(waited));
+      found.add(problem(Code.FALLING_BEHIND, text, now - waited));
+    }
+  }
+
+  private void checkBlocked(
+      String delegateName,
+      @Nullable Thread thread,
+      long blockedNanos,
+      long queued,
+      long now,
+      List<Problem> found) {
     if (blockedNanos > BLOCKED_THRESHOLD.toNanos()) {
       var text =
           delegateName
               + " has not returned for "
               + seconds(blockedNanos)
-              + call.location()
+              + Activity.location(thread)
               + (queued == 0 ? "" : "; waiting behind it: " + queued);
       found.add(problem(Code.CALLBACK_BLOCKED, text, now - blockedNanos));
     }
@@ -236,7 +270,10 @@ public final class Watchdog {
      * com.example.Orders.notifyJoin (line 42)}, or an empty string if there is none.
      */
     String location() {
-      var busy = thread;
+      return location(thread);
+    }
+
+    private static String location(@Nullable Thread busy) {
       if (busy != null) {
         for (var frame : busy.getStackTrace()) {
           if (LIBRARY_PACKAGES.stream().noneMatch(frame.getClassName()::startsWith)) {

@@ -53,7 +53,10 @@ class GapTest {
     assertThat(b.statistics.get(Metric.CHANNEL_GAPS_DROPPED)).isEqualTo(1);
     assertThat(b.logged).singleElement().asString().startsWith("WARN Channel c may have missed");
     assertThat(sender.logged.get(0))
-        .contains("dropped messages for b", "raise channels.backlogBytes from 100000");
+        .contains(
+            "dropped messages for b",
+            "raise memberlist.channels.backlog-bytes",
+            "channels.backlogBytes) from 100000");
   }
 
   @Test

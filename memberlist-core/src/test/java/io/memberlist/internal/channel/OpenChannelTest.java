@@ -257,7 +257,10 @@ class OpenChannelTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> small.channel.send(new byte[75_001]))
         .withMessageContainingAll(
-            "75001", "takes 75000", "raise channels.backlogBytes from 100000");
+            "75001",
+            "takes 75000",
+            "raise memberlist.channels.backlog-bytes",
+            "channels.backlogBytes) from 100000");
   }
 
   @Test

@@ -8,6 +8,8 @@ import io.memberlist.EventDelegate;
 import io.memberlist.Node;
 import io.memberlist.Problem;
 import io.memberlist.Problem.Code;
+import io.memberlist.channel.Channel;
+import io.memberlist.internal.channel.HandlerState;
 import io.memberlist.internal.core.MemberEvent.Change;
 import io.memberlist.internal.core.MemberEvent.Kind;
 import io.memberlist.internal.node.Watchdog.Activity;
@@ -55,8 +57,9 @@ class WatchdogTest {
           4,
           1000,
           measurements);
+  private List<HandlerState> handlers = List.of();
   private final Watchdog watch =
-      new Watchdog(core, () -> 0, callbacks, messages, dropped::get, clock);
+      new Watchdog(core, () -> 0, callbacks, messages, () -> handlers, dropped::get, clock);
 
   private void block() {
     entered.countDown();
@@ -81,6 +84,36 @@ class WatchdogTest {
   @Test
   void allIsWellWhileNothingHappens() {
     assertThat(after(3600)).isEmpty();
+  }
+
+  private static HandlerState handler(
+      String channel, int seconds, boolean holdsUpOthers, int waited) {
+    var pending = new Channel.Pending(waited == 0 ? 0 : 7, Duration.ofSeconds(waited));
+    return new HandlerState(
+        channel,
+        Thread.currentThread(),
+        Duration.ofSeconds(seconds).toNanos(),
+        holdsUpOthers,
+        0,
+        pending);
+  }
+
+  @Test
+  void aChannelsHandlerThatHangsOrFallsBehindIsNamed() {
+    handlers = List.of(handler("quick", 9, true, 9), handler("worker", 60, false, 0));
+    assertThat(after(0)).isEmpty();
+    assertThat(watch.isIdle()).isFalse();
+
+    handlers = List.of(handler("prices", 11, true, 0), handler("stock", 1, true, 12));
+    var problems = after(0);
+
+    assertThat(problems)
+        .map(Problem::code)
+        .containsExactly(Code.CALLBACK_BLOCKED, Code.FALLING_BEHIND);
+    assertThat(problems.get(0).text())
+        .startsWith("The handler of channel prices has not returned for 11 s, in ");
+    assertThat(problems.get(1).text())
+        .startsWith("7 messages wait for the handler of channel stock, the oldest for 12 s");
   }
 
   @Test
