@@ -10,7 +10,7 @@ import java.time.Duration;
  *     their handlers here
  * @param maxBytes the size of the largest request and of the largest answer
  * @param handlers how many handlers may run at a time, up to 256; one that waits for a request of
- *     its own does not count
+ *     its own does not count. Above 1, a type of which none is running gets one more
  */
 public record RequestLimits(Duration timeout, int maxOpen, int maxBytes, int handlers) {
 

@@ -4,6 +4,7 @@ import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.cluster.Owners;
 import io.memberlist.cluster.internal.request.RequestChannel;
+import io.memberlist.cluster.internal.request.RequestTracing;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -130,6 +131,15 @@ public final class Requests implements AutoCloseable {
     return channel
         .askOwner(owners, key, type, request, timeout)
         .thenApply(answers -> answers.all().get(0));
+  }
+
+  /**
+   * Lets traces continue in handlers.
+   *
+   * @hidden
+   */
+  public void trace(RequestTracing tracing) {
+    channel.trace(tracing);
   }
 
   /** Returns a counter, which only grows. */

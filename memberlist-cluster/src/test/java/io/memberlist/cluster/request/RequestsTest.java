@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.memberlist.cluster.internal.request.RequestTracing;
 import io.memberlist.cluster.request.Answer.Failure;
 import io.memberlist.cluster.request.Answer.Missing;
 import io.memberlist.cluster.request.Answer.Value;
@@ -17,8 +18,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -83,6 +88,65 @@ class RequestsTest {
     assertThat(answers.values().values())
         .containsExactly("hi node-1 node-1", "hi node-1 node-2", "hi node-1 node-3");
     assertThat(first.ask(node -> false, ECHO, "").join().isComplete()).isFalse();
+  }
+
+  @Test
+  void slowRequestsOfOneTypeLeaveAWorkerForTheOthers() {
+    start(2);
+    var echoed = new AtomicReference<CompletableFuture<Answer<String>>>();
+    var running = new AtomicInteger();
+    var seen = new ArrayList<Object>();
+    requests
+        .get("node-2")
+        .handle(
+            OTHER,
+            (asker, text) -> {
+              if (running.incrementAndGet() == RequestLimits.DEFAULT.handlers()) {
+                echoed.set(first.ask("node-2", ECHO, "hi"));
+                cluster.advance(ofSeconds(1));
+                seen.addAll(List.of(running.get(), echoed.get().isDone()));
+              } else {
+                cluster.advance(ofMillis(100));
+              }
+              return "";
+            });
+
+    IntStream.range(0, 20).forEach(i -> first.ask("node-2", OTHER, ""));
+    cluster.advance(ofSeconds(5));
+
+    assertThat(seen).containsExactly(16, true);
+  }
+
+  @Test
+  void aTraceReachesTheHandlersAndIsNothingToAnOlderVersion() {
+    start(2);
+    var traces = new ArrayList<String>();
+    var tracing =
+        new RequestTracing() {
+          @Override
+          public byte[] asking(String type, CompletableFuture<?> result) {
+            return new byte[] {42};
+          }
+
+          @Override
+          public <A> CompletionStage<A> answering(
+              String type, byte[] trace, Callable<? extends CompletionStage<A>> handler)
+              throws Exception {
+            traces.add(type + trace[0]);
+            return handler.call();
+          }
+        };
+    requests.values().forEach(each -> each.trace(tracing));
+
+    assertThat(within(ofSeconds(1), first.ask(node -> true, ECHO, "hi")).isComplete()).isTrue();
+    assertThat(traces).containsExactly("echo42", "echo42");
+
+    requests.get("node-2").close();
+    var raw = new ArrayList<byte[]>();
+    cluster.node(2).memberlist().channel("memberlist.requests", (sender, bytes) -> raw.add(bytes));
+    first.ask("node-2", ECHO, "hi");
+    cluster.advance(ofSeconds(1));
+    assertThat(raw.get(0)).as("a value for request 0").startsWith(2, 0, 0, 0, 0, 0, 0, 0, 0);
   }
 
   @Test

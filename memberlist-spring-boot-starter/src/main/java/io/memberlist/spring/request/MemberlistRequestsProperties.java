@@ -33,7 +33,10 @@ public class MemberlistRequestsProperties {
   /** Maximum size of a request or an answer, up to 16MB. */
   private DataSize maxSize = DataSize.ofMegabytes(1);
 
-  /** Maximum number of handlers that run at a time, up to 256. */
+  /**
+   * Maximum number of handlers that run at a time, up to 256. Above 1, a type of request of which
+   * none is running gets one more.
+   */
   private int handlers = 16;
 
   public Duration getTimeout() {

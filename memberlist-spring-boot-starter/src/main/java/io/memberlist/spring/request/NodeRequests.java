@@ -10,6 +10,7 @@ import io.memberlist.cluster.request.Requests;
 import io.memberlist.spring.cluster.ClusterEventCodec;
 import io.memberlist.spring.discovery.ServiceTags;
 import io.memberlist.spring.internal.ApplicationInstances;
+import io.memberlist.spring.internal.Traces;
 import io.memberlist.spring.internal.config.KeyRequirement;
 import io.memberlist.spring.internal.ownership.NodeOwnership;
 import java.lang.reflect.Method;
@@ -59,6 +60,7 @@ final class NodeRequests implements AutoCloseable {
     configuredName = ApplicationInstances.nameIn(environment);
     ownership = SingletonSupplier.of(() -> context.getBean(NodeOwnership.class));
     requests = Requests.open(node, limits, MemberlistRequestsProperties.SETTINGS);
+    requests.trace(new ObservedRequests(Traces.of(context)));
     removeMeters =
         ClassUtils.isPresent(
                 "io.micrometer.core.instrument.MeterRegistry", getClass().getClassLoader())

@@ -39,6 +39,7 @@ final class Asker {
   private final Workers completions;
   private final Map<Long, OpenRequest<?>> open = new LinkedHashMap<>();
   private boolean stopping;
+  volatile RequestTracing tracing = RequestTracing.NONE;
 
   Asker(Memberlist node, Channel channel, RequestLimits limits, Outcomes outcomes) {
     this.node = node;
@@ -57,9 +58,11 @@ final class Asker {
     }
     register(request);
     try {
+      request.trace = tracing.asking(type.name(), request.result);
       send(request, body, timeout);
     } catch (RuntimeException e) {
       remove(request);
+      request.result.completeExceptionally(e); // ends the trace's span
       throw e;
     }
     startTimer(request);
@@ -76,6 +79,7 @@ final class Asker {
     long start = channel.nanoTime();
     register(request);
     startTimer(request);
+    request.trace = tracing.asking(type.name(), request.result);
     known.thenRun(
         () -> {
           var owner = owners.ownerOf(key).map(Node::name).orElse(null);
@@ -113,6 +117,9 @@ final class Asker {
     var gone = new ArrayList<String>();
     request.awaited().forEach(name -> (isListed(state(name)) ? listed : gone).add(name));
     int millis = (int) timeLeft.toMillis();
+    if (request.trace.length > 0) {
+      channel.send(listed, new RequestMessage.Trace(request.id, request.trace).encode());
+    }
     channel.send(
         listed,
         new RequestMessage.Question(request.id, millis, request.type.name(), body).encode());

@@ -27,6 +27,7 @@ final class OpenRequest<A> {
   final Duration timeout;
   final CompletableFuture<Answers<A>> result = new CompletableFuture<>();
   volatile Channel.@Nullable Timer timer;
+  volatile byte[] trace = {};
   private final Set<String> awaited;
   private final Map<String, Answer<byte[]>> answers = new TreeMap<>();
 

@@ -1,5 +1,6 @@
 package io.memberlist.cluster.internal.request;
 
+import io.memberlist.UntrustedText;
 import io.memberlist.channel.Channel;
 import io.memberlist.cluster.request.Requests.Counter;
 import java.time.Duration;
@@ -45,7 +46,7 @@ final class Outcomes {
   /** Logs a warning. Peers must not choose the kind, but may appear in the text. */
   void warn(String kind, String text, @Nullable Throwable cause) {
     if (isDue(kind, clock.nanoTime())) {
-      log.warn(text.replaceAll("\\p{Cntrl}", "?"), cause);
+      log.warn(UntrustedText.escape(text), cause);
     }
   }
 

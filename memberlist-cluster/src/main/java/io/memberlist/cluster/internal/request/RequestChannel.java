@@ -57,6 +57,8 @@ public final class RequestChannel implements ChannelHandler, NodeWatcher {
     var message = RequestMessage.decode(bytes);
     if (message instanceof RequestMessage.Question question) {
       responder.asked(sender, question);
+    } else if (message instanceof RequestMessage.Trace trace) {
+      responder.traced(trace);
     } else if (message instanceof RequestMessage.Value value) {
       asker.answered(value.id(), new Answer.Value<>(sender, value.body()));
     } else if (message instanceof RequestMessage.Failure failure) {
@@ -87,6 +89,11 @@ public final class RequestChannel implements ChannelHandler, NodeWatcher {
   public <Q, A> void handle(
       RequestType<Q, A> type, RequestHandler<Q, ? extends CompletionStage<A>> handler) {
     responder.handle(type, handler);
+  }
+
+  public void trace(RequestTracing tracing) {
+    asker.tracing = tracing;
+    responder.tracing = tracing;
   }
 
   public void nameSettings(Map<String, String> settings) {

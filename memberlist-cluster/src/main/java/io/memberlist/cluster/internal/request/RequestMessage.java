@@ -26,6 +26,19 @@ sealed interface RequestMessage {
     }
   }
 
+  /**
+   * Precedes the question of the same number. It has the form of a value for the number 0, followed
+   * by the question's number, because versions without traces ignore an answer that nobody awaits.
+   */
+  record Trace(long id, byte[] headers) implements RequestMessage {
+    static final int MAX_BYTES = 8192;
+
+    @Override
+    public byte[] encode() {
+      return header(2, 0, Long.BYTES + headers.length).putLong(id).put(headers).array();
+    }
+  }
+
   record Value(long id, byte[] body) implements RequestMessage {
     @Override
     public byte[] encode() {
@@ -62,7 +75,10 @@ sealed interface RequestMessage {
       return switch (type) {
         case 1 ->
             new Question(id, in.getInt(), text(in, in.get() & 0xff), take(in, in.remaining()));
-        case 2 -> new Value(id, take(in, in.remaining()));
+        case 2 ->
+            id == 0
+                ? new Trace(in.getLong(), take(in, in.remaining()))
+                : new Value(id, take(in, in.remaining()));
         case 3 -> new Failure(id, cause(in.get() & 0xff), text(in, in.remaining()));
         default -> null;
       };

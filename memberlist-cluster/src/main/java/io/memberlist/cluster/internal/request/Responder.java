@@ -10,19 +10,25 @@ import io.memberlist.cluster.request.RequestLimits;
 import io.memberlist.cluster.request.RequestType;
 import io.memberlist.cluster.request.Requests.Counter;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Runs this node's handlers for the requests of members, and sends their answers. */
 final class Responder {
 
   /** Bounds the requests that wait for a handler, in multiples of the largest one. */
   private static final int WAITING_BYTES_FACTOR = 16;
+
+  /** A trace waits only for the next message of its sender, unless that is lost. */
+  private static final int MAX_TRACES = 256;
 
   private record Handler<Q, A>(
       RequestType<Q, A> type, RequestHandler<Q, ? extends CompletionStage<A>> code) {}
@@ -32,8 +38,10 @@ final class Responder {
     final String asker;
     final Question question;
     final long deadline;
+    final byte @Nullable [] trace;
 
-    Call(String asker, Question question, long now) {
+    Call(String asker, Question question, byte @Nullable [] trace, long now) {
+      this.trace = trace;
       this.asker = asker;
       this.question = question;
       deadline = now + TimeUnit.MILLISECONDS.toNanos(question.timeoutMillis());
@@ -47,6 +55,13 @@ final class Responder {
   private final Map<String, Handler<?, ?>> handlers = new ConcurrentHashMap<>();
   private final Set<Call> calls = new HashSet<>();
   private long bytes;
+
+  /**
+   * The traces whose questions have yet to come, the oldest first. Used in turn with the channel.
+   */
+  private final Map<Long, byte[]> traces = new LinkedHashMap<>();
+
+  volatile RequestTracing tracing = RequestTracing.NONE;
 
   Responder(Memberlist node, Channel channel, RequestLimits limits, Outcomes outcomes) {
     this.channel = channel;
@@ -62,9 +77,18 @@ final class Responder {
     }
   }
 
+  void traced(RequestMessage.Trace trace) {
+    if (trace.headers().length <= RequestMessage.Trace.MAX_BYTES) {
+      traces.put(trace.id(), trace.headers());
+    }
+    if (traces.size() > MAX_TRACES) {
+      traces.remove(traces.keySet().iterator().next());
+    }
+  }
+
   void asked(String asker, Question question) {
     var handler = handlers.get(question.type());
-    var call = new Call(asker, question, channel.nanoTime());
+    var call = new Call(asker, question, traces.remove(question.id()), channel.nanoTime());
     int size = question.body().length;
     if (handler == null) {
       fail(call, Cause.NO_HANDLER, "there is no handler for '" + question.type() + "'");
@@ -81,7 +105,7 @@ final class Responder {
               WAITING_BYTES_FACTOR,
               outcomes.setting("maxBytes")));
     } else {
-      workers.execute(() -> run(handler, call));
+      workers.execute(question.type(), () -> run(handler, call));
     }
   }
 
@@ -119,7 +143,12 @@ final class Responder {
     }
     outcomes.count(Counter.HANDLED);
     try {
-      var stage = handler.code.answer(call.asker, request).toCompletableFuture();
+      Callable<CompletionStage<A>> code = () -> handler.code.answer(call.asker, request);
+      var answer =
+          call.trace == null
+              ? code.call()
+              : tracing.answering(call.question.type(), call.trace, code);
+      var stage = answer.toCompletableFuture();
       if (!stage.isDone()) { // a stage that never completes must not keep its place for ever
         var timer = channel.schedule(RequestLimits.MAX_TIMEOUT, () -> release(call));
         stage.whenComplete((value, e) -> timer.cancel());

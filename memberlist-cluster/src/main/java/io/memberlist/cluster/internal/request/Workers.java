@@ -5,33 +5,43 @@ import io.memberlist.channel.Channel;
 import io.memberlist.channel.ChannelHandler;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs tasks side by side on the node's workers. A channel runs one task at a time, so this opens
  * as many channels as it needs, up to a limit, and sends nothing on them.
+ *
+ * <p>A kind of task of which none is running gets one worker beyond the limit, so that slow tasks
+ * of one kind cannot starve the others. A limit of one is taken as a wish for mutual exclusion.
  */
 final class Workers {
 
   /** A running task. It counts against the limit unless it waits for requests of its own. */
   private static final class Turn {
     final int generation;
+    final String kind;
     int waits;
     boolean ended;
 
-    Turn(int generation) {
+    Turn(int generation, String kind) {
+      this.kind = kind;
       this.generation = generation;
     }
   }
+
+  private record Task(String kind, Runnable action) {}
 
   private final Memberlist node;
   private final String name;
   private final int limit;
   private final List<Channel> all = new ArrayList<>();
   private final ArrayDeque<Channel> idle = new ArrayDeque<>();
-  private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
+  private final ArrayDeque<Task> waiting = new ArrayDeque<>();
+  private final Map<String, Integer> countedByKind = new HashMap<>();
 
   @SuppressWarnings("ThreadLocalUsage") // a thread may work for several of these at once
   private final ThreadLocal<@Nullable Turn> current = new ThreadLocal<>();
@@ -48,8 +58,13 @@ final class Workers {
 
   /** Runs a task, or queues it. The caller bounds the queue. */
   void execute(Runnable task) {
+    execute("", task);
+  }
+
+  /** Runs a task of one of a few kinds, or queues it. */
+  void execute(String kind, Runnable task) {
     synchronized (this) {
-      waiting.add(task);
+      waiting.add(new Task(kind, task));
     }
     startNext();
   }
@@ -58,7 +73,7 @@ final class Workers {
   void executeAtOnce(Runnable task) {
     Turn turn;
     synchronized (this) {
-      turn = newTurn();
+      turn = newTurn("");
     }
     start(task, turn);
   }
@@ -77,9 +92,9 @@ final class Workers {
 
   private void change(Turn turn, Runnable change) {
     synchronized (this) {
-      counted -= weight(turn);
+      count(turn.kind, -weight(turn));
       change.run();
-      counted += weight(turn);
+      count(turn.kind, weight(turn));
     }
     startNext();
   }
@@ -88,22 +103,43 @@ final class Workers {
     return turn.generation == generation && turn.waits == 0 && !turn.ended ? 1 : 0;
   }
 
-  private Turn newTurn() {
-    counted++;
-    return new Turn(generation);
+  private void count(String kind, int delta) {
+    counted += delta;
+    countedByKind.merge(kind, delta, Integer::sum);
+  }
+
+  private Turn newTurn(String kind) {
+    count(kind, 1);
+    return new Turn(generation, kind);
   }
 
   private void startNext() {
-    Runnable task;
-    Turn turn;
-    synchronized (this) {
-      task = counted < limit ? waiting.poll() : null;
-      if (task == null) {
-        return;
+    while (true) {
+      Task task;
+      Turn turn;
+      synchronized (this) {
+        task = takeNext();
+        if (task == null) {
+          return;
+        }
+        turn = newTurn(task.kind);
       }
-      turn = newTurn();
+      start(task.action, turn);
     }
-    start(task, turn);
+  }
+
+  private @Nullable Task takeNext() {
+    if (counted < limit) {
+      return waiting.poll();
+    }
+    for (var tasks = waiting.iterator(); limit > 1 && tasks.hasNext(); ) {
+      var task = tasks.next();
+      if (countedByKind.getOrDefault(task.kind, 0) == 0) {
+        tasks.remove();
+        return task;
+      }
+    }
+    return null;
   }
 
   private void start(Runnable task, Turn turn) {
@@ -148,6 +184,7 @@ final class Workers {
   synchronized void reset() {
     generation++;
     counted = 0;
+    countedByKind.clear();
     waiting.clear();
     idle.clear();
     idle.addAll(all);
