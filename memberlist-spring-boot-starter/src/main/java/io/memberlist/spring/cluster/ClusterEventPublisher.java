@@ -1,6 +1,7 @@
 package io.memberlist.spring.cluster;
 
 import io.memberlist.Node;
+import java.time.Duration;
 
 /** Publishes application events on all members of the cluster. */
 public interface ClusterEventPublisher {
@@ -21,6 +22,23 @@ public interface ClusterEventPublisher {
    * @throws IllegalStateException if the node is not running
    */
   String publish(Object event);
+
+  /**
+   * Waits until the slowest instance, and this instance's own listeners, have room for more events.
+   * Call it before each {@link #publish} of an import or another bulk job, which could otherwise
+   * outrun the listeners and make them miss events. It is cheap while there is room. An instance
+   * that does not answer holds it up only until it is declared dead.
+   *
+   * <p>It does not wait within a transaction, whose events are sent only after the commit, or
+   * within a listener of cluster events, which would wait for itself. Call it between transactions.
+   * It blocks, so reactive code must call it on a thread that may.
+   *
+   * @return false if there is no room yet: the time has run out, the call could not wait, the
+   *     thread was interrupted, or the node is stopped. Publishing is allowed all the same.
+   */
+  default boolean awaitRoom(Duration timeout) {
+    return true;
+  }
 
   /**
    * Returns a publisher whose events go only to the instances of one application, including this

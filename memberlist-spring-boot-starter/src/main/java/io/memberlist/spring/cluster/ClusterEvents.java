@@ -2,10 +2,13 @@ package io.memberlist.spring.cluster;
 
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
+import io.memberlist.Problem;
 import io.memberlist.broadcast.ClusterBroadcastOptions;
 import io.memberlist.broadcast.TransmitLimitedQueue;
 import io.memberlist.spring.autoconfigure.NodeMessages;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
+import io.memberlist.spring.internal.Traces;
+import io.memberlist.spring.internal.events.CallerTransaction;
 import io.memberlist.spring.internal.events.EventChannel;
 import io.memberlist.spring.internal.events.EventConnection;
 import io.memberlist.spring.internal.events.EventListeners;
@@ -14,15 +17,23 @@ import io.memberlist.spring.internal.events.EventMessage;
 import io.memberlist.spring.internal.events.EventReader;
 import io.memberlist.spring.internal.events.EventSettings;
 import io.memberlist.spring.internal.events.EventWriter;
+import io.memberlist.spring.internal.events.LocalOnlyWarning;
 import io.memberlist.spring.internal.events.legacy.Envelope;
 import io.memberlist.spring.internal.events.legacy.OldMembers;
+import io.memberlist.spring.internal.status.EventBacklog;
+import io.memberlist.spring.internal.status.FeatureStatus;
 import io.memberlist.spring.internal.transaction.Transactions;
+import io.micrometer.observation.Observation;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanNameAware;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.Assert;
@@ -35,6 +46,7 @@ import org.springframework.util.function.SingletonSupplier;
 public final class ClusterEvents
     implements ClusterEventPublisher,
         NodeMessages,
+        FeatureStatus,
         BeanNameAware,
         SmartInitializingSingleton,
         AutoCloseable {
@@ -48,6 +60,7 @@ public final class ClusterEvents
   private final ClusterEventCounts counts = new ClusterEventCounts();
   private final EventLosses losses = new EventLosses(counts);
   private final Transactions transactions;
+  private final Traces traces;
   private final TransmitLimitedQueue broadcasts;
   private final EventWriter writer;
   private final EventChannel.Parts parts;
@@ -72,11 +85,30 @@ public final class ClusterEvents
       ClusterBroadcastOptions options,
       boolean locally,
       ApplicationEventPublisher publisher) {
+    this(
+        memberlist,
+        types,
+        codecs,
+        options,
+        locally,
+        publisher,
+        publisher instanceof ApplicationContext context ? Traces.of(context) : Traces.OFF);
+  }
+
+  ClusterEvents(
+      Supplier<Memberlist> memberlist,
+      Supplier<ClusterEventTypes> types,
+      Supplier<List<ClusterEventCodec>> codecs,
+      ClusterBroadcastOptions options,
+      boolean locally,
+      ApplicationEventPublisher publisher,
+      Traces traces) {
+    this.traces = traces;
     this.memberlist = memberlist;
     this.types = SingletonSupplier.of(types);
     this.publisher = publisher;
     Supplier<List<ClusterEventCodec>> knownCodecs = SingletonSupplier.of(codecs);
-    var listeners = new EventListeners(this, publisher, counts);
+    var listeners = new EventListeners(this, publisher, counts, traces);
     var reader = new EventReader(this.types, knownCodecs, listeners, counts, losses);
     var settings = EventSettings.of(publisher);
     this.transactions = new Transactions(settings.reactorHooks());
@@ -135,6 +167,7 @@ public final class ClusterEvents
     beanName = name;
     parts.listeners().hold();
     if (publisher instanceof ConfigurableApplicationContext context && context.isActive()) {
+      context.addApplicationListener(new LocalOnlyWarning(parts.listeners()));
       // A bean that gets the publisher may build a pipeline in its constructor.
       var beans = context.getBeanFactory();
       transactions.hookReactor(beans, () -> PublisherUsers.areDeclaredIn(beans));
@@ -164,15 +197,21 @@ public final class ClusterEvents
   /**
    * Outside a context, the supplier may know a node only once {@code Memberlist.create} returns.
    */
-  private void connectSoon(int attempts) {
+  private void connectSoon() {
     if (beanName == null) {
-      connection.tryOpen(attempts);
+      connection.tryOpen(CONNECT_ATTEMPTS);
     }
   }
 
   @Override
   public String publish(Object event) {
     return publish(event, EventMessage.ALL, null);
+  }
+
+  @Override
+  public boolean awaitRoom(Duration timeout) {
+    Objects.requireNonNull(timeout, "timeout");
+    return connection.channel().awaitRoom(CallerTransaction.isActive() ? Duration.ZERO : timeout);
   }
 
   @Override
@@ -192,7 +231,7 @@ public final class ClusterEvents
   }
 
   private String publish(Object event, String target, @Nullable String member) {
-    var prepared = prepare(event, target, member);
+    var prepared = prepare(event, target, member, null);
     if (!used) {
       used = true;
       watchTransactions(true);
@@ -204,8 +243,9 @@ public final class ClusterEvents
   /** An encoded event, and what to do with it for each outcome of its transaction. */
   record Prepared(String id, Runnable send, Runnable inDoubt, Runnable commitFailed) {}
 
-  Prepared prepare(Object event, String target, @Nullable String member) {
-    var message = writer.write(event, target);
+  Prepared prepare(
+      Object event, String target, @Nullable String member, @Nullable Observation parent) {
+    var message = traced(writer.write(event, target), parent);
     var open = connection.channel();
     var bytes = writer.encode(message, open.node().config().channelBacklogBytes());
     if (open.node().status() == Memberlist.Status.STOPPED) {
@@ -219,6 +259,13 @@ public final class ClusterEvents
         () -> send(open, event, message, bytes, member),
         () -> unsent(message, "it is unknown whether its transaction committed"),
         () -> commitFailed(message));
+  }
+
+  /** Takes the trace now, because a transaction may end on another thread. */
+  private EventMessage traced(EventMessage message, @Nullable Observation parent) {
+    var sending = traces.send(Traces.Message.EVENT, message.name(), parent);
+    sending.observation().stop();
+    return sending.trace().length == 0 ? message : message.withTrace(sending.trace());
   }
 
   private void send(
@@ -303,7 +350,7 @@ public final class ClusterEvents
   @Deprecated(since = "1.0")
   @Override
   public TransmitLimitedQueue broadcastQueue() {
-    connectSoon(CONNECT_ATTEMPTS);
+    connectSoon();
     return broadcasts;
   }
 
@@ -314,7 +361,9 @@ public final class ClusterEvents
    */
   @Deprecated(since = "1.0")
   public List<byte[]> getBroadcasts(int overhead, int limit) {
-    connectSoon(0);
+    if (beanName == null) {
+      connection.openIfNodeExists();
+    }
     return broadcasts.getBroadcasts(overhead, limit);
   }
 
@@ -326,6 +375,22 @@ public final class ClusterEvents
   @Deprecated(since = "1.0")
   @Override
   public void replacedByDelegate(String bean) {}
+
+  /**
+   * @hidden
+   */
+  @Override
+  public Optional<EventBacklog> eventBacklog() {
+    return connection.current().map(EventChannel::backlog);
+  }
+
+  /**
+   * @hidden
+   */
+  @Override
+  public List<Problem> problems() {
+    return connection.current().map(EventChannel::problems).orElse(List.of());
+  }
 
   /** Returns the event counts by outcome. */
   public ClusterEventCounts counts() {
@@ -345,6 +410,11 @@ public final class ClusterEvents
     @Override
     public String publish(Object event) {
       return events.publish(event, target, member);
+    }
+
+    @Override
+    public boolean awaitRoom(Duration timeout) {
+      return events.awaitRoom(timeout);
     }
 
     @Override

@@ -74,8 +74,8 @@ public final class JacksonClusterEventCodec extends JsonClusterEventCodec {
             .readValue(json);
       } catch (JacksonException e) {
         // Jackson's own message quotes the content.
-        throw new IllegalArgumentException(
-            e.getClass().getSimpleName() + " at " + e.getPathReference(), e);
+        var where = e.getPath().isEmpty() ? "" : " at " + e.getPathReference();
+        throw new IllegalArgumentException(e.getClass().getSimpleName() + where, e);
       }
     }
   }

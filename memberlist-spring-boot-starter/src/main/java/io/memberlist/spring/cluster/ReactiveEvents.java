@@ -3,6 +3,7 @@ package io.memberlist.spring.cluster;
 import io.memberlist.Node;
 import io.memberlist.spring.internal.events.EventMessage;
 import io.memberlist.spring.internal.transaction.SubscriberTransactions;
+import io.micrometer.observation.Observation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 import reactor.core.publisher.Mono;
@@ -11,11 +12,19 @@ import reactor.core.publisher.Mono;
 record ReactiveEvents(ClusterEvents events, String target, @Nullable String member)
     implements ReactiveClusterEventPublisher {
 
+  /** The key of ObservationThreadLocalAccessor, whose class needs an optional library. */
+  private static final String OBSERVATION = "micrometer.observation";
+
   @Override
   public Mono<String> publish(Object event) {
     return Mono.deferContextual(
         context -> {
-          var prepared = events.prepare(event, target, member);
+          var parent =
+              context
+                  .getOrEmpty(OBSERVATION)
+                  .filter(Observation.class::isInstance)
+                  .map(Observation.class::cast);
+          var prepared = events.prepare(event, target, member, parent.orElse(null));
           SubscriberTransactions.afterCommit(
               context, prepared.send(), prepared.inDoubt(), prepared.commitFailed());
           return Mono.just(prepared.id());

@@ -3,6 +3,7 @@ package io.memberlist.spring.cluster;
 import io.memberlist.Memberlist;
 import io.memberlist.broadcast.ClusterBroadcastOptions;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
+import io.memberlist.spring.internal.Traces;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -22,6 +23,10 @@ final class EventMember {
   private final List<Object> heard = Collections.synchronizedList(new ArrayList<>());
 
   EventMember(Memberlist node) {
+    this(node, Traces.OFF);
+  }
+
+  EventMember(Memberlist node, Traces traces) {
     this.node = node;
     this.events =
         new ClusterEvents(
@@ -30,7 +35,8 @@ final class EventMember {
             () -> List.of(new RecordClusterEventCodec()),
             ClusterBroadcastOptions.DEFAULT.withMaxBytes(Integer.MAX_VALUE),
             true,
-            this::hear);
+            this::hear,
+            traces);
     events.afterSingletonsInstantiated();
   }
 

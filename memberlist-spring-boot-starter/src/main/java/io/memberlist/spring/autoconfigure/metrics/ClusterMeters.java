@@ -7,6 +7,7 @@ import io.memberlist.spring.cluster.ClusterEventCounts;
 import io.memberlist.spring.cluster.ClusterEvents;
 import io.memberlist.spring.cluster.MemberlistCoordinator;
 import io.memberlist.spring.discovery.Instances;
+import io.memberlist.spring.internal.status.EventBacklog;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
@@ -49,6 +50,24 @@ final class ClusterMeters implements MeterBinder, AutoCloseable {
         clusterMeters.put(
             counter.tags(tags.and("outcome", outcome.text())).register(registry), registry);
       }
+      var waiting =
+          Gauge.builder(
+                  "memberlist.cluster.events.waiting",
+                  events,
+                  bean -> bean.eventBacklog().map(EventBacklog::waiting).orElse(0L))
+              .description("Cluster events that wait for this instance's listeners");
+      clusterMeters.put(waiting.tags(tags).register(registry), registry);
+      var oldest =
+          Gauge.builder(
+                  "memberlist.cluster.events.oldest",
+                  events,
+                  bean ->
+                      bean.eventBacklog()
+                          .map(backlog -> backlog.oldest().toMillis() / 1e3)
+                          .orElse(0.0))
+              .description("For how long the oldest cluster event has waited for the listeners")
+              .baseUnit("seconds");
+      clusterMeters.put(oldest.tags(tags).register(registry), registry);
     }
     var evictions = beans.getBeanProvider(CacheEvictions.class).getIfUnique();
     if (evictions != null) {

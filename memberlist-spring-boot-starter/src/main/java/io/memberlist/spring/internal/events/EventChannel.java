@@ -3,6 +3,7 @@ package io.memberlist.spring.internal.events;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
+import io.memberlist.Problem;
 import io.memberlist.channel.Channel;
 import io.memberlist.channel.ChannelHandler;
 import io.memberlist.channel.Gap;
@@ -16,9 +17,11 @@ import io.memberlist.spring.internal.events.legacy.Envelope;
 import io.memberlist.spring.internal.events.legacy.OldMemberQueues;
 import io.memberlist.spring.internal.events.legacy.OldMembers;
 import io.memberlist.spring.internal.events.legacy.RefusedEvents;
+import io.memberlist.spring.internal.status.EventBacklog;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +32,9 @@ public final class EventChannel {
 
   /** How long a stopping node waits for its listeners and for members of older versions. */
   private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(3);
+
+  /** Events that have waited for longer are a problem. */
+  private static final Duration BEHIND = Duration.ofSeconds(10);
 
   private static final int MOST_APPLICATIONS = 1000;
 
@@ -53,11 +59,14 @@ public final class EventChannel {
   private final OldMemberQueues oldQueues;
   private final RefusedEvents refusals;
   private final Channel channel;
+  private final MissedNotices notices;
   private final LocalEvents local;
+  private final Backpressure backpressure;
   private final Map<String, TargetApplication> applications = new HashMap<>();
   private volatile @Nullable Announced announced;
   private volatile @Nullable Long stopDeadline;
   private volatile boolean watching;
+
   private volatile boolean receiving = true;
 
   /** Events that arrive after the application has stopped listening are no loss. */
@@ -77,7 +86,9 @@ public final class EventChannel {
     this.parts = parts;
     this.oldQueues = new OldMemberQueues(node, this::isGoProgram, parts.losses);
     this.refusals = new RefusedEvents(node, parts.old, oldQueues, parts.losses);
-    this.local = new LocalEvents(this::name, channel, parts.listeners, parts.losses);
+    this.notices = new MissedNotices(channel, parts.listeners, parts.losses);
+    this.local = new LocalEvents(this::name, channel, parts.listeners, notices, parts.losses);
+    this.backpressure = new Backpressure(node, channel, local, parts.losses);
   }
 
   public Memberlist node() {
@@ -115,8 +126,34 @@ public final class EventChannel {
       here = parts.locally && own;
     }
     if (here) {
-      local.add(event, message.id(), message.at(), bytes.length);
+      local.add(event, message, bytes.length);
     }
+    backpressure.sent(bytes.length);
+  }
+
+  /** Waits for room, unless the caller is a listener, which would wait for itself. */
+  public boolean awaitRoom(Duration timeout) {
+    return backpressure.awaitRoom(parts.listeners.isDelivering() ? Duration.ZERO : timeout);
+  }
+
+  /** Returns what waits for the listeners, from this instance and from others. */
+  public EventBacklog backlog() {
+    var own = local.pending();
+    var others = channel.pending();
+    var oldest = own.oldest().compareTo(others.oldest()) > 0 ? own.oldest() : others.oldest();
+    return new EventBacklog(own.messages() + others.messages(), oldest);
+  }
+
+  public List<Problem> problems() {
+    var backlog = backlog();
+    if (backlog.oldest().compareTo(BEHIND) <= 0) {
+      return List.of();
+    }
+    var text =
+        "%d cluster events wait for the listeners, the oldest for %d s; make the listeners faster, or publish less"
+            .formatted(backlog.waiting(), backlog.oldest().toSeconds());
+    var since = channel.now().minus(backlog.oldest());
+    return List.of(new Problem(Problem.Code.FALLING_BEHIND, text, since));
   }
 
   /** The channel reports no loss for a node that is gone, and leaves that to its return. */
@@ -196,8 +233,6 @@ public final class EventChannel {
 
   private final class Handler implements ChannelHandler {
 
-    private final UnreadEvents unread = new UnreadEvents(channel, parts.listeners);
-
     EventChannel owner() {
       return EventChannel.this;
     }
@@ -220,21 +255,18 @@ public final class EventChannel {
         message = EventMessage.decode(bytes);
       } catch (RuntimeException e) {
         parts.reader.malformed(e);
-        unread.add(sender);
+        notices.dropped(sender);
         return;
       }
       boolean forUs = message.target().isBlank() || isInstanceOf(message.target());
-      if (forUs && !parts.reader.receive(message.toEnvelope(sender))) {
-        unread.add(sender);
+      if (forUs && !parts.reader.receive(message.toEnvelope(sender), message.trace())) {
+        notices.dropped(sender);
       }
     }
 
     @Override
     public void missed(Gap gap) {
-      if (gap.cause() == Gap.Cause.RESTARTED) {
-        unread.clear();
-      }
-      parts.listeners.missed(gap.sender(), gap.cause());
+      notices.gap(gap);
     }
 
     @Override

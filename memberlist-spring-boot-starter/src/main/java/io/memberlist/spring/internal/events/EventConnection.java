@@ -1,6 +1,8 @@
 package io.memberlist.spring.internal.events;
 
 import io.memberlist.Memberlist;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -42,21 +44,46 @@ public final class EventConnection {
     return open;
   }
 
+  /** Returns the channel if it has been opened. */
+  public Optional<EventChannel> current() {
+    return Optional.ofNullable(channel);
+  }
+
   /** Opens the channel, and tries again in the background while the node does not exist yet. */
   public void tryOpen(int retries) {
+    var missing = openIfNodeExists();
+    if (missing != null && retries > 0) {
+      CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS)
+          .execute(() -> tryOpen(retries - 1));
+    } else if (missing != null) {
+      warn("there is no node yet, so the first publish tries again: " + missing);
+    }
+  }
+
+  /** Opens the channel or warns, and returns why there is no node if there is none. */
+  public @Nullable RuntimeException openIfNodeExists() {
     if (closed) {
-      return;
+      return null;
+    }
+    Memberlist node;
+    try {
+      node = Objects.requireNonNull(memberlist.get(), "the supplier has returned null");
+    } catch (RuntimeException e) {
+      return e;
     }
     try {
-      channel();
-    } catch (UnsupportedOperationException e) {
-      var reason = String.valueOf(e.getMessage());
-      parts.losses().warn("Cluster events are neither sent nor received: {}", reason);
-    } catch (RuntimeException e) {
-      if (retries > 0) {
-        CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS)
-            .execute(() -> tryOpen(retries - 1));
+      if (node.config() != null) { // A mock has no configuration and no channels.
+        channel();
       }
+    } catch (RuntimeException e) {
+      warn(String.valueOf(e.getMessage()));
+    }
+    return null;
+  }
+
+  private void warn(String reason) {
+    if (!closed) {
+      parts.losses().warn("Cluster events are neither sent nor received: {}", reason);
     }
   }
 

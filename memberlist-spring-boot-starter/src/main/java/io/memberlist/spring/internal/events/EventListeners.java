@@ -3,8 +3,11 @@ package io.memberlist.spring.internal.events;
 import io.memberlist.channel.Gap;
 import io.memberlist.spring.cluster.ClusterEventCounts;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
+import io.memberlist.spring.cluster.ClusterEventTypes;
 import io.memberlist.spring.cluster.ClusterEventsMissedEvent;
 import io.memberlist.spring.cluster.ReceivedClusterEvent;
+import io.memberlist.spring.internal.Traces;
+import io.micrometer.observation.Observation;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,13 +33,23 @@ public final class EventListeners {
   private final Object source;
   private final ApplicationEventPublisher publisher;
   private final ClusterEventCounts counts;
+  private final Traces traces;
+
+  /** What listeners are being given on this thread. */
+  @SuppressWarnings("ThreadLocalUsage") // each application in a JVM has its own listeners
+  private final ThreadLocal<@Nullable Object> delivering = new ThreadLocal<>();
+
   private final Map<Class<?>, Types> types = new ConcurrentHashMap<>();
 
   /** The thread that creates the application's beans, until its listeners are registered. */
   private volatile @Nullable Thread starting;
 
   public EventListeners(
-      Object source, ApplicationEventPublisher publisher, ClusterEventCounts counts) {
+      Object source,
+      ApplicationEventPublisher publisher,
+      ClusterEventCounts counts,
+      Traces traces) {
+    this.traces = traces;
     this.source = source;
     this.publisher = publisher;
     this.counts = counts;
@@ -68,33 +81,63 @@ public final class EventListeners {
     }
   }
 
-  void deliver(Object event, String origin, String id, long at, boolean local) {
+  /** Returns whether the caller is a listener of cluster events. */
+  boolean isDelivering() {
+    return delivering.get() != null;
+  }
+
+  /** Returns whether Spring has this event from here, and not from the application. */
+  boolean hasPublished(ApplicationEvent event, Object payload) {
+    return event instanceof Payload || delivering.get() == payload;
+  }
+
+  void deliver(Object event, String origin, String id, long at, boolean local, byte[] trace) {
     var received = new ReceivedClusterEvent<>(event, origin, id, Instant.ofEpochMilli(at), local);
+    if (trace.length == 0) {
+      deliver(event, received, Observation.NOOP);
+      return;
+    }
+    awaitRelease();
+    var name = ClusterEventTypes.nameOf(event.getClass());
+    var observation = traces.receive(Traces.Message.EVENT, name, trace);
+    try {
+      observation.scoped(() -> deliver(event, received, observation));
+    } finally {
+      observation.stop();
+    }
+  }
+
+  private void deliver(Object event, ReceivedClusterEvent<?> received, Observation observation) {
     if (!(publisher instanceof ApplicationContext)
         || event instanceof ApplicationEvent
         || event instanceof ResolvableTypeProvider) {
-      tell(event, event);
-      tell(received, event);
+      tell(event, event, observation);
+      tell(received, event, observation);
       return;
     }
     var known = types.computeIfAbsent(event.getClass(), Types::of);
-    tell(new Payload(publisher, event, known.event), event);
-    tell(new Payload(publisher, received, known.received), event);
+    tell(new Payload(publisher, event, known.event), event, observation);
+    tell(new Payload(publisher, received, known.received), event, observation);
   }
 
   void missed(String sender, Gap.Cause cause) {
     counts.count(Outcome.MISSED, 1);
     var event = new ClusterEventsMissedEvent(source, sender, cause);
-    tell(event, event);
+    tell(event, event, Observation.NOOP);
   }
 
-  private void tell(Object published, Object event) {
+  private void tell(Object published, Object event, Observation observation) {
     awaitRelease();
     boolean interrupted = Thread.currentThread().isInterrupted();
+    var outer = delivering.get();
+    delivering.set(event);
     try {
       publisher.publishEvent(published);
     } catch (Throwable e) {
+      observation.error(e);
       log.error("A listener of {} failed", event.getClass().getSimpleName(), e);
+    } finally {
+      delivering.set(outer);
     }
     if (!interrupted) {
       Thread.interrupted(); // an interrupt that a listener leaves behind would hit the next one

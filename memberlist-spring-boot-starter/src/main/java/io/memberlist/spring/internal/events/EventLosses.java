@@ -1,5 +1,6 @@
 package io.memberlist.spring.internal.events;
 
+import io.memberlist.UntrustedText;
 import io.memberlist.spring.cluster.ClusterEventCounts;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
 import java.util.Arrays;
@@ -38,7 +39,8 @@ public final class EventLosses {
   public void warn(String format, String subject, Object... details) {
     if (isDue(new Kind(format, subject))) {
       var arguments = new Object[details.length + 1];
-      Arrays.setAll(arguments, i -> printable(String.valueOf(i == 0 ? subject : details[i - 1])));
+      Arrays.setAll(
+          arguments, i -> UntrustedText.escape(String.valueOf(i == 0 ? subject : details[i - 1])));
       log.warn(format, arguments);
     }
   }
@@ -51,10 +53,5 @@ public final class EventLosses {
     }
     logged.values().removeIf(time -> now - time >= QUIET_NANOS);
     return logged.size() < MOST_SUBJECTS && logged.putIfAbsent(kind, now) == null;
-  }
-
-  /** Keeps peers from forging log lines. */
-  public static String printable(String text) {
-    return text.replaceAll("\\p{Cntrl}", "?");
   }
 }

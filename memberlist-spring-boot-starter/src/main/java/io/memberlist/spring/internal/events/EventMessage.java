@@ -2,6 +2,7 @@ package io.memberlist.spring.internal.events;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.memberlist.spring.internal.Traces;
 import io.memberlist.spring.internal.events.legacy.Envelope;
 import java.nio.ByteBuffer;
 import java.util.UUID;
@@ -11,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * How a cluster event travels on its channel. Numbers are big-endian. A text has a length of two
  * bytes, and the two forms of the event have one of four. Later versions may append fields.
  *
- * <pre> 01 | id (16) | at (8) | target | name | codec | body | common, or the length -1 </pre>
+ * <pre> 01 | id (16) | at (8) | target | name | codec | body | common, or the length -1 | trace
+ * </pre>
  *
  * @param at when it was published, in milliseconds since 1970
  * @param target {@link #ALL}, {@link #ONE_MEMBER} or the name of an application
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param body the event as its application writes it
  * @param common the event as every application reads it; empty if that is the body, null if there
  *     is no such form
+ * @param trace the headers of a trace, after their length in two bytes; absent if there is none
  */
 public record EventMessage(
     UUID id,
@@ -27,7 +30,8 @@ public record EventMessage(
     String name,
     String codec,
     byte[] body,
-    byte @Nullable [] common) {
+    byte @Nullable [] common,
+    byte[] trace) {
 
   public static final String ALL = "";
 
@@ -38,8 +42,24 @@ public record EventMessage(
   private static final int FIXED_BYTES = 1 + 3 * Long.BYTES + 3 * Short.BYTES + 2 * Integer.BYTES;
   private static final int LONGEST_TEXT = 4096;
 
+  /** Creates a message without a trace. */
+  public EventMessage(
+      UUID id,
+      long at,
+      String target,
+      String name,
+      String codec,
+      byte[] body,
+      byte @Nullable [] common) {
+    this(id, at, target, name, codec, body, common, Traces.NO_TRACE);
+  }
+
   EventMessage withoutCommon() {
-    return new EventMessage(id, at, target, name, codec, body, null);
+    return new EventMessage(id, at, target, name, codec, body, null, trace);
+  }
+
+  public EventMessage withTrace(byte[] headers) {
+    return new EventMessage(id, at, target, name, codec, body, common, headers);
   }
 
   /** Returns the same event in the form that members without channels read. */
@@ -53,13 +73,19 @@ public record EventMessage(
     for (var text : texts) {
       size += checked(text.length, LONGEST_TEXT);
     }
+    size += trace.length == 0 ? 0 : Short.BYTES + trace.length;
     var out = ByteBuffer.allocate(size).put(VERSION);
     out.putLong(id.getMostSignificantBits()).putLong(id.getLeastSignificantBits()).putLong(at);
     for (var text : texts) {
       out.putShort((short) text.length).put(text);
     }
     out.putInt(body.length).put(body);
-    return (common == null ? out.putInt(-1) : out.putInt(common.length).put(common)).array();
+    if (common == null) {
+      out.putInt(-1);
+    } else {
+      out.putInt(common.length).put(common);
+    }
+    return (trace.length == 0 ? out : out.putShort((short) trace.length).put(trace)).array();
   }
 
   /**
@@ -78,9 +104,15 @@ public record EventMessage(
     var name = text(in);
     var codec = text(in);
     var body = bytes(in, in.getInt());
-    int common = in.getInt();
-    return new EventMessage(
-        id, at, target, name, codec, body, common == -1 ? null : bytes(in, common));
+    int commonLength = in.getInt();
+    var common = commonLength == -1 ? null : bytes(in, commonLength);
+    return new EventMessage(id, at, target, name, codec, body, common, trace(in));
+  }
+
+  /** An event is still delivered if what follows it is no trace. */
+  private static byte[] trace(ByteBuffer in) {
+    int length = in.remaining() < Short.BYTES ? 0 : in.getShort();
+    return length <= 0 || length > in.remaining() ? Traces.NO_TRACE : bytes(in, length);
   }
 
   private static String text(ByteBuffer in) {

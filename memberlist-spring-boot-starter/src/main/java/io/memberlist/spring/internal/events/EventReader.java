@@ -1,13 +1,13 @@
 package io.memberlist.spring.internal.events;
 
-import static io.memberlist.spring.internal.events.EventLosses.printable;
-
+import io.memberlist.UntrustedText;
 import io.memberlist.spring.cluster.CacheEviction;
 import io.memberlist.spring.cluster.ClusterEventCodec;
 import io.memberlist.spring.cluster.ClusterEventCounts;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
 import io.memberlist.spring.cluster.ClusterEventTypes;
 import io.memberlist.spring.cluster.JsonClusterEventCodec;
+import io.memberlist.spring.internal.Traces;
 import io.memberlist.spring.internal.events.legacy.Envelope;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +50,10 @@ public final class EventReader {
 
   /** Delivers an event if a listener accepts its type. Returns false if it cannot be read. */
   public boolean receive(Envelope envelope) {
+    return receive(envelope, Traces.NO_TRACE);
+  }
+
+  boolean receive(Envelope envelope, byte[] trace) {
     Class<?> type = null;
     Object event;
     try {
@@ -64,7 +68,8 @@ public final class EventReader {
           Outcome.INVALID,
           1,
           "Dropped cluster event '{}' from {} because it could not be read as {}: {}."
-              + " Both applications need the same version of the type and of the starter, and"
+              + " The type must be a record or have a constructor that Jackson can use. Both"
+              + " applications need the same version of the type and of the starter, and"
               + " Jackson must be present in both or in neither",
           envelope.name(),
           envelope.origin(),
@@ -73,7 +78,7 @@ public final class EventReader {
       return false;
     }
     counts.count(Outcome.RECEIVED, 1);
-    listeners.deliver(event, envelope.origin(), envelope.id(), envelope.at(), false);
+    listeners.deliver(event, envelope.origin(), envelope.id(), envelope.at(), false, trace);
     return true;
   }
 
@@ -99,9 +104,9 @@ public final class EventReader {
               + " @ClusterEvent(\"{}\"), or that type is outside"
               + " memberlist.cluster-events.base-packages. To receive it, add an @EventListener"
               + " method for that type",
-          printable(envelope.name()),
-          printable(envelope.origin()),
-          printable(envelope.name()));
+          UntrustedText.escape(envelope.name()),
+          UntrustedText.escape(envelope.origin()),
+          UntrustedText.escape(envelope.name()));
     }
   }
 

@@ -5,6 +5,7 @@ import io.memberlist.spring.cluster.ClusterEventCodec;
 import io.memberlist.spring.cluster.ClusterEventTypes;
 import io.memberlist.spring.cluster.JsonClusterEventCodec;
 import io.memberlist.spring.cluster.RecordClusterEventCodec;
+import io.memberlist.spring.internal.Traces;
 import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Map;
@@ -49,13 +50,18 @@ public final class EventWriter {
     return type.write(event, new UUID(firstId.getMostSignificantBits(), low), target);
   }
 
-  /** Returns the bytes to send, without the second form of the event if only that makes it fit. */
+  /**
+   * Returns the bytes to send, without the trace or the second form if only that makes them fit.
+   */
   public byte[] encode(EventMessage message, int backlogBytes) {
     // The channel checks its limits too, but within a transaction only after the commit.
     int limit = Math.min(Math.min(maxBytes, Channel.MAX_MESSAGE_BYTES), backlogBytes / 4 * 3);
     var bytes = message.encode();
     if (bytes.length > limit) {
-      bytes = message.withoutCommon().encode();
+      bytes = message.withTrace(Traces.NO_TRACE).encode();
+    }
+    if (bytes.length > limit) {
+      bytes = message.withTrace(Traces.NO_TRACE).withoutCommon().encode();
     }
     if (bytes.length > limit) {
       throw new IllegalArgumentException(
@@ -79,6 +85,7 @@ public final class EventWriter {
     private final String name;
     private final ClusterEventCodec codec;
     private final boolean plain;
+    private final ReadBackCheck readBack = new ReadBackCheck();
 
     /** Whether the application's JSON of this plain type has proved to be the common form. */
     private volatile boolean standard;
@@ -106,10 +113,12 @@ public final class EventWriter {
       }
       var body = standard ? json.writeCommon(event) : null;
       if (body != null) {
+        readBack.check(json, event, body, THE_SAME);
         return new EventMessage(id, now, target, name, json.name(), body, THE_SAME);
       }
       body = json.write(event);
       var common = json.common(event, body);
+      readBack.check(json, event, body, common);
       standard = plain && common != null && common.length == 0;
       return new EventMessage(id, now, target, name, json.name(), body, common);
     }

@@ -48,7 +48,7 @@ public final class HeardTypes {
         listenerCounts.put(context, context.getApplicationListeners().size());
         context.getApplicationListeners().stream()
             .map(Object::getClass)
-            .filter(type -> !isOfSpring(type))
+            .filter(type -> !isOfSpring(type) && type != LocalOnlyWarning.class)
             .forEach(type -> hearAs(ResolvableType.forClass(type)));
       }
       var all = each instanceof ConfigurableApplicationContext c ? c.getBeanFactory() : each;

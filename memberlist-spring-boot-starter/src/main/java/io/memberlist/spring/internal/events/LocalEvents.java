@@ -1,11 +1,13 @@
 package io.memberlist.spring.internal.events;
 
-import io.memberlist.channel.Gap;
+import io.memberlist.DefaultBacklog;
+import io.memberlist.channel.Channel;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.UUID;
-import java.util.concurrent.Executor;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -15,69 +17,116 @@ import org.jspecify.annotations.Nullable;
  */
 final class LocalEvents {
 
-  private static final long MOST_BYTES = 32 << 20;
+  private static final long MOST_BYTES = DefaultBacklog.bytes();
+
+  /** A publisher that can wait does so above this, until half of it has been delivered. */
+  private static final long ROOM_BYTES = Math.min(512 << 10, MOST_BYTES / 4);
 
   /** What an event and its entry take on the heap beyond its encoded size, roughly. */
   private static final int OVERHEAD_BYTES = 128;
 
-  /** After so many events, those of other members get their turn. */
+  /** After so many events, or so long, those of other members get their turn. */
   private static final int BATCH = 256;
 
-  private record Entry(Object event, UUID id, long at, int bytes) {}
+  private static final long BATCH_NANOS = 100_000_000;
+
+  private record Entry(Object event, UUID id, long at, byte[] trace, int bytes, long queuedAt) {}
 
   private final Supplier<String> name;
-  private final Executor lane;
+  private final Channel channel;
+  private final MissedNotices notices;
   private final EventListeners listeners;
   private final EventLosses losses;
   private final Queue<Entry> waiting = new ArrayDeque<>();
   private long bytes;
   private boolean scheduled;
   private boolean gap;
+  private @Nullable CompletableFuture<@Nullable Void> room;
 
   /**
    * Creates an empty queue.
    *
    * @param name the name of the local node
-   * @param lane runs tasks in turn with the events of other members
+   * @param channel runs tasks in turn with the events of other members
    */
-  LocalEvents(Supplier<String> name, Executor lane, EventListeners listeners, EventLosses losses) {
+  LocalEvents(
+      Supplier<String> name,
+      Channel channel,
+      EventListeners listeners,
+      MissedNotices notices,
+      EventLosses losses) {
     this.name = name;
-    this.lane = lane;
+    this.channel = channel;
+    this.notices = notices;
     this.listeners = listeners;
     this.losses = losses;
   }
 
-  synchronized void add(Object event, UUID id, long at, int encodedBytes) {
-    var entry = new Entry(event, id, at, encodedBytes + OVERHEAD_BYTES);
+  synchronized void add(Object event, EventMessage message, int encodedBytes) {
+    var entry =
+        new Entry(
+            event,
+            message.id(),
+            message.at(),
+            message.trace(),
+            encodedBytes + OVERHEAD_BYTES,
+            channel.nanoTime());
     waiting.add(entry);
     bytes += entry.bytes;
-    while (bytes > MOST_BYTES) {
+    while (bytes > MOST_BYTES && waiting.size() > 1) {
       bytes -= waiting.remove().bytes;
       gap = true;
       losses.lost(
           Outcome.DROPPED,
           1,
-          "The listeners of {} are 32 MiB behind its own cluster events, so the oldest are dropped."
-              + " Publish more slowly, or make the listeners faster",
-          name.get());
+          "The listeners of {} are {} MiB behind its own cluster events, so the oldest are dropped."
+              + " Make them faster, or let a bulk publisher wait with"
+              + " ClusterEventPublisher.awaitRoom",
+          name.get(),
+          MOST_BYTES >> 20);
     }
     if (!scheduled) {
       resume();
     }
   }
 
+  /** Returns a future for when the listeners have caught up, or null if there is room. */
+  synchronized @Nullable CompletableFuture<?> whenRoom() {
+    if (bytes <= ROOM_BYTES) {
+      return null;
+    }
+    if (room == null) {
+      room = new CompletableFuture<>();
+    }
+    return room;
+  }
+
+  private void announceRoom() {
+    if (room != null && bytes <= ROOM_BYTES / 2) {
+      room.complete(null);
+      room = null;
+    }
+  }
+
+  synchronized Channel.Pending pending() {
+    var oldest = waiting.peek();
+    long waited = oldest == null ? 0 : Math.max(0, channel.nanoTime() - oldest.queuedAt);
+    return new Channel.Pending(waiting.size(), Duration.ofNanos(waited));
+  }
+
   /** Schedules the delivery anew, since a node that stops forgets its tasks. */
   synchronized void resume() {
     scheduled = !waiting.isEmpty();
     if (scheduled) {
-      lane.execute(this::deliverBatch);
+      channel.execute(this::deliverBatch);
     }
   }
 
   private void deliverBatch() {
     try {
       int delivered = 0;
-      while (delivered < BATCH && deliverNext()) {
+      long start = channel.nanoTime();
+      while (delivered < BATCH && channel.nanoTime() - start < BATCH_NANOS && deliverNext()) {
         delivered++;
       }
     } finally {
@@ -85,7 +134,7 @@ final class LocalEvents {
     }
   }
 
-  /** Delivers the waiting events, up to a time of {@link System#nanoTime}. Call it on the lane. */
+  /** Delivers the waiting events, up to a time of {@link System#nanoTime}. Call it in turn. */
   void deliverUntil(long end) {
     boolean more = true;
     while (more && end - System.nanoTime() > 0) {
@@ -102,12 +151,13 @@ final class LocalEvents {
       gap = false;
       entry = waiting.poll();
       bytes -= entry == null ? 0 : entry.bytes;
+      announceRoom();
     }
     if (missed) {
-      listeners.missed(name.get(), Gap.Cause.DROPPED);
+      notices.dropped(name.get());
     }
     if (entry != null) {
-      listeners.deliver(entry.event, name.get(), entry.id.toString(), entry.at, true);
+      listeners.deliver(entry.event, name.get(), entry.id.toString(), entry.at, true, entry.trace);
     }
     return entry != null;
   }
@@ -123,5 +173,6 @@ final class LocalEvents {
     }
     waiting.clear();
     bytes = 0;
+    announceRoom();
   }
 }

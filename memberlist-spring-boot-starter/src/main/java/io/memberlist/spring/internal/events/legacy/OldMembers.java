@@ -2,6 +2,7 @@ package io.memberlist.spring.internal.events.legacy;
 
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
+import io.memberlist.UntrustedText;
 import io.memberlist.broadcast.ClusterBroadcast;
 import io.memberlist.broadcast.ClusterBroadcastOptions;
 import io.memberlist.internal.channel.Fingerprint;
@@ -9,7 +10,6 @@ import io.memberlist.spring.cluster.ClusterEventCounts;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
 import io.memberlist.spring.discovery.ServiceTags;
 import io.memberlist.spring.internal.ApplicationInstances;
-import io.memberlist.spring.internal.events.EventLosses;
 import io.memberlist.spring.internal.events.EventReader;
 import io.memberlist.spring.internal.events.EventSettings;
 import java.io.IOException;
@@ -118,7 +118,7 @@ public final class OldMembers {
           "Members without channels and without the tag {}, such as {}, get no cluster events."
               + " If one is a Spring application that listens for them, set {}=true",
           ServiceTags.APP,
-          EventLosses.printable(member.name()),
+          UntrustedText.escape(member.name()),
           EventSettings.SEND_TO_OLD_MEMBERS);
     }
     return alike;
@@ -140,7 +140,7 @@ public final class OldMembers {
       log.info(
           "Members without channels that look like an application, such as {}, get cluster events"
               + " in the format of earlier releases. If they are other programs, set {}=false",
-          EventLosses.printable(member.name()),
+          UntrustedText.escape(member.name()),
           EventSettings.SEND_TO_OLD_MEMBERS);
     }
     return known.go;

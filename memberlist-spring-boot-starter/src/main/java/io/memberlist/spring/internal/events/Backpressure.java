@@ -1,0 +1,69 @@
+package io.memberlist.spring.internal.events;
+
+import io.memberlist.Memberlist;
+import io.memberlist.channel.Channel;
+import io.memberlist.metrics.Metric;
+import java.time.Duration;
+
+/** Lets a publisher wait for the slowest receiver, and tells one that should have. */
+final class Backpressure {
+
+  /**
+   * A receiver takes a whole batch at a time, and its sender keeps the next one for only a minute.
+   * So little is let through at once, which leaves a listener about 20 ms for each small event.
+   */
+  private static final int ROOM_BYTES = 256 * 1024;
+
+  private final Memberlist node;
+  private final Channel channel;
+  private final LocalEvents local;
+  private final EventLosses losses;
+  private long uncheckedBytes;
+  private long dropped;
+
+  Backpressure(Memberlist node, Channel channel, LocalEvents local, EventLosses losses) {
+    this.node = node;
+    this.channel = channel;
+    this.local = local;
+    this.losses = losses;
+  }
+
+  /** Returns whether there is room within the time. */
+  boolean awaitRoom(Duration timeout) {
+    if (!channel.isRunning()) {
+      return false;
+    }
+    boolean mayWait = !timeout.isZero() && !timeout.isNegative();
+    var left = timeout;
+    if (channel.backlog() > Math.min(ROOM_BYTES, node.config().channelBacklogBytes() / 8)) {
+      long start = channel.nanoTime();
+      if (!mayWait || !channel.flush(timeout)) {
+        return false;
+      }
+      left = timeout.minusNanos(Math.max(0, channel.nanoTime() - start));
+    }
+    var room = local.whenRoom();
+    return room == null || (mayWait && channel.await(room, left));
+  }
+
+  /** Notes an event that has been sent. Calls must not overlap. */
+  void sent(int bytes) {
+    int limit = node.config().channelBacklogBytes();
+    uncheckedBytes += bytes;
+    if (uncheckedBytes < limit / 32) {
+      return;
+    }
+    uncheckedBytes = 0;
+    long before = dropped;
+    var statistics = node.statistics();
+    dropped =
+        statistics.get(Metric.CHANNEL_DROPPED_FULL)
+            + statistics.get(Metric.CHANNEL_DROPPED_EXPIRED);
+    if (dropped > before && channel.backlog() > limit / 8) {
+      losses.warn(
+          "{} publishes cluster events faster than another instance takes them, so the oldest are"
+              + " dropped. Let a bulk publisher wait with ClusterEventPublisher.awaitRoom",
+          node.config().name());
+    }
+  }
+}

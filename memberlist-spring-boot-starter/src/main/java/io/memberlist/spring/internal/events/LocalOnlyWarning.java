@@ -1,0 +1,65 @@
+package io.memberlist.spring.internal.events;
+
+import io.memberlist.spring.cluster.CacheEviction;
+import io.memberlist.spring.cluster.ClusterEvent;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.PayloadApplicationEvent;
+import org.springframework.context.event.GenericApplicationListener;
+import org.springframework.core.ResolvableType;
+
+/**
+ * Warns once for each type if a cluster event is given to Spring's own publisher, which keeps it on
+ * this instance. Spring remembers that other types do not concern this listener.
+ */
+public final class LocalOnlyWarning implements GenericApplicationListener {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
+
+  private final EventListeners listeners;
+  private final Set<Class<?>> warned = ConcurrentHashMap.newKeySet();
+
+  public LocalOnlyWarning(EventListeners listeners) {
+
+    this.listeners = listeners;
+  }
+
+  @Override
+  public boolean supportsEventType(ResolvableType event) {
+    var wrapper = event.as(PayloadApplicationEvent.class);
+    var type = (wrapper.equals(ResolvableType.NONE) ? event : wrapper.getGeneric()).toClass();
+    return type.isAnnotationPresent(ClusterEvent.class) && type != CacheEviction.class;
+  }
+
+  /** Only the delivering thread knows where an event comes from. */
+  @Override
+  public boolean supportsAsyncExecution() {
+    return false;
+  }
+
+  /** A listener that throws keeps the later ones from being called. */
+  @Override
+  public int getOrder() {
+    return HIGHEST_PRECEDENCE;
+  }
+
+  @Override
+  public void onApplicationEvent(ApplicationEvent event) {
+    var payload =
+        event instanceof PayloadApplicationEvent<?> wrapper ? wrapper.getPayload() : event;
+    if (listeners.hasPublished(event, payload)) {
+      return;
+    }
+    var annotation = payload.getClass().getAnnotation(ClusterEvent.class);
+    if (annotation != null && warned.add(payload.getClass())) {
+      log.warn(
+          "{} is the cluster event '{}', but was given to Spring's own publisher, so it stays on"
+              + " this instance. To send it to the others, publish it with ClusterEventPublisher",
+          payload.getClass().getName(),
+          annotation.value());
+    }
+  }
+}

@@ -1,0 +1,76 @@
+package io.memberlist.spring.internal.events;
+
+import io.memberlist.channel.Channel;
+import io.memberlist.channel.Gap;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Tells the listeners that they may have missed events. A listener reloads at each notice, so of a
+ * sender's dropped events the first is reported at once, and later ones at most once a second. Used
+ * in turn with the channel.
+ */
+final class MissedNotices {
+
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  private final Channel channel;
+  private final EventListeners listeners;
+  private final EventLosses losses;
+
+  /** The senders that have just had a notice, each with whether another is owed. */
+  private final Map<String, Boolean> resting = new ConcurrentHashMap<>();
+
+  MissedNotices(Channel channel, EventListeners listeners, EventLosses losses) {
+    this.channel = channel;
+    this.listeners = listeners;
+    this.losses = losses;
+  }
+
+  /** Takes a gap of the channel. */
+  void gap(Gap gap) {
+    var sender = gap.sender();
+    switch (gap.cause()) {
+      case DROPPED -> {
+        losses.warn(
+            "Cluster events of {} were dropped, because this instance was too slow or out of reach."
+                + " Make its listeners faster, or let a bulk publisher wait with"
+                + " ClusterEventPublisher.awaitRoom",
+            sender);
+        dropped(sender);
+        return;
+      }
+      case SENDER_FAILED ->
+          losses.warn(
+              "Cluster events of {} may have been missed, because it has failed, or has stopped"
+                  + " out of this instance's reach",
+              sender);
+      case NOT_OPEN ->
+          losses.warn(
+              "Cluster events of {} were missed, because they came before the application was ready",
+              sender);
+      case RESTARTED -> {
+        resting.clear(); // A node that stops drops its timers.
+        losses.warn(
+            "Cluster events may have been missed, because {} was stopped or far behind", sender);
+      }
+    }
+    listeners.missed(sender, gap.cause());
+  }
+
+  /** Takes a loss that has been logged. */
+  void dropped(String sender) {
+    if (resting.replace(sender, true) == null) {
+      resting.put(sender, false);
+      listeners.missed(sender, Gap.Cause.DROPPED);
+      channel.schedule(PAUSE, () -> endRest(sender));
+    }
+  }
+
+  private void endRest(String sender) {
+    if (Boolean.TRUE.equals(resting.remove(sender))) {
+      dropped(sender);
+    }
+  }
+}
