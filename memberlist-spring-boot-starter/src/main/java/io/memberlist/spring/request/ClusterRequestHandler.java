@@ -1,5 +1,6 @@
 package io.memberlist.spring.request;
 
+import io.memberlist.spring.internal.request.RequestHints;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;

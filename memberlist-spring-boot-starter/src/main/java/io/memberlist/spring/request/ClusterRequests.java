@@ -3,6 +3,7 @@ package io.memberlist.spring.request;
 import io.memberlist.Node;
 import io.memberlist.cluster.request.Answer;
 import io.memberlist.cluster.request.Answers;
+import io.memberlist.spring.internal.request.NodeRequests;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -2,6 +2,7 @@ package io.memberlist.spring.request;
 
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.internal.request.NodeRequests;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -38,7 +39,8 @@ public final class MemberlistRequestsAutoConfiguration {
     var properties =
         Binder.get(context.getEnvironment())
             .bindOrCreate("memberlist.requests", MemberlistRequestsProperties.class);
-    return new NodeRequests(memberlist, properties.toLimits(), context);
+    return new NodeRequests(
+        memberlist, properties.toLimits(), MemberlistRequestsProperties.SETTINGS, context);
   }
 
   @Bean

@@ -11,6 +11,7 @@ import io.memberlist.cluster.request.RequestLimits;
 import io.memberlist.spring.autoconfigure.InvalidMemberlistPropertyException;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
+import io.memberlist.spring.internal.request.NodeRequests;
 import io.memberlist.spring.request.Shop.Confirm;
 import io.memberlist.spring.request.Shop.GetPrices;
 import io.memberlist.spring.request.Shop.Survey;
@@ -228,7 +229,9 @@ class HandlersTest {
       context.registerBean(MemberlistProperties.class);
       context.refresh();
       var node = Memberlist.of(Config.lan().name("a").build());
-      var requests = new NodeRequests(node, RequestLimits.DEFAULT, context);
+      var requests =
+          new NodeRequests(
+              node, RequestLimits.DEFAULT, MemberlistRequestsProperties.SETTINGS, context);
 
       assertThatIllegalStateException()
           .isThrownBy(() -> requests.register("wrong", bean, method))

@@ -1,4 +1,4 @@
-package io.memberlist.spring.request;
+package io.memberlist.spring.internal.request;
 
 import io.memberlist.cluster.internal.request.RequestTracing;
 import io.memberlist.spring.internal.Traces;

@@ -1,9 +1,11 @@
-package io.memberlist.spring.request;
+package io.memberlist.spring.internal.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.cluster.request.Codec;
 import io.memberlist.cluster.request.RequestType;
+import io.memberlist.spring.request.ClusterRequest;
+import io.memberlist.spring.request.Question;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,8 @@
-package io.memberlist.spring.request;
+package io.memberlist.spring.internal.request;
 
 import io.memberlist.cluster.request.RequestHandler;
 import io.memberlist.cluster.request.RequestLimits;
+import io.memberlist.spring.request.ClusterRequestHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;

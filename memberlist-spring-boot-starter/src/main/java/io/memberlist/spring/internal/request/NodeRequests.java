@@ -1,4 +1,4 @@
-package io.memberlist.spring.request;
+package io.memberlist.spring.internal.request;
 
 import io.memberlist.Config;
 import io.memberlist.Memberlist;
@@ -13,6 +13,7 @@ import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.Traces;
 import io.memberlist.spring.internal.config.KeyRequirement;
 import io.memberlist.spring.internal.ownership.NodeOwnership;
+import io.memberlist.spring.request.Question;
 import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +28,7 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /** The requests of the application's node, with their types and handlers. */
-final class NodeRequests implements AutoCloseable {
+public final class NodeRequests implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.cluster.requests");
 
@@ -42,8 +43,11 @@ final class NodeRequests implements AutoCloseable {
   private final Map<String, HandlerMethod> handlers = new HashMap<>();
   private volatile String lastUnknown = "";
 
-  NodeRequests(
-      Memberlist memberlist, RequestLimits limits, ConfigurableApplicationContext context) {
+  public NodeRequests(
+      Memberlist memberlist,
+      RequestLimits limits,
+      Map<String, String> settings,
+      ConfigurableApplicationContext context) {
     var environment = context.getEnvironment();
     // A mock has no configuration and no channels; a node that never starts stands in for it.
     boolean mock = memberlist.config() == null;
@@ -59,7 +63,7 @@ final class NodeRequests implements AutoCloseable {
             context.getBeanProvider(ClusterEventCodec.class).orderedStream().toList(), trusted);
     configuredName = ApplicationInstances.nameIn(environment);
     ownership = SingletonSupplier.of(() -> context.getBean(NodeOwnership.class));
-    requests = Requests.open(node, limits, MemberlistRequestsProperties.SETTINGS);
+    requests = Requests.open(node, limits, settings);
     requests.trace(new ObservedRequests(Traces.of(context)));
     removeMeters =
         ClassUtils.isPresent(
@@ -68,22 +72,22 @@ final class NodeRequests implements AutoCloseable {
             : () -> {};
   }
 
-  Requests requests() {
+  public Requests requests() {
     return requests;
   }
 
-  RequestLimits limits() {
+  public RequestLimits limits() {
     return limits;
   }
 
   /** Returns the name that this instance announces, or else the one that it would announce. */
-  String application() {
+  public String application() {
     return node.node(node.config().name())
         .map(self -> self.tags().get(ServiceTags.APP))
         .orElse(configuredName);
   }
 
-  List<String> instancesOf(String application) {
+  public List<String> instancesOf(String application) {
     if (node.status() == Memberlist.Status.STOPPED) {
       throw new IllegalStateException("the node is not running, so it cannot ask");
     }
@@ -114,12 +118,12 @@ final class NodeRequests implements AutoCloseable {
     };
   }
 
-  Owners ownersOf(String application) {
+  public Owners ownersOf(String application) {
     return ownership.get().ownersOf(application);
   }
 
   @SuppressWarnings("unchecked") // the codec of the answer is made from the request's declaration
-  <A> RequestType<Object, A> typeOf(Question<A> request) {
+  public <A> RequestType<Object, A> typeOf(Question<A> request) {
     return (RequestType<Object, A>) type(request.getClass());
   }
 
@@ -128,7 +132,7 @@ final class NodeRequests implements AutoCloseable {
   }
 
   /** Lets a method answer, or fails the start with the reason why it cannot. */
-  void register(String beanName, Object bean, Method method) {
+  public void register(String beanName, Object bean, Method method) {
     var name =
         "%s.%s of bean '%s'"
             .formatted(method.getDeclaringClass().getSimpleName(), method.getName(), beanName);

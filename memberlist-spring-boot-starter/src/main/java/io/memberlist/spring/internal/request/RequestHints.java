@@ -1,5 +1,7 @@
-package io.memberlist.spring.request;
+package io.memberlist.spring.internal.request;
 
+import io.memberlist.spring.request.ClusterRequest;
+import io.memberlist.spring.request.Question;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +22,8 @@ import org.springframework.util.ClassUtils;
  * Lets a native image call handlers, and read and write their requests and answers. Requests that
  * the application only sends are looked for in its packages.
  */
-final class RequestHints implements ReflectiveProcessor, BeanFactoryInitializationAotProcessor {
+public final class RequestHints
+    implements ReflectiveProcessor, BeanFactoryInitializationAotProcessor {
 
   @Override
   public void registerReflectionHints(ReflectionHints hints, AnnotatedElement element) {

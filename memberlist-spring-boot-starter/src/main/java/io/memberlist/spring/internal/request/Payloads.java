@@ -1,4 +1,4 @@
-package io.memberlist.spring.request;
+package io.memberlist.spring.internal.request;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -7,6 +7,8 @@ import io.memberlist.cluster.request.RequestType;
 import io.memberlist.spring.cluster.ClusterEventCodec;
 import io.memberlist.spring.cluster.JsonClusterEventCodec;
 import io.memberlist.spring.cluster.RecordClusterEventCodec;
+import io.memberlist.spring.request.ClusterRequest;
+import io.memberlist.spring.request.Question;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
