@@ -122,10 +122,10 @@ public final class ChannelSession {
 
   private LossReporter lossReporter() {
     var current = lossReporter;
-    return current != null ? current : createWitness();
+    return current != null ? current : createLossReporter();
   }
 
-  private synchronized LossReporter createWitness() {
+  private synchronized LossReporter createLossReporter() {
     if (lossReporter == null) {
       lossReporter = new LossReporter(this);
     }

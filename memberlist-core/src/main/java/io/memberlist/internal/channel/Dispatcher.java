@@ -32,7 +32,7 @@ final class Dispatcher implements Transmitter.Context {
   /** A peer without channels is asked again after this long, since it may have been upgraded. */
   private static final long PLAIN_ACK_VALID_NANOS = MILLISECONDS.toNanos(5000);
 
-  private static final long LANE_RETRY_NANOS = MILLISECONDS.toNanos(2);
+  private static final long QUEUE_RETRY_NANOS = MILLISECONDS.toNanos(2);
 
   private final ChannelSession session;
   private final ChannelHost host;
@@ -253,7 +253,7 @@ final class Dispatcher implements Transmitter.Context {
     setUnsettled(link, true);
     var oldest = link.oldest();
     long waited = now - (oldest == null ? link.lastMessageAt : oldest.sentAt);
-    return now + Math.min(Math.max(LANE_RETRY_NANOS, waited / 64), KEEP_ALIVE_NANOS / 5);
+    return now + Math.min(Math.max(QUEUE_RETRY_NANOS, waited / 64), KEEP_ALIVE_NANOS / 5);
   }
 
   @Override

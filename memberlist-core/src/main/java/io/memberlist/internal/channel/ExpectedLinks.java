@@ -4,6 +4,7 @@ import io.memberlist.Node;
 import io.memberlist.NodeState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -33,14 +34,14 @@ final class ExpectedLinks {
 
   private static final class Expected {
     final LinkReport link;
-    final Runnable givenUp;
+    final Runnable onTimeout;
     long askedAt;
     int ticks;
     int ticksGone;
 
-    Expected(LinkReport link, Runnable givenUp, long now) {
+    Expected(LinkReport link, Runnable onTimeout, long now) {
       this.link = link;
-      this.givenUp = givenUp;
+      this.onTimeout = onTimeout;
       askedAt = now;
     }
   }
@@ -55,12 +56,12 @@ final class ExpectedLinks {
     host = session.host;
   }
 
-  void add(LinkReport link, Runnable givenUp) {
+  void add(LinkReport link, Runnable onTimeout) {
     boolean room;
     synchronized (this) {
       room = expected.size() < MAX_LINKS || expected.containsKey(link.key());
       if (room) {
-        expected.putIfAbsent(link.key(), new Expected(link, givenUp, host.uptime()));
+        expected.putIfAbsent(link.key(), new Expected(link, onTimeout, host.uptime()));
       }
     }
     if (room) {
@@ -69,7 +70,7 @@ final class ExpectedLinks {
       }
       keepTicking();
     } else {
-      givenUp.run();
+      onTimeout.run();
     }
   }
 
@@ -89,12 +90,9 @@ final class ExpectedLinks {
     synchronized (this) {
       ticking = false;
       expected.values().removeIf(this::isSettled);
-      for (var links = expected.values().iterator(); links.hasNext(); ) {
-        var each = links.next();
-        if (isOverdue(each)) {
-          links.remove();
-          afterUnlock.add(each.givenUp);
-        }
+      expected.values().forEach(this::countTick);
+      for (var each : removeOverdue()) {
+        afterUnlock.add(each.onTimeout);
       }
       for (var each : expected.values()) {
         if (each.link.hasEnded() && each.ticks == ASK_AGAIN_TICK) {
@@ -118,14 +116,23 @@ final class ExpectedLinks {
     return peer != null && peer.hasAnswered(each.link.session(), each.askedAt);
   }
 
-  private boolean isOverdue(Expected each) {
+  private void countTick(Expected each) {
+    var state = host.node(each.link.sender()).map(Node::state).orElse(NodeState.DEAD);
     each.ticks++;
+    each.ticksGone = state.deadOrLeft() ? each.ticksGone + 1 : 0;
+  }
+
+  private List<Expected> removeOverdue() {
+    var overdue = expected.values().stream().filter(this::isOverdue).toList();
+    overdue.forEach(each -> expected.remove(each.link.key()));
+    return overdue;
+  }
+
+  private boolean isOverdue(Expected each) {
     if (each.link.hasEnded()) {
       return each.ticks > ASK_AGAIN_TICK || (each.ticks == ANSWER_TICK && !hasAnswered(each));
     }
-    var state = host.node(each.link.sender()).map(Node::state).orElse(NodeState.DEAD);
-    boolean gone = state == NodeState.DEAD || state == NodeState.LEFT;
-    each.ticksGone = gone ? each.ticksGone + 1 : 0;
+
     return each.ticks >= MAX_TICKS || each.ticksGone >= MAX_TICKS_IF_GONE;
   }
 }
