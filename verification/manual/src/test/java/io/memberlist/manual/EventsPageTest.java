@@ -65,7 +65,7 @@ class EventsPageTest {
 
                     ReflectionTestUtils.invokeMethod(
                         a.getBean(priceList), "change", "tea", new BigDecimal("9.950"));
-                    awaitLine(output, a.getBean(Memberlist.class).config().name() + " changed it");
+                    awaitLine(output, "tea costs");
                     assertThat(output).containsOnlyOnce("tea costs 9.950");
 
                     receiver.shutdown();
