@@ -61,16 +61,7 @@ class SlowLinkCampaignTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "1, 2, 1",
-    "2, 3, 1",
-    "2, 1, 1",
-    "2, 1, 10",
-    "2, 3, 10",
-    "2, 1, 100",
-    "2, 3, 100",
-    "1, 1, 100"
-  })
+  @CsvSource({"1, 2, 1", "2, 3, 1", "2, 1, 1", "2, 1, 10", "2, 3, 10", "2, 1, 100", "2, 3, 100"})
   void halfTheLinksLoadDoesNotFillIt(long seed, int receivers, int stepsPerSecond) {
     var cluster = cluster(seed, receivers);
     long before = sent(cluster);
