@@ -133,11 +133,7 @@ public final class Requests implements AutoCloseable {
         .thenApply(answers -> answers.all().get(0));
   }
 
-  /**
-   * Lets traces continue in handlers.
-   *
-   * @hidden
-   */
+  /** Lets traces continue in handlers. This is for the starter, and may change in any release. */
   public void trace(RequestTracing tracing) {
     channel.trace(tracing);
   }

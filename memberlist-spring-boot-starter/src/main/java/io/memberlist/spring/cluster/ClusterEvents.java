@@ -376,17 +376,11 @@ public final class ClusterEvents
   @Override
   public void replacedByDelegate(String bean) {}
 
-  /**
-   * @hidden
-   */
   @Override
   public Optional<EventBacklog> eventBacklog() {
     return connection.current().map(EventChannel::backlog);
   }
 
-  /**
-   * @hidden
-   */
   @Override
   public List<Problem> problems() {
     return connection.current().map(EventChannel::problems).orElse(List.of());

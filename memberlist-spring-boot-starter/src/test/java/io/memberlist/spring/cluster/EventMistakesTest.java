@@ -7,10 +7,14 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.memberlist.channel.ChannelHandler;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration;
+import io.memberlist.spring.autoconfigure.metrics.MemberlistMetricsAutoConfiguration;
 import io.memberlist.spring.internal.events.EventChannel;
 import io.memberlist.spring.internal.status.FeatureStatus;
 import io.memberlist.test.VirtualCluster;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -120,6 +124,32 @@ class EventMistakesTest {
         .singleElement()
         .asString()
         .contains(Plain.class.getName(), "ClusterEventPublisher");
+  }
+
+  @Test
+  void eventsBehindAHungListenerShowInTheMeters() {
+    var free = new CompletableFuture<Void>();
+    runner
+        .withConfiguration(AutoConfigurations.of(MemberlistMetricsAutoConfiguration.class))
+        .run(
+            context -> {
+              var registry = new SimpleMeterRegistry();
+              context.getBean("memberlistClusterMetrics", MeterBinder.class).bindTo(registry);
+              var waiting = registry.get("memberlist.cluster.events.waiting").gauge();
+              var oldest = registry.get("memberlist.cluster.events.oldest").gauge();
+              context.addApplicationListener(ApplicationListener.forPayload(event -> free.join()));
+
+              try {
+                for (int i = 0; i < 3; i++) {
+                  context.getBean(ClusterEventPublisher.class).publish(new Plain("" + i));
+                }
+                await().until(() -> waiting.value() == 2 && oldest.value() > 0);
+              } finally {
+                free.complete(null);
+              }
+
+              await().until(() -> waiting.value() == 0 && oldest.value() == 0);
+            });
   }
 
   @Test
