@@ -1,8 +1,8 @@
 package io.memberlist.spring.cluster;
 
 import io.memberlist.Internal;
-import io.memberlist.spring.internal.cache.Eviction;
-import io.memberlist.spring.internal.cache.KeyText;
+import io.memberlist.cluster.internal.eviction.Eviction;
+import io.memberlist.cluster.internal.eviction.KeyText;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,23 +3,32 @@ package io.memberlist.spring.cluster;
 import io.memberlist.Internal;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
+import io.memberlist.SettingText;
 import io.memberlist.channel.Gap;
+import io.memberlist.cluster.internal.eviction.Eviction;
+import io.memberlist.cluster.internal.eviction.EvictionChannel;
+import io.memberlist.cluster.internal.eviction.EvictionSender;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
+import io.memberlist.spring.internal.cache.ApplicationPeers;
 import io.memberlist.spring.internal.cache.CacheAnnotations;
 import io.memberlist.spring.internal.cache.CacheBeans;
 import io.memberlist.spring.internal.cache.CacheNames;
-import io.memberlist.spring.internal.cache.Eviction;
-import io.memberlist.spring.internal.cache.EvictionChannel;
-import io.memberlist.spring.internal.cache.EvictionSender;
+import io.memberlist.spring.internal.cache.ClearHistory;
 import io.memberlist.spring.internal.cache.Intercepted;
+import io.memberlist.spring.internal.cache.SecondLevel;
 import io.memberlist.spring.internal.cache.SharedCaches;
+import io.memberlist.spring.internal.cache.UnsharedCaches;
 import io.memberlist.spring.internal.lifecycle.BackgroundTasks;
 import io.memberlist.spring.internal.lifecycle.NodeKeeper;
+import io.memberlist.spring.internal.status.CacheStatus;
+import io.memberlist.spring.internal.status.FeatureStatus;
 import io.memberlist.spring.internal.transaction.CommitRepeats;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,6 +40,7 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.AbstractCacheInvoker;
 import org.springframework.context.event.EventListener;
@@ -49,21 +59,28 @@ public final class CacheEvictions
         BeanFactoryAware,
         SmartInitializingSingleton,
         DisposableBean,
-        NodeKeeper {
+        NodeKeeper,
+        FeatureStatus {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
-  private record Clear(String cache, Gap.Cause cause) {}
+  private static final String CACHES = "memberlist.cache-eviction.caches";
 
   private final Supplier<ClusterEventPublisher> publisher;
   private final Supplier<Iterable<CacheManager>> managers;
+  private final List<String> listed;
+  private final List<String> sharedStoreManagers;
   private final SharedCaches caches;
   private final CacheAnnotations annotations;
   private final CacheBeans cacheBeans;
   private final EvictionSender outbox = new EvictionSender();
+  private final Map<String, Long> overflows = new ConcurrentHashMap<>();
   private final CommitRepeats<Eviction> repeats =
-      new CommitRepeats<>(this::send, eviction -> new Eviction(eviction.cache(), null));
-  private final Map<Clear, Long> clears = new ConcurrentHashMap<>();
+      new CommitRepeats<>(
+          this::send,
+          eviction -> new Eviction(eviction.cache(), null),
+          clear -> overflows.merge(clear.cache(), 1L, Long::sum));
+  private final ClearHistory clears = new ClearHistory();
   private @Nullable BeanFactory beans;
   private @Nullable EvictionChannel channel;
   private @Nullable Memberlist kept;
@@ -77,7 +94,8 @@ public final class CacheEvictions
   /**
    * Creates the post-processor.
    *
-   * @param names of the caches that members have in common
+   * @param names of the caches that members have in common; without any, all local caches are
+   *     shared among the instances of this application
    * @param publisher reaches members without channels; one of the application's own gets all
    *     evictions. It is looked up when all beans exist
    * @param managers all cache managers; looked up when all beans exist
@@ -86,12 +104,26 @@ public final class CacheEvictions
       Set<String> names,
       Supplier<ClusterEventPublisher> publisher,
       Supplier<Iterable<CacheManager>> managers) {
+    this(names, Set.of(), publisher, managers);
+  }
+
+  /**
+   * Creates the post-processor.
+   *
+   * @param sharedStoreManagers names the manager beans whose caches receivers leave alone
+   */
+  public CacheEvictions(
+      Set<String> names,
+      Set<String> sharedStoreManagers,
+      Supplier<ClusterEventPublisher> publisher,
+      Supplier<Iterable<CacheManager>> managers) {
+    this.listed = SettingText.list(names).stream().distinct().sorted().toList();
+    this.sharedStoreManagers = SettingText.list(sharedStoreManagers);
     this.publisher = publisher;
     this.managers = managers;
     this.caches =
         new SharedCaches(
-            CacheNames.asMeant(names),
-            eviction -> AfterCommit.unlessRolledBack(() -> sendFirst(eviction)));
+            names, eviction -> AfterCommit.unlessRolledBack(() -> sendFirst(eviction)));
     this.annotations = new CacheAnnotations(caches);
     this.cacheBeans = new CacheBeans(caches);
   }
@@ -102,6 +134,12 @@ public final class CacheEvictions
     if (beans instanceof ConfigurableListableBeanFactory all) {
       cacheBeans.install(all);
     }
+  }
+
+  @Override
+  public Object postProcessBeforeInitialization(Object bean, String beanName) {
+    SecondLevel.prepare(bean, caches, this::send);
+    return bean;
   }
 
   @Override
@@ -129,8 +167,14 @@ public final class CacheEvictions
             manager.getClass().getName());
       }
     }
+    for (var name : sharedStoreManagers) {
+      caches.addSharedStore(managerNamed(name, beans));
+    }
     var aspects = beans.getBeanProvider(AbstractCacheInvoker.class).stream().toList();
-    if (aspects.isEmpty() && !managers.get().iterator().hasNext()) {
+    if (aspects.isEmpty() && !managers.get().iterator().hasNext() && !caches.hasRegions()) {
+      if (beans instanceof ConfigurableListableBeanFactory all) {
+        UnsharedCaches.logSecondLevel(caches, all);
+      }
       log.warn(
           "memberlist.cache-eviction.enabled is true, but there is no CacheManager: add"
               + " @EnableCaching and spring-boot-starter-cache");
@@ -145,7 +189,7 @@ public final class CacheEvictions
       off = true;
       return;
     }
-    if (aspects.isEmpty()) {
+    if (aspects.isEmpty() && managers.get().iterator().hasNext()) {
       log.info(
           "@CacheEvict has no effect without @EnableCaching; only evictions made through the Cache"
               + " API are sent to other members");
@@ -153,12 +197,27 @@ public final class CacheEvictions
     for (var aspect : aspects) {
       annotations.install(aspect, beans);
     }
-    CacheNames.check(caches, beans);
+    if (beans instanceof ConfigurableListableBeanFactory all) {
+      CacheNames.check(caches, all);
+      UnsharedCaches.logLeftOut(caches);
+      UnsharedCaches.logSecondLevel(caches, all);
+    }
     var node = beans.getBeanProvider(Memberlist.class).getIfUnique();
     if (node != null && found instanceof ClusterEvents own) {
-      channel = EvictionChannel.open(node, caches, outbox, new Listener(own));
+      var peers = new ApplicationPeers(node, caches.sharesAllLocal());
+      channel = EvictionChannel.open(node, caches, peers, outbox, new Listener(own));
     }
     events = found;
+  }
+
+  private static CacheManager managerNamed(String name, BeanFactory beans) {
+    if (!beans.containsBean(name) || !(beans.getBean(name) instanceof CacheManager manager)) {
+      throw new InvalidConfigurationPropertyValueException(
+          "memberlist.cache-eviction.shared-store-managers",
+          name,
+          "No CacheManager bean has this name. Use the name of the manager's @Bean method.");
+    }
+    return manager;
   }
 
   private @Nullable ClusterEventPublisher findPublisher() {
@@ -197,7 +256,7 @@ public final class CacheEvictions
   @EventListener
   void on(ReceivedClusterEvent<CacheEviction> received) {
     var cache = received.getEvent().cache();
-    if (received.isLocal() || !caches.names().contains(cache)) {
+    if (received.isLocal() || !caches.accepts(cache)) {
       return;
     }
     var key = received.getEvent().keyText();
@@ -210,12 +269,37 @@ public final class CacheEvictions
 
   /** Returns the names of the shared caches. */
   public Set<String> names() {
-    return caches.names();
+    return caches.known();
+  }
+
+  /** Passes on the name of each shared cache, also of those that are created later. */
+  public void watchNames(Consumer<String> watcher) {
+    caches.watch(watcher);
+  }
+
+  /** Returns whether a local cache of that name is shared, or will be once it exists. */
+  public boolean selects(String cache) {
+    return !off && caches.selects(cache);
+  }
+
+  @Override
+  public List<CacheStatus> sharedCaches() {
+    return off ? List.of() : names().stream().map(clears::statusOf).toList();
+  }
+
+  @Override
+  public Map<String, String> settings() {
+    return Map.of(CACHES, listed.isEmpty() ? "all local caches" : String.join(", ", listed));
+  }
+
+  /** Returns how often a reactive transaction had more evictions than could be kept for it. */
+  public long overflows(String cache) {
+    return overflows.getOrDefault(cache, 0L);
   }
 
   /** Returns how often a cache was cleared here because evictions may have been missing. */
   public long clears(String cache, Gap.Cause cause) {
-    return clears.getOrDefault(new Clear(cache, cause), 0L);
+    return clears.count(cache, cause);
   }
 
   /** Returns how often a key could not be sent or read here, so that a clear took its place. */
@@ -267,8 +351,9 @@ public final class CacheEvictions
     }
 
     @Override
-    public void cleared(String cache, Gap.Cause cause) {
-      clears.merge(new Clear(cache, cause), 1L, Long::sum);
+    public void cleared(String cache, Instant time, Gap.Cause cause, String reason) {
+      log.warn("Cleared cache '{}', which may have missed evictions: {}", cache, reason);
+      clears.add(cache, time, cause, reason);
     }
 
     @Override

@@ -48,8 +48,6 @@ class OtherPropertiesTest {
             new Violation("memberlist.cluster-events.max-size", "-1B", "must not be negative"),
             new Violation(
                 "memberlist.cluster-events.duplicate-window", "0s", "must be greater than 0"),
-            new Violation(
-                "memberlist.cache-eviction.caches", "(empty)", "must name at least one cache"),
             new Violation("memberlist.coordinator.settle-time", "-1s", "must not be negative"),
             new Violation("memberlist.coordinator.min-members", "0", "must be at least 1"),
             new Violation("memberlist.discovery.port", "70000", "must be within 1..65535"),

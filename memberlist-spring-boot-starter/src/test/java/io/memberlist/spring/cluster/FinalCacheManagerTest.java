@@ -254,13 +254,11 @@ class FinalCacheManagerTest extends EvictingContext {
   record Listed(List<Extended> managers) {}
 
   @Test
-  void aListNeverGetsOnlyThePrimary(CapturedOutput output) {
+  void aListThatWouldLackManagersFailsTheStartWithTheRemedy() {
     context.registerBean("second", Extended.class, Extended::new, it -> it.setPrimary(true));
 
-    start(Extended.class, Listed.class);
-
-    assertThat(context.getBean(Listed.class).managers).isEmpty();
-    assertThat(output).contains("Choose one with a @Qualifier");
+    assertThatThrownBy(() -> start(Extended.class, Listed.class))
+        .hasStackTraceContaining("Inject them as CacheManagers");
   }
 
   static class Early implements BeanPostProcessor {

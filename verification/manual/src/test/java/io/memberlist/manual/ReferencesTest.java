@@ -228,6 +228,7 @@ class ReferencesTest {
     names.addAll(Set.of("memberlist.coordinator.skipped", "memberlist.coordinator.vacancy"));
     names.add("memberlist.relay.lost");
     names.addAll(Set.of("memberlist.cache.clears", "memberlist.cache.key.clears"));
+    names.add("memberlist.cache.overflows");
     names.addAll(Set.of("memberlist.requests.answers", "memberlist.requests.refused"));
     names.add("memberlist.requests.handled");
     names.addAll(Set.of("memberlist.ownership.instances", "memberlist.ownership.owning"));

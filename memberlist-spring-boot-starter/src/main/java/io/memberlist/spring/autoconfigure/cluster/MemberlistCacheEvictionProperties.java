@@ -2,8 +2,6 @@ package io.memberlist.spring.autoconfigure.cluster;
 
 import io.memberlist.ConfigException.Violation;
 import io.memberlist.spring.autoconfigure.CheckedProperties;
-import io.memberlist.spring.autoconfigure.PropertyViolations;
-import io.memberlist.spring.internal.cache.CacheNames;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -16,8 +14,17 @@ public class MemberlistCacheEvictionProperties implements CheckedProperties {
   /** Whether removals from local caches are repeated on all other members. */
   private boolean enabled = false;
 
-  /** Exact names of the caches whose evictions are repeated on all other members. */
+  /**
+   * Exact names of the caches whose evictions are repeated on all members that list them too.
+   * Default: all local caches, among the instances of this application.
+   */
   private Set<String> caches = new LinkedHashSet<>();
+
+  /**
+   * Bean names of cache managers whose store all instances use, so that receivers leave their
+   * caches alone. Redis, Hazelcast and Couchbase are recognised without it.
+   */
+  private Set<String> sharedStoreManagers = new LinkedHashSet<>();
 
   public boolean isEnabled() {
     return enabled;
@@ -35,11 +42,16 @@ public class MemberlistCacheEvictionProperties implements CheckedProperties {
     this.caches = caches;
   }
 
+  public Set<String> getSharedStoreManagers() {
+    return sharedStoreManagers;
+  }
+
+  public void setSharedStoreManagers(Set<String> sharedStoreManagers) {
+    this.sharedStoreManagers = sharedStoreManagers;
+  }
+
   @Override
   public List<Violation> violations() {
-    var wrong = new PropertyViolations("memberlist.cache-eviction.");
-    return enabled && CacheNames.asMeant(caches).isEmpty()
-        ? wrong.refuse("caches", "(empty)", "must name at least one cache").all()
-        : wrong.all();
+    return List.of();
   }
 }

@@ -21,6 +21,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -55,7 +56,21 @@ public final class MemberlistClusterEventsAutoConfiguration {
 
   static final String TYPES = "memberlistClusterEventTypes";
 
-  MemberlistClusterEventsAutoConfiguration() {}
+  MemberlistClusterEventsAutoConfiguration(Environment environment) {
+    var binder = Binder.get(environment);
+    var caches = binder.bind("memberlist.cache-eviction.caches", Bindable.listOf(String.class));
+    if (!caches.orElseGet(List::of).isEmpty()
+        && binder
+            .bind("memberlist.cache-eviction.enabled", String.class)
+            .orElseGet(() -> "")
+            .isBlank()) {
+      LoggerFactory.getLogger("io.memberlist.spring.cluster")
+          .warn(
+              "memberlist.cache-eviction.caches is {}, but no eviction is shared: set"
+                  + " memberlist.cache-eviction.enabled=true, or to false to silence this",
+              caches.get());
+    }
+  }
 
   /** Unless {@code memberlist.cluster-events.enabled} is false. */
   @Configuration(proxyBeanMethods = false)
@@ -167,7 +182,10 @@ public final class MemberlistClusterEventsAutoConfiguration {
                   "memberlist.cache-eviction",
                   Bindable.of(MemberlistCacheEvictionProperties.class));
       return new CacheEvictions(
-          new LinkedHashSet<>(properties.getCaches()), publisher::getObject, () -> managers);
+          new LinkedHashSet<>(properties.getCaches()),
+          properties.getSharedStoreManagers(),
+          publisher::getObject,
+          () -> managers);
     }
 
     /** Spring Boot chooses the meters of a cache by its class, which the wrapper hides. */

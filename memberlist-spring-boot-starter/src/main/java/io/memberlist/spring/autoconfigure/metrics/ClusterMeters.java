@@ -71,22 +71,9 @@ final class ClusterMeters implements MeterBinder, AutoCloseable {
     }
     var evictions = beans.getBeanProvider(CacheEvictions.class).getIfUnique();
     if (evictions != null) {
-      for (var cache : evictions.names()) {
-        var keys =
-            FunctionCounter.builder(
-                    "memberlist.cache.key.clears", evictions, bean -> bean.keyClears(cache))
-                .description("Clears in place of a key that could not be sent or read")
-                .tags(tags.and("cache", cache));
-        clusterMeters.put(keys.register(registry), registry);
-        for (var cause : Gap.Cause.values()) {
-          var counter =
-              FunctionCounter.builder(
-                      "memberlist.cache.clears", evictions, bean -> bean.clears(cache, cause))
-                  .description("Clears of a cache that may have missed evictions")
-                  .tags(tags.and("cache", cache, "cause", cause.name().toLowerCase(Locale.ROOT)));
-          clusterMeters.put(counter.register(registry), registry);
-        }
-      }
+      var common = tags;
+      evictions.watchNames(
+          cache -> bindCache(evictions, cache, common.and("cache", cache), registry));
     }
     var coordinator = beans.getBeanProvider(MemberlistCoordinator.class).getIfUnique();
     var node = beans.getBeanProvider(Memberlist.class).getIfUnique();
@@ -121,6 +108,28 @@ final class ClusterMeters implements MeterBinder, AutoCloseable {
                   Instances::lastResortCalls)
               .description("Calls sent to the last address of an instance that fell silent");
       clusterMeters.put(counter.tags(tags).register(registry), registry);
+    }
+  }
+
+  private void bindCache(
+      CacheEvictions evictions, String cache, Tags tags, MeterRegistry registry) {
+    var keys =
+        FunctionCounter.builder(
+                "memberlist.cache.key.clears", evictions, bean -> bean.keyClears(cache))
+            .description("Clears in place of a key that could not be sent or read");
+    clusterMeters.put(keys.tags(tags).register(registry), registry);
+    var overflows =
+        FunctionCounter.builder(
+                "memberlist.cache.overflows", evictions, bean -> bean.overflows(cache))
+            .description("Reactive transactions with too many evictions to repeat one by one");
+    clusterMeters.put(overflows.tags(tags).register(registry), registry);
+    for (var cause : Gap.Cause.values()) {
+      var counter =
+          FunctionCounter.builder(
+                  "memberlist.cache.clears", evictions, bean -> bean.clears(cache, cause))
+              .description("Clears of a cache that may have missed evictions")
+              .tags(tags.and("cause", cause.name().toLowerCase(Locale.ROOT)));
+      clusterMeters.put(counter.register(registry), registry);
     }
   }
 

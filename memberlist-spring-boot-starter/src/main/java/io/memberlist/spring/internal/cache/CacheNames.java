@@ -1,5 +1,6 @@
 package io.memberlist.spring.internal.cache;
 
+import io.memberlist.SettingText;
 import java.lang.reflect.AnnotatedElement;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -9,7 +10,6 @@ import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.cache.interceptor.CacheOperationSource;
@@ -21,38 +21,58 @@ public final class CacheNames {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
-  private CacheNames() {}
+  private final Set<String> words;
 
-  /** Drops blanks and the spaces around names, and splits an item that is itself a list. */
-  public static Set<String> asMeant(Collection<String> typed) {
-    var names = new LinkedHashSet<String>();
+  /** Whole items, because the name of a cache may have a blank in it. */
+  private final Set<String> items = new LinkedHashSet<>();
+
+  CacheNames(Collection<String> typed) {
+    words = new LinkedHashSet<>(SettingText.list(typed));
     for (var item : typed) {
       for (var name : item.split(",", -1)) {
-        names.add(name.strip());
+        items.add(SettingText.plain(name));
       }
     }
-    names.remove("");
+  }
+
+  Set<String> words() {
+    return words;
+  }
+
+  boolean isEmpty() {
+    return words.isEmpty();
+  }
+
+  boolean contains(String name) {
+    return words.contains(name) || items.contains(name);
+  }
+
+  /** Returns the names in the caching annotations of all beans. */
+  static Set<String> annotated(ConfigurableListableBeanFactory beans) {
+    var names = new TreeSet<String>();
+    for (var aspect : beans.getBeanNamesForType(CacheAspectSupport.class, false, false)) {
+      var source = beans.getBean(aspect, CacheAspectSupport.class).getCacheOperationSource();
+      if (source != null) {
+        List.of(beans.getBeanDefinitionNames())
+            .forEach(bean -> addAnnotated(names, source, beans, bean));
+      }
+    }
     return names;
   }
 
   /** Warns of each name that no manager lists and no annotation uses, without creating a cache. */
-  public static void check(SharedCaches caches, BeanFactory beans) {
+  public static void check(SharedCaches caches, ConfigurableListableBeanFactory beans) {
+    var listed = caches.listed();
     var known = new TreeSet<>(caches.existing());
-    if (!known.containsAll(caches.names())
-        && beans instanceof ConfigurableListableBeanFactory all) {
-      for (var aspect : beans.getBeanProvider(CacheAspectSupport.class)) {
-        var source = aspect.getCacheOperationSource();
-        if (source != null) {
-          List.of(all.getBeanDefinitionNames())
-              .forEach(bean -> addAnnotated(known, source, all, bean));
-        }
-      }
+    if (!known.containsAll(listed.words)) {
+      known.addAll(annotated(beans));
     }
-    for (var name : caches.names()) {
-      if (!known.contains(name)) {
+    var ofKnownItems = SettingText.list(listed.items.stream().filter(known::contains).toList());
+    for (var name : listed.words) {
+      if (!known.contains(name) && !ofKnownItems.contains(name)) {
         log.warn(
             "Unknown cache '{}' in memberlist.cache-eviction.caches; available caches: {}. Names"
-                + " must match exactly, and are separated by commas. If the application creates this"
+                + " must match exactly. If the application creates this"
                 + " cache later, its evictions are sent all the same",
             name,
             known);

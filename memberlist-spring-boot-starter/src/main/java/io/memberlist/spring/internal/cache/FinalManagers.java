@@ -16,6 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.PropertyEditorRegistry;
 import org.springframework.beans.factory.InjectionPoint;
+import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.beans.factory.ObjectFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DependencyDescriptor;
@@ -137,7 +138,7 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
         ((CurrentInjection) beans.autowire(CurrentInjection.class, AUTOWIRE_CONSTRUCTOR, false))
             .point();
     if (!(point instanceof DependencyDescriptor wanted) || wanted.getDependencyType() != type) {
-      return names; // A collection wants all of them.
+      return onlyOne(names, type);
     }
     var left = names.stream().filter(name -> beans.isAutowireCandidate(name, wanted)).toList();
     left = prefer(left, name -> !isAsking(name, type, wanted.getMember()));
@@ -147,6 +148,20 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
     return prefer(
         left,
         name -> name.equals(called) || Arrays.asList(beans.getAliases(name)).contains(called));
+  }
+
+  /** A collection wants all of them, but Spring takes one, and without any it may be left empty. */
+  private static List<String> onlyOne(List<String> names, Class<?> type) {
+    if (names.size() > 1) {
+      throw new NoUniqueBeanDefinitionException(
+          type,
+          names.size(),
+          "with memberlist.cache-eviction.enabled=true the cache managers "
+              + names
+              + " cannot be injected together by their class,"
+              + " which cannot be extended. Inject them as CacheManagers, or make the class non-final");
+    }
+    return names;
   }
 
   private boolean isAsking(String name, Class<?> type, Member point) {

@@ -1,5 +1,6 @@
 package io.memberlist.spring.internal.cache;
 
+import io.memberlist.cluster.internal.eviction.KeyText;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;

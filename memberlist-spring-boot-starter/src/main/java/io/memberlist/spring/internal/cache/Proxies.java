@@ -115,6 +115,24 @@ final class Proxies {
     return create(role, target, advice, Map.of());
   }
 
+  /** Returns a proxy that has only the public interfaces of the target. */
+  static <T> T ofInterfaces(Class<T> role, T target, Advice advice) {
+    var type = target.getClass();
+    var interfaces =
+        ClassUtils.getAllInterfacesAsSet(target).stream()
+            .filter(each -> Modifier.isPublic(each.getModifiers()))
+            .toArray(Class<?>[]::new);
+    return role.cast(
+        Proxy.newProxyInstance(
+            type.getClassLoader(),
+            interfaces,
+            (self, method, arguments) ->
+                ReflectionUtils.isEqualsMethod(method)
+                    ? self == arguments[0]
+                    : advice.around(
+                        new Call(target, method, arguments == null ? new Object[0] : arguments))));
+  }
+
   /**
    * Returns a proxy like {@link #of}. Every cache hit calls {@code getCache}, so that method may
    * bypass the advice, and then passes its result through {@code caches}.

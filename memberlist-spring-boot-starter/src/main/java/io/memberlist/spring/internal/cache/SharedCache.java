@@ -1,17 +1,20 @@
 package io.memberlist.spring.internal.cache;
 
+import io.memberlist.cluster.internal.eviction.Eviction;
+import io.memberlist.cluster.internal.eviction.KeyText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.cache.Cache;
-import org.springframework.cache.CacheManager;
 
 /** Everything that this instance caches under one shared name, in whichever manager. */
 final class SharedCache {
@@ -19,7 +22,9 @@ final class SharedCache {
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
   private final String name;
-  private final Iterable<CacheManager> managers;
+  private final CacheManagers managers;
+  private final Predicate<Cache> isEvicted;
+  private final List<Region> regions = new CopyOnWriteArrayList<>();
   private final KeyCodec keys = new KeyCodec();
   private final Loads loads = new Loads(keys::learn);
   private final AtomicLong keyClears = new AtomicLong();
@@ -28,10 +33,12 @@ final class SharedCache {
   private final Set<Cache> seen =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
-  /** The classes of keys, caches, managers and exceptions that have been logged. */
+  /** The classes of keys, caches and exceptions that have been logged. */
   private final Set<Class<?>> logged = ConcurrentHashMap.newKeySet();
 
-  SharedCache(String name, Iterable<CacheManager> managers) {
+  /** Takes which of the caches of that name the evictions of other members reach. */
+  SharedCache(String name, CacheManagers managers, Predicate<Cache> isEvicted) {
+    this.isEvicted = isEvicted;
     this.name = name;
     this.managers = managers;
   }
@@ -40,8 +47,12 @@ final class SharedCache {
     seen.add(cache);
   }
 
+  List<Region> regions() {
+    return regions;
+  }
+
   boolean wasSeen() {
-    return !seen.isEmpty();
+    return !seen.isEmpty() || !regions.isEmpty();
   }
 
   Loads loads() {
@@ -110,38 +121,33 @@ final class SharedCache {
   }
 
   private void remove(KeyText text) {
+    if (!regions.isEmpty()
+        && (text.kind().equals(Region.ENTRY) || text.kind().equals(Region.TABLE))) {
+      regions.forEach(region -> region.evict(text));
+      return;
+    }
     var key = keys.read(text);
     instances().forEach(cache -> loads.evict(cache, key));
   }
 
   void clear() {
-    for (var cache : instances()) {
-      try {
-        loads.clear(cache);
-      } catch (RuntimeException e) {
-        if (logged.add(cache.getClass())) {
-          log.error("Could not clear cache '{}', which may now hold stale entries", name, e);
-        }
+    regions.forEach(region -> clear(region, region::clear));
+    instances().forEach(cache -> clear(cache, () -> loads.clear(cache)));
+  }
+
+  private void clear(Object store, Runnable action) {
+    try {
+      action.run();
+    } catch (RuntimeException e) {
+      if (logged.add(store.getClass())) {
+        log.error("Could not clear cache '{}', which may now hold stale entries", name, e);
       }
     }
   }
 
   private List<Cache> instances() {
-    // Asking a manager for a cache that it does not list could create that cache.
-    var listed = new ArrayList<Cache>();
-    for (var manager : managers) {
-      try {
-        var cache = manager.getCacheNames().contains(name) ? manager.getCache(name) : null;
-        if (cache != null) {
-          listed.add(Decorators.unwrap(cache));
-        }
-      } catch (RuntimeException e) {
-        if (logged.add(manager.getClass())) {
-          log.warn("Could not ask {} for cache '{}'", manager.getClass().getName(), name, e);
-        }
-      }
-    }
-    listed.addAll(seen);
-    return listed.stream().distinct().toList();
+    var all = new ArrayList<>(managers.cachesNamed(name));
+    all.addAll(seen);
+    return all.stream().distinct().filter(isEvicted).toList();
   }
 }

@@ -1,15 +1,18 @@
 package io.memberlist.spring.internal.cache;
 
+import io.memberlist.UntrustedText;
+import io.memberlist.cluster.internal.eviction.Eviction;
+import io.memberlist.cluster.internal.eviction.KeyText;
+import io.memberlist.cluster.internal.eviction.LocalCaches;
 import io.memberlist.spring.internal.cache.Proxies.Call;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.WeakHashMap;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
@@ -17,7 +20,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.scope.ScopedObject;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.AbstractCacheResolver;
@@ -34,12 +38,15 @@ public final class SharedCaches implements LocalCaches {
 
   private record Proxied(Cache target, Cache proxy) {}
 
-  private final Map<String, SharedCache> caches = new LinkedHashMap<>();
-  private final Consumer<Eviction> others;
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
-  /** Weak, because a scoped manager ends with its request or session. */
-  private final Set<CacheManager> managers =
-      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+  private final Map<String, SharedCache> caches = new ConcurrentHashMap<>();
+  private final CacheManagers managers = new CacheManagers();
+  private final CacheNames listed;
+  private final Consumer<Eviction> others;
+  private final List<Consumer<String>> watchers = new ArrayList<>();
+  private final Set<String> unsharedRegions = ConcurrentHashMap.newKeySet();
+  private final Set<String> warnedOf = ConcurrentHashMap.newKeySet();
 
   /** What the thread is changing, so that a cache in front of another sends a change once. */
   @SuppressWarnings("ThreadLocalUsage") // Applications in one JVM have separate caches.
@@ -48,11 +55,80 @@ public final class SharedCaches implements LocalCaches {
   /** Set while the thread applies what it has received, which must not be sent back. */
   private final ThreadLocal<Boolean> applying = new ThreadLocal<>();
 
-  /** Shares the named caches, and passes their changes to {@code others}. */
+  /**
+   * Shares caches, and passes their changes to {@code others}.
+   *
+   * @param names the items of the application's list; without any, all local caches are shared
+   */
   public SharedCaches(Set<String> names, Consumer<Eviction> others) {
-    names.forEach(
-        name -> caches.put(name, new SharedCache(name, () -> List.copyOf(managers).iterator())));
+    this.listed = new CacheNames(names);
     this.others = others;
+    listed.words().forEach(this::share);
+  }
+
+  private SharedCache share(String name) {
+    synchronized (watchers) {
+      if (!caches.containsKey(name)) {
+        caches.put(name, new SharedCache(name, managers, this::isEvicted));
+        watchers.forEach(watcher -> watcher.accept(name));
+      }
+      return cache(name);
+    }
+  }
+
+  /** Passes on the name of each cache that is shared, now and later. */
+  public void watch(Consumer<String> watcher) {
+    synchronized (watchers) {
+      watchers.add(watcher);
+      known().forEach(watcher);
+    }
+  }
+
+  /** Returns whether the application has no list. */
+  public boolean sharesAllLocal() {
+    return listed.isEmpty();
+  }
+
+  /** Returns whether a local cache of that name is shared, or will be once it exists. */
+  public boolean selects(String name) {
+    return listed.isEmpty() || listed.contains(name) || caches.containsKey(name);
+  }
+
+  /** Returns whether the evictions of other members reach a cache, if its name is shared. */
+  private boolean isEvicted(Cache store) {
+    return listed.isEmpty() ? managers.isLocal(store) : !managers.isSharedStore(store);
+  }
+
+  CacheNames listed() {
+    return listed;
+  }
+
+  CacheManagers managers() {
+    return managers;
+  }
+
+  void send(Eviction eviction) {
+    others.accept(eviction);
+  }
+
+  void addRegion(String name, Region region) {
+    share(name).regions().add(region);
+  }
+
+  void addUnsharedRegion(String name) {
+    unsharedRegions.add(name);
+  }
+
+  /** Returns whether Hibernate has a local second-level cache, shared or not. */
+  public boolean hasRegions() {
+    return !unsharedRegions.isEmpty()
+        || caches.values().stream().anyMatch(cache -> !cache.regions().isEmpty());
+  }
+
+  void removeRegion(String name, Region region) {
+    if (caches.containsKey(name)) {
+      cache(name).regions().remove(region);
+    }
   }
 
   /** Returns a proxy if the bean is a cache manager or a shared cache, and otherwise the bean. */
@@ -68,11 +144,12 @@ public final class SharedCaches implements LocalCaches {
 
   /** Makes received evictions reach the caches of a manager. */
   public void add(CacheManager manager) {
-    // A scoped proxy works only within its scope, and each manager behind it is added by itself.
-    if (!(manager instanceof ScopedObject)) {
-      managers.add(
-          manager instanceof Intercepted proxy ? (CacheManager) proxy.getWrappedObject() : manager);
-    }
+    managers.add(manager);
+  }
+
+  /** Keeps received evictions from the caches of a manager. */
+  public void addSharedStore(CacheManager manager) {
+    managers.addSharedStore(manager);
   }
 
   void addManagerOf(CacheResolver resolver) {
@@ -87,14 +164,7 @@ public final class SharedCaches implements LocalCaches {
 
   /** Returns the names that managers list, and the shared names that have been in use. */
   List<String> existing() {
-    var names = new ArrayList<String>();
-    for (var manager : List.copyOf(managers)) {
-      try {
-        names.addAll(manager.getCacheNames());
-      } catch (RuntimeException e) {
-        // The manager is reported when an eviction cannot reach it.
-      }
-    }
+    var names = new ArrayList<>(managers.names());
     caches.keySet().stream().filter(name -> cache(name).wasSeen()).forEach(names::add);
     return names;
   }
@@ -117,13 +187,22 @@ public final class SharedCaches implements LocalCaches {
     };
   }
 
+  /**
+   * A shared store has a proxy too if its name is shared: an eviction that follows its change keeps
+   * the others from reloading the old value from it.
+   */
   boolean needsProxy(Cache cache) {
-    return caches.containsKey(cache.getName()) && !(cache instanceof Intercepted);
+    if (cache instanceof Intercepted) {
+      return false;
+    }
+    var name = cache.getName();
+    return name != null
+        && (caches.containsKey(name) || (selects(name) && isEvicted(Decorators.unwrap(cache))));
   }
 
   private Cache proxy(String name, Cache cache) {
     var store = Decorators.unwrap(cache);
-    cache(name).add(store);
+    share(name).add(store);
     var loads = cache(name).loads();
     var target = Decorators.withoutInnerProxy(cache);
     return Proxies.ofCache(
@@ -135,7 +214,7 @@ public final class SharedCaches implements LocalCaches {
   /** Returns a view of a cache for {@code @CachePut}, in which a put evicts on other members. */
   Cache replacing(Cache cache) {
     var name = cache.getName();
-    return !caches.containsKey(name)
+    return name == null || !caches.containsKey(name)
         ? cache
         : Proxies.of(
             Cache.class,
@@ -174,6 +253,11 @@ public final class SharedCaches implements LocalCaches {
     var key = arguments.length == 0 ? null : arguments[0];
     switch (call.name()) {
       case "evict", "evictIfPresent", "clear", "invalidate" -> {
+        if (applying.get() != null
+            && managers.isSharedStore(Decorators.unwrap((Cache) call.target()))) {
+          // A cache with two levels passes a received eviction on to its second.
+          return call.method().getReturnType() == boolean.class ? false : null;
+        }
         // A subclass may overload these names, with an effect that only a clear is sure to cover.
         var types = call.method().getParameterTypes();
         boolean one = types.length == 1 && types[0] == Object.class;
@@ -227,9 +311,44 @@ public final class SharedCaches implements LocalCaches {
     return cache(cache).keyClears();
   }
 
+  /** Returns the names that are shared so far, without asking a manager. */
+  public Set<String> known() {
+    return Collections.unmodifiableSet(new TreeSet<>(caches.keySet()));
+  }
+
   @Override
   public Set<String> names() {
-    return Collections.unmodifiableSet(caches.keySet());
+    managers.names().forEach(this::isShared);
+    return known();
+  }
+
+  /** Looks at the managers, because they create some caches without a proxy seeing it. */
+  private boolean isShared(String name) {
+    if (!caches.containsKey(name)
+        && selects(name)
+        && managers.cachesNamed(name).stream().anyMatch(this::isEvicted)) {
+      share(name);
+    }
+    return caches.containsKey(name);
+  }
+
+  @Override
+  public boolean accepts(String name) {
+    if (isShared(name)) {
+      return true;
+    }
+    if (!warnedOf.contains(name) && mayGoStale(name) && warnedOf.add(name)) {
+      log.warn(
+          "Another instance shares the evictions of cache '{}', but this one ignores them and may"
+              + " keep stale entries. List it in memberlist.cache-eviction.caches here too",
+          UntrustedText.escape(name));
+    }
+    return false;
+  }
+
+  private boolean mayGoStale(String name) {
+    return unsharedRegions.contains(name)
+        || !managers.cachesNamed(name).stream().allMatch(managers::isSharedStore);
   }
 
   @Override

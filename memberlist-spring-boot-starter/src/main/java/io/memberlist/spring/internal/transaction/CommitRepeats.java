@@ -43,6 +43,7 @@ public final class CommitRepeats<T> implements AutoCloseable {
 
   private final Consumer<T> sender;
   private final UnaryOperator<T> clearOf;
+  private final Consumer<T> onOverflow;
   private final Executor afterPause;
 
   /** The number of each eviction, oldest first. */
@@ -67,12 +68,16 @@ public final class CommitRepeats<T> implements AutoCloseable {
    *
    * @param sender sends a repeat
    * @param clearOf returns the eviction that clears the whole cache of the given one
+   * @param onOverflow takes a clear when it first replaces evictions that a transaction would
+   *     repeat
    */
-  public CommitRepeats(Consumer<T> sender, UnaryOperator<T> clearOf) {
-    this(sender, clearOf, timer());
+  public CommitRepeats(Consumer<T> sender, UnaryOperator<T> clearOf, Consumer<T> onOverflow) {
+    this(sender, clearOf, onOverflow, timer());
   }
 
-  CommitRepeats(Consumer<T> sender, UnaryOperator<T> clearOf, Executor afterPause) {
+  CommitRepeats(
+      Consumer<T> sender, UnaryOperator<T> clearOf, Consumer<T> onOverflow, Executor afterPause) {
+    this.onOverflow = onOverflow;
     this.sender = sender;
     this.clearOf = clearOf;
     this.afterPause = afterPause;
@@ -117,9 +122,35 @@ public final class CommitRepeats<T> implements AutoCloseable {
     remembered.put(eviction, ++number);
     if (remembered.size() > MOST_REMEMBERED) {
       var oldest = remembered.entrySet().iterator().next();
-      forgotten.put(clearOf.apply(oldest.getKey()), oldest.getValue());
-      remembered.remove(oldest.getKey());
+      forget(oldest.getKey(), oldest.getValue());
     }
+  }
+
+  /** A busy application forgets all the time, which matters only to a transaction that is older. */
+  private void forget(T eviction, long at) {
+    remembered.remove(eviction);
+    var clear = clearOf.apply(eviction);
+    var previous = forgotten.put(clear, at);
+    long earliest = earliestBegin();
+    if (at > earliest && (previous == null || previous <= earliest)) {
+      log.warn(
+          "More than {} keys were evicted while one reactive transaction was open, so the other"
+              + " members clear a whole cache if it commits: {}. Keep such transactions shorter",
+          MOST_REMEMBERED,
+          clear);
+      onOverflow.accept(clear);
+    }
+  }
+
+  private long earliestBegin() {
+    long earliest = dueAfter;
+    for (long begunAt : open.values()) {
+      earliest = Math.min(earliest, begunAt);
+    }
+    for (var commit : committing.values()) {
+      earliest = Math.min(earliest, commit.begunAt);
+    }
+    return earliest;
   }
 
   private synchronized void begun(Object transaction) {
@@ -197,13 +228,6 @@ public final class CommitRepeats<T> implements AutoCloseable {
             clears.add(clear);
           }
         });
-    if (!clears.isEmpty()) {
-      log.warn(
-          "More than {} keys were evicted while one reactive transaction was open, so the other"
-              + " members clear these caches after its commit: {}",
-          MOST_REMEMBERED,
-          clears);
-    }
     var batch = new ArrayList<>(clears);
     remembered.forEach(
         (eviction, at) -> {

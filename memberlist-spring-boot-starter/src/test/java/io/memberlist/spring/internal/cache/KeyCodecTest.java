@@ -3,6 +3,7 @@ package io.memberlist.spring.internal.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.memberlist.cluster.internal.eviction.KeyText;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.Timestamp;
@@ -105,13 +106,10 @@ class KeyCodecTest {
 
   @ParameterizedTest
   @MethodSource("usualKeys")
-  void theReceiverArrivesAtAnEqualKey(Object key) throws Exception {
-    var sent = new Eviction("c", new KeyCodec().write(key));
-    var message = new CacheMessage.Evict(new CacheMessage.Id(1, 2), sent).encode();
+  void theReceiverArrivesAtAnEqualKey(Object key) {
+    var text = new KeyCodec().write(key);
     var receiver = new KeyCodec();
     receiver.learn(key);
-
-    var text = ((CacheMessage.Evict) CacheMessage.decode(message)).eviction().key();
 
     assertThat(receiver.read(text)).isEqualTo(key).hasSameHashCodeAs(key);
     assertThat(text.toString()).doesNotContain("KeyCodecTest", "java.");

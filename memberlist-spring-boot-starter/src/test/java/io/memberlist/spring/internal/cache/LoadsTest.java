@@ -3,6 +3,7 @@ package io.memberlist.spring.internal.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.memberlist.cluster.internal.eviction.KeyText;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -3,6 +3,8 @@ package io.memberlist.spring.internal.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.memberlist.cluster.internal.eviction.Eviction;
+import io.memberlist.cluster.internal.eviction.KeyText;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -24,8 +24,9 @@ class CommitRepeatsTest {
   private final List<String> repeated = new ArrayList<>();
   private final Queue<Runnable> timer = new ArrayDeque<>();
   private final ReactiveDatabase database = ReactiveDatabase.immediate();
+  private final List<String> overflows = new ArrayList<>();
   private final CommitRepeats<String> repeats =
-      new CommitRepeats<>(repeated::add, key -> key.charAt(0) + "*", timer::add);
+      new CommitRepeats<>(repeated::add, key -> key.charAt(0) + "*", overflows::add, timer::add);
 
   @BeforeEach
   void watch() {
@@ -114,16 +115,34 @@ class CommitRepeatsTest {
   }
 
   @Test
+  void shortTransactionsThatAlwaysOverlapCauseNoOverflow() {
+    var earlier = begin();
+    for (int round = 0; round < 12; round++) {
+      var later = begin();
+      for (int i = 0; i < CommitRepeats.MOST_REMEMBERED / 10; i++) {
+        repeats.remember("a" + round + "-" + i);
+      }
+      commit(earlier);
+      timer.remove().run();
+      earlier = later;
+    }
+
+    assertThat(overflows).isEmpty();
+  }
+
+  @Test
   void onlyATransactionThatOutlastsTheBoundClearsACache(CapturedOutput output) {
     var slow = begin();
     for (int i = 0; i < CommitRepeats.MOST_REMEMBERED; i++) {
       repeats.remember("a" + i);
     }
     var quick = begin();
+    assertThat(output).doesNotContain("More than");
     repeats.remember("b1");
+    assertThat(output).containsOnlyOnce("More than");
+    assertThat(overflows).containsExactly("a*");
     commit(quick);
     assertThat(repeated).containsExactly("b1");
-    assertThat(output).doesNotContain("More than");
 
     commit(slow);
     timer.remove().run();

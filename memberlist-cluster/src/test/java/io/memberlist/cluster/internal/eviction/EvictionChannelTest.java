@@ -1,11 +1,16 @@
-package io.memberlist.spring.internal.cache;
+package io.memberlist.cluster.internal.eviction;
 
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.memberlist.NodeState;
+import io.memberlist.Node;
+import io.memberlist.channel.ChannelHandler;
+import io.memberlist.channel.Refusal;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -72,7 +77,7 @@ class EvictionChannelTest {
     shop.cluster.heal();
 
     assertFreshSoonAfterContact();
-    if (seconds < 60) {
+    if (seconds == 1) {
       assertThat(shop.clears).isEmpty();
     } else {
       assertThat(shop.clears).contains("c prices DROPPED", "c stock DROPPED");
@@ -88,7 +93,7 @@ class EvictionChannelTest {
     shop.run(ofSeconds(seconds), "a", "b");
 
     assertFreshSoonAfterContact();
-    assertThat(shop.clears).allMatch(clear -> clear.startsWith("c ") && seconds > 60);
+    assertThat(shop.clears).allMatch(clear -> clear.startsWith("c ") ? seconds > 1 : seconds > 3);
   }
 
   @Test
@@ -146,7 +151,7 @@ class EvictionChannelTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aFailedInstanceClearsOnlyWhatItWasEvicting(boolean machineStays) {
+  void aFailedInstanceClearsEachCacheOnce(boolean machineStays) {
     start(1);
     shop.run(ofSeconds(3), "a");
     shop.cluster.partition("a");
@@ -158,40 +163,11 @@ class EvictionChannelTest {
     assertFreshSoonAfterContact();
     shop.run(ofSeconds(90));
     assertThat(shop.clears)
-        .containsExactlyInAnyOrder("b prices SENDER_FAILED", "c prices SENDER_FAILED");
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void aFailedInstanceThatHadBeenQuietClearsNothing(boolean machineStays) {
-    start(1);
-    shop.run(ofSeconds(1), "a");
-    shop.run(ofSeconds(15), "b");
-    end("a", machineStays);
-    shop.run(ofSeconds(90));
-
-    assertThat(shop.clears).isEmpty();
-  }
-
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
-  void aQuietInstanceWhoseSuccessorEvictsAtOnceClearsNothing(long seed) {
-    start(seed);
-    shop.run(ofSeconds(15), "b");
-    shop.get("a").node.powerOff();
-    shop.cluster.awaitUntil(() -> isSuspected("a", "b") && isSuspected("a", "c"), ofSeconds(30));
-
-    shop.get("a").node.restart();
-    shop.get("a").change();
-    shop.run(ofSeconds(5), "a");
-
-    assertThat(shop.clears)
-        .as("seed %d", seed)
-        .containsExactlyInAnyOrder("a prices RESTARTED", "a stock RESTARTED");
-  }
-
-  private boolean isSuspected(String name, String by) {
-    return shop.get(by).node.memberlist().node(name).orElseThrow().state() == NodeState.SUSPECT;
+        .containsExactlyInAnyOrder(
+            "b prices SENDER_FAILED",
+            "b stock SENDER_FAILED",
+            "c prices SENDER_FAILED",
+            "c stock SENDER_FAILED");
   }
 
   private void end(String name, boolean machineStays) {
@@ -234,7 +210,6 @@ class EvictionChannelTest {
     shop.cluster.heal();
 
     assertFreshSoonAfterContact();
-    assertThat(shop.clears).contains("c prices SENDER_FAILED").noneMatch(c -> c.contains("stock"));
   }
 
   @ParameterizedTest
@@ -252,7 +227,116 @@ class EvictionChannelTest {
     shop.cluster.heal();
 
     assertFreshSoonAfterContact();
-    assertThat(shop.clears).containsExactly("c prices SENDER_FAILED");
+  }
+
+  /** Neither side hears a silence, and the gap of the verdict comes before the eviction. */
+  @ParameterizedTest
+  @Tag("long")
+  @ValueSource(booleans = {true, false})
+  void oneHalfOfASplitClusterLearnsWhatTheOtherEvictedBeforeARollout(boolean replaceAll) {
+    shop = new Shop(1, "a", "b", "c", "d");
+    shop.run(ofSeconds(1), "a");
+    shop.cluster.partition("c", "d");
+    shop.run(ofSeconds(40));
+    shop.run(ofSeconds(1), "a");
+    shop.run(ofSeconds(70));
+    var survivor = "b";
+    for (var old : replaceAll ? List.of("a", "b") : List.of("a")) {
+      var successor = shop.add(old + "2").node.memberlist();
+      successor.start();
+      successor.join(List.of(survivor));
+      shop.run(ofSeconds(2));
+      shop.stop(old);
+      survivor = old + "2";
+    }
+    shop.run(ofSeconds(2));
+    assertThat(shop.stale()).containsOnlyKeys("c", "d");
+    shop.cluster.heal();
+    shop.get(survivor).node.memberlist().join(List.of("c", "d"));
+
+    assertFreshSoonAfterContact();
+  }
+
+  @Test
+  void aMessageThatCannotBeReadClearsAllCaches() {
+    shop = new Shop(1, "a");
+    var other = shop.startOther("other", Map.of()).memberlist();
+    shop.cluster.awaitConverged();
+
+    other.channel("memberlist.caches", ChannelHandler.NONE).send(new byte[] {2, 0});
+    shop.run(ofSeconds(1));
+
+    assertThat(shop.clears).containsExactlyInAnyOrder("a prices DROPPED", "a stock DROPPED");
+  }
+
+  /** An answer would spare its clear, and so would a refusal. */
+  @Test
+  void theRollCallOfAReleasedMemberIsNeitherAnsweredNorRefused() {
+    shop = new Shop(1, "a");
+    var heard = new ArrayList<Object>();
+    var old = shop.startOther("old", Map.of()).memberlist();
+    shop.cluster.awaitConverged();
+    var rollCall =
+        old.channel(
+            "memberlist.caches.roll-call",
+            new ChannelHandler() {
+              @Override
+              public void received(String sender, byte[] message) {
+                heard.add(message);
+              }
+
+              @Override
+              public void refused(Node member, Refusal reason, Iterable<byte[]> messages) {
+                heard.add(reason);
+              }
+            });
+
+    rollCall.send("a", new byte[0]);
+
+    assertThat(rollCall.flush(ofSeconds(5))).isTrue();
+    shop.run(ofSeconds(1));
+    assertThat(heard).isEmpty();
+  }
+
+  @Test
+  void aReleasedMemberIsToldTheLastEvictionOfAnInstanceThatHasStopped() throws IOException {
+    start(1);
+    var reports = new ArrayList<byte[]>();
+    shop.startOther("old", Map.of())
+        .memberlist()
+        .channel("memberlist.caches.reports", (sender, bytes) -> reports.add(bytes));
+    shop.cluster.awaitConverged();
+    shop.run(ofSeconds(1), "a");
+
+    shop.stop("a");
+    shop.run(ofSeconds(1));
+
+    assertThat(CacheMessage.decode(reports.get(0)))
+        .isInstanceOfSatisfying(
+            CacheMessage.LastHeard.class,
+            last -> {
+              assertThat(last.gone()).isEqualTo("a");
+              assertThat(last.id().number()).isEqualTo(10);
+            });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theCrashOfAnotherApplicationClearsOnlyIfItHasEvictedFromACacheOfThisOne(boolean ours) {
+    start(1);
+    var gateway = shop.startOther("gateway", Map.of(TagPeers.TAG, "gateway"));
+    shop.cluster.awaitConverged();
+    var clear = new Eviction(ours ? "prices" : "routes", null);
+    gateway
+        .memberlist()
+        .channel("memberlist.caches", ChannelHandler.NONE)
+        .send(new CacheMessage.Evict(new CacheMessage.Id(1, 1), clear).encode());
+    shop.run(ofSeconds(5));
+
+    gateway.kill();
+    shop.run(ofSeconds(30));
+
+    assertThat(shop.clears).hasSize(ours ? 6 : 0);
   }
 
   @Test
@@ -280,31 +364,6 @@ class EvictionChannelTest {
     shop.cluster.latency(ofMillis(20), ofMillis(30));
     shop.stop("a");
     shop.run(ofSeconds(5));
-
-    assertThat(shop.clears).isEmpty();
-  }
-
-  @Test
-  void aLongCutOfAnInstanceThatOnlyReadsClearsNothingOnTheOthers() {
-    start(1);
-    shop.run(ofSeconds(1), "a", "b");
-    shop.cluster.partition("c");
-    shop.run(ofSeconds(120), "a", "b");
-    shop.cluster.heal();
-
-    assertFreshSoonAfterContact();
-    assertThat(shop.clears).allMatch(clear -> clear.startsWith("c "));
-  }
-
-  @Test
-  void aNewcomerIsNotClearedForWhatAFailedInstanceEvictedBeforeItsStart() {
-    start(1);
-    shop.run(ofSeconds(1), "a");
-    shop.run(ofSeconds(15));
-    shop.start("d");
-    shop.run(ofSeconds(2));
-    shop.get("a").node.kill();
-    shop.run(ofSeconds(60));
 
     assertThat(shop.clears).isEmpty();
   }

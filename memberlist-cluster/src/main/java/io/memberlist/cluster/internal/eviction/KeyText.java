@@ -1,4 +1,4 @@
-package io.memberlist.spring.internal.cache;
+package io.memberlist.cluster.internal.eviction;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +11,8 @@ import java.util.List;
  */
 public record KeyText(String kind, String text) {
 
-  static KeyText of(String kind, List<KeyText> parts) {
+  /** Returns a composite key. */
+  public static KeyText of(String kind, List<KeyText> parts) {
     var text = new StringBuilder();
     for (var part : parts) {
       text.append(part.kind).append(':').append(part.text.length()).append(':').append(part.text);
@@ -20,7 +21,7 @@ public record KeyText(String kind, String text) {
   }
 
   /** Throws a {@code RuntimeException} if the text does not consist of parts. */
-  List<KeyText> parts() {
+  public List<KeyText> parts() {
     var parts = new ArrayList<KeyText>();
     int at = 0;
     while (at < text.length()) {

@@ -1,4 +1,4 @@
-package io.memberlist.spring.internal.cache;
+package io.memberlist.cluster.internal.eviction;
 
 import io.memberlist.Config;
 import io.memberlist.Delegate;
@@ -7,6 +7,7 @@ import io.memberlist.channel.Gap;
 import io.memberlist.test.VirtualCluster;
 import io.memberlist.test.VirtualNode;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -111,7 +112,7 @@ final class Shop implements AutoCloseable {
 
     Instance(VirtualNode node) {
       this.node = node;
-      EvictionChannel.open(node.memberlist(), this, outbox, this);
+      EvictionChannel.open(node.memberlist(), this, new TagPeers(null, true), outbox, this);
     }
 
     /** Changes a new row that all instances have just read, so no later eviction hides a loss. */
@@ -151,7 +152,7 @@ final class Shop implements AutoCloseable {
     }
 
     @Override
-    public void cleared(String cache, Gap.Cause cause) {
+    public void cleared(String cache, Instant time, Gap.Cause cause, String reason) {
       clears.add(node.name() + " " + cache + " " + cause);
     }
   }

@@ -1,4 +1,4 @@
-package io.memberlist.spring.internal.cache;
+package io.memberlist.cluster.internal.eviction;
 
 import java.util.List;
 import java.util.Set;
@@ -8,6 +8,11 @@ public interface LocalCaches {
 
   /** Returns the names of the caches that are shared. The other methods accept only these. */
   Set<String> names();
+
+  /** Returns whether an eviction that has arrived for a cache is to be applied. */
+  default boolean accepts(String cache) {
+    return names().contains(cache);
+  }
 
   /** Removes all entries of a cache. */
   void clear(String cache);

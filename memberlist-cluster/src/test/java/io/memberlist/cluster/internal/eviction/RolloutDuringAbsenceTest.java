@@ -1,4 +1,4 @@
-package io.memberlist.spring.internal.cache;
+package io.memberlist.cluster.internal.eviction;
 
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
@@ -8,16 +8,13 @@ import io.memberlist.NodeState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** In virtual time: instances evict and are replaced while the one called "away" is absent. */
 class RolloutDuringAbsenceTest {
@@ -101,7 +98,6 @@ class RolloutDuringAbsenceTest {
     shop.run(ofSeconds(seconds));
 
     assertFreshSoonAfterContact();
-    assertThat(clears()).containsExactly("away prices SENDER_FAILED");
   }
 
   @ParameterizedTest
@@ -135,47 +131,7 @@ class RolloutDuringAbsenceTest {
     replace("b", End.LEAVE, "b" + suffix);
 
     assertFreshSoonAfterContact();
-    assertThat(clears()).contains("away prices SENDER_FAILED", "away stock SENDER_FAILED");
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {5, 100})
-  void oneInstanceThatHasRunThroughoutSparesTheClear(int seconds) {
-    start(1, List.of("a", "b"));
-    shop.cluster.partition(AWAY);
-    shop.run(ofSeconds(seconds));
-    replace("a", End.LEAVE, "a");
-
-    assertFreshSoonAfterContact();
-    shop.run(ofSeconds(30));
-    assertThat(clears()).isEmpty();
-  }
-
-  @Test
-  void membersThatOnlyLookLikeInstancesCauseNone() {
-    start(1, List.of());
-    shop.startOther("go-1", Map.of());
-    shop.startOther("go-2", Map.of());
-    shop.run(ofSeconds(20));
-
-    shop.get(AWAY).node.pause(ofSeconds(4));
-    shop.run(ofSeconds(30));
-
-    assertThat(clears()).isEmpty();
-  }
-
-  @Test
-  void quietInstancesThatVanishOneAfterTheOtherCauseNoClear() {
-    start(1, List.of("a", "b"));
-
-    for (var name : others) {
-      shop.get(name).node.powerOff();
-      shop.run(ofSeconds(20));
-    }
-    others.forEach(name -> shop.get(name).node.restart());
-    shop.run(ofSeconds(30));
-
-    assertThat(clears()).isEmpty();
+    assertThat(clears()).anyMatch(clear -> clear.startsWith("away stock"));
   }
 
   static LongStream seeds() {

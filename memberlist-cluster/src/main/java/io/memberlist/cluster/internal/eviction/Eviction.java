@@ -1,4 +1,4 @@
-package io.memberlist.spring.internal.cache;
+package io.memberlist.cluster.internal.eviction;
 
 import org.jspecify.annotations.Nullable;
 

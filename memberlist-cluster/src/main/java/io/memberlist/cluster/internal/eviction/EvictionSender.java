@@ -1,8 +1,9 @@
-package io.memberlist.spring.internal.cache;
+package io.memberlist.cluster.internal.eviction;
 
+import io.memberlist.channel.Audience;
 import io.memberlist.channel.Channel;
-import io.memberlist.spring.internal.cache.CacheMessage.Evict;
-import io.memberlist.spring.internal.cache.CacheMessage.Id;
+import io.memberlist.cluster.internal.eviction.CacheMessage.Evict;
+import io.memberlist.cluster.internal.eviction.CacheMessage.Id;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,6 +26,7 @@ public final class EvictionSender {
 
   private final Map<String, Set<Eviction>> waiting = new LinkedHashMap<>();
   private @Nullable Channel channel;
+  private Audience receivers = message -> {};
   private long run;
   private long number;
   private long replaced;
@@ -35,7 +37,8 @@ public final class EvictionSender {
    */
   public EvictionSender() {}
 
-  synchronized void connect(Channel channel) {
+  synchronized void connect(Channel channel, Audience receivers) {
+    this.receivers = receivers;
     this.channel = channel;
   }
 
@@ -46,7 +49,7 @@ public final class EvictionSender {
     number = 0;
   }
 
-  /** Sends an eviction to all other members, without blocking. */
+  /** Sends an eviction to the other members, without blocking. */
   public synchronized void send(Eviction eviction) {
     if (!trySend(eviction)) {
       keep(eviction);
@@ -85,7 +88,7 @@ public final class EvictionSender {
       if (number == 0) {
         run = channel.random().nextLong();
       }
-      channel.send(new Evict(new Id(run, ++number), eviction).encode());
+      receivers.send(new Evict(new Id(run, ++number), eviction).encode());
       return true;
     } catch (IllegalStateException stoppedMeanwhile) {
       return false;

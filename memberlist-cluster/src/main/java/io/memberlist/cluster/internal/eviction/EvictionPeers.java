@@ -1,0 +1,19 @@
+package io.memberlist.cluster.internal.eviction;
+
+import io.memberlist.Node;
+
+/** Tells which members have caches in common with this instance. */
+public interface EvictionPeers {
+
+  /** Returns whether a member runs the same application, and so has the same caches. */
+  boolean isInstance(Node member);
+
+  /** Returns whether a member is an application at all, unlike an agent or a Go program. */
+  boolean isApplication(Node member);
+
+  /**
+   * Returns whether evictions are exchanged with a member. The answer must be quick, and depend
+   * only on the member's name and metadata.
+   */
+  boolean sharesWith(Node member);
+}

@@ -1,0 +1,202 @@
+package io.memberlist.cluster.internal.eviction;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.memberlist.Config;
+import io.memberlist.metrics.Metric;
+import io.memberlist.test.VirtualCluster;
+import io.memberlist.test.VirtualNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What disturbances cost in packets and clears. {@code -Dmembers=300} takes a larger cluster. */
+@Tag("long")
+class EvictionCostTest {
+
+  private static final int MEMBERS = Integer.getInteger("members", 30);
+  private static final long SEED = Long.getLong("first.seed", 1);
+
+  enum Disturbance {
+    LEAVE,
+    CRASH,
+    PAUSE,
+    CUT_OF_A_THIRD
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aDisturbanceCostsAtMostThreeTimesThePacketsOfEvents(Disturbance disturbance) {
+    long events = packetsOf(disturbance, false);
+    long evictions = packetsOf(disturbance, true);
+
+    System.out.printf(
+        "packets, %d members, %s: events %d, evictions %d%n",
+        MEMBERS, disturbance, events, evictions);
+    assertThat(evictions).isLessThanOrEqualTo(3 * events);
+  }
+
+  /** Counts for ten seconds from the end of the disturbance. */
+  private static long packetsOf(Disturbance disturbance, boolean evictions) {
+    try (var fleet = new Fleet(MEMBERS, evictions)) {
+      fleet.evictEverywhere();
+      var nodes = fleet.cluster.nodes();
+      var last = nodes.get(MEMBERS - 1);
+      long before = fleet.packets();
+      switch (disturbance) {
+        case LEAVE -> last.memberlist().close();
+        case CRASH -> last.kill();
+        case PAUSE -> {
+          last.pause(ofSeconds(10));
+          fleet.cluster.advance(ofSeconds(10));
+        }
+        case CUT_OF_A_THIRD -> {
+          fleet.cluster.partition(
+              nodes.stream().limit(MEMBERS / 3).map(VirtualNode::name).toArray(String[]::new));
+          fleet.cluster.advance(ofSeconds(4));
+          fleet.cluster.heal();
+        }
+      }
+      fleet.cluster.advance(ofSeconds(10));
+      return fleet.packets() - before;
+    }
+  }
+
+  @Test
+  void anIdleMemberSendsTwoPacketsASecond() {
+    try (var fleet = new Fleet(10, true)) {
+      fleet.evictEverywhere();
+      fleet.cluster.advance(ofSeconds(10));
+      long before = fleet.packets();
+
+      fleet.cluster.advance(ofSeconds(60));
+
+      assertThat((fleet.packets() - before) / 600.0).isLessThan(2.05);
+      assertThat(fleet.clears()).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3, 5, 30})
+  void anOutageOfThreeSecondsClearsEachCacheAtMostOnce(int members) {
+    try (var fleet = new Fleet(members, true)) {
+      fleet.evictEverywhere();
+
+      fleet.outage(ofSeconds(3));
+      fleet.cluster.advance(ofSeconds(30));
+
+      for (var process : fleet.processes.values()) {
+        assertThat(process.clears).filteredOn(c -> c.startsWith("prices")).hasSizeLessThan(2);
+      }
+    }
+  }
+
+  /** The successor joins after the leave, while requests still run and evict. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void twoHundredJoinsAndLeavesWithDrainingRequestsClearNothing(int staying) {
+    try (var fleet = new Fleet(staying + 1, true)) {
+      var running = new ArrayList<>(fleet.cluster.nodes());
+      for (int round = 0; round < 100; round++) {
+        var old = running.remove(0);
+        if (round % 3 == 0) {
+          fleet.change(old);
+        }
+        old.memberlist().leave(ofSeconds(5));
+        fleet.cluster.advance(ofMillis(round % 4 * 400));
+        var successor = fleet.add("new-" + round);
+        successor.memberlist().start();
+        successor.memberlist().join(List.of(running.get(0).name()));
+        running.add(successor);
+        for (int request = 0; request < round % 5; request++) {
+          fleet.cluster.advance(ofMillis(600));
+          fleet.change(old);
+        }
+        old.memberlist().shutdown();
+        fleet.cluster.advance(ofSeconds(1));
+
+        assertThat(fleet.clears()).as("round %d", round).isEmpty();
+        running.forEach(each -> assertThat(fleet.processes.get(each).cached).isEmpty());
+      }
+    }
+  }
+
+  private static final class Fleet implements AutoCloseable {
+
+    final VirtualCluster cluster;
+    final Map<VirtualNode, Caching> processes = new LinkedHashMap<>();
+    private final boolean evictions;
+    private int rows;
+
+    Fleet(int members, boolean evictions) {
+      this.evictions = evictions;
+      cluster =
+          VirtualCluster.of(SEED).preset(() -> Config.lan().withImprovements()).nodes(0).off();
+      for (int i = 0; i < members; i++) {
+        add("node-" + i).restart();
+      }
+      cluster.awaitConverged();
+    }
+
+    VirtualNode add(String name) {
+      var node = cluster.add(name);
+      processes.put(node, new Caching(node.memberlist(), evictions));
+      return node;
+    }
+
+    void change(VirtualNode writer) {
+      var row = Integer.toString(++rows);
+      processes.forEach(
+          (node, process) -> {
+            if (node.running()) {
+              process.cached.add(row);
+            }
+          });
+      processes.get(writer).change("prices", row);
+    }
+
+    /** Gives every member a counter of each cache on every other, and lets the links rest. */
+    void evictEverywhere() {
+      for (var process : processes.values()) {
+        process.names().forEach(cache -> process.change(cache, "1"));
+        cluster.advance(ofMillis(20));
+      }
+      cluster.advance(ofSeconds(10));
+    }
+
+    void outage(Duration length) {
+      cluster.nodes().forEach(node -> cluster.partition(node.name()));
+      cluster.advance(length);
+      cluster.heal();
+    }
+
+    List<String> clears() {
+      return processes.values().stream().flatMap(process -> process.clears.stream()).toList();
+    }
+
+    long packets() {
+      return Stream.of(
+              Metric.MESSAGES_SENT_PROBE,
+              Metric.MESSAGES_SENT_GOSSIP,
+              Metric.MESSAGES_SENT_APPLICATION)
+          .flatMap(kind -> cluster.nodes().stream().map(n -> n.memberlist().statistics().get(kind)))
+          .mapToLong(Long::longValue)
+          .sum();
+    }
+
+    @Override
+    public void close() {
+      cluster.close();
+    }
+  }
+}

@@ -1,0 +1,46 @@
+package io.memberlist.cluster.internal.eviction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.memberlist.cluster.internal.eviction.CacheMessage.Evict;
+import io.memberlist.cluster.internal.eviction.CacheMessage.Id;
+import io.memberlist.cluster.internal.eviction.CacheMessage.LastHeard;
+import java.io.IOException;
+import java.util.HexFormat;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Evictions and reports as release 09d45f0a wrote them. Old and new members exchange them during an
+ * upgrade, so a new format adds a sample and changes none.
+ */
+class ReleasedBytesTest {
+
+  private static final HexFormat HEX = HexFormat.of();
+  private static final Id ID = new Id(7, 8);
+
+  @Test
+  void aClear() throws IOException {
+    assertReleased(
+        new Evict(ID, new Eviction("prices", null)),
+        "01000000000000000700000000000000080006707269636573");
+  }
+
+  @Test
+  void anEviction() throws IOException {
+    assertReleased(
+        new Evict(ID, new Eviction("prices", new KeyText("text", "größe"))),
+        "0200000000000000070000000000000008000670726963657300047465787400076772c3b6c39f65");
+  }
+
+  @Test
+  void aReportOfTheLastEvictionHeard() throws IOException {
+    assertReleased(
+        new LastHeard(ID, "prices", "a", 500),
+        "0300000000000000070000000000000008000670726963657300016100000000000001f4");
+  }
+
+  private static void assertReleased(CacheMessage message, String hex) throws IOException {
+    assertThat(HEX.formatHex(message.encode())).isEqualTo(hex);
+    assertThat(CacheMessage.decode(HEX.parseHex(hex))).isEqualTo(message);
+  }
+}

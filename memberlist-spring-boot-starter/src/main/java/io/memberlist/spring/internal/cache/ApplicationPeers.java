@@ -1,0 +1,40 @@
+package io.memberlist.spring.internal.cache;
+
+import io.memberlist.Memberlist;
+import io.memberlist.Node;
+import io.memberlist.cluster.internal.eviction.EvictionPeers;
+import io.memberlist.spring.discovery.ServiceTags;
+import io.memberlist.spring.internal.ApplicationInstances;
+import java.util.Optional;
+
+/**
+ * Tells by their tags which members have this application's caches.
+ *
+ * @param ownOnly whether other applications are left out, because a name that nobody has listed may
+ *     mean something else there
+ */
+public record ApplicationPeers(Memberlist node, boolean ownOnly) implements EvictionPeers {
+
+  @Override
+  public boolean isInstance(Node member) {
+    return local().filter(local -> ApplicationInstances.haveSameCaches(local, member)).isPresent();
+  }
+
+  @Override
+  public boolean isApplication(Node member) {
+    return ApplicationInstances.isNamed(member);
+  }
+
+  @Override
+  public boolean sharesWith(Node member) {
+    return !ownOnly
+        || local()
+            .map(local -> local.tags().get(ServiceTags.APP))
+            .map(application -> ApplicationInstances.mayRun(application, member))
+            .orElse(true);
+  }
+
+  private Optional<Node> local() {
+    return node.node(node.config().name());
+  }
+}

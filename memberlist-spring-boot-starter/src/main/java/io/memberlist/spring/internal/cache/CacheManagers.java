@@ -1,0 +1,102 @@
+package io.memberlist.spring.internal.cache;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.aop.scope.ScopedObject;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+
+/** The cache managers of an application, asked so that no cache is created. Thread-safe. */
+final class CacheManagers {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
+
+  /** Weak, because a scoped manager ends with its request or session. */
+  private final Set<CacheManager> all =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+  private final List<CacheManager> ofSharedStores = new CopyOnWriteArrayList<>();
+  private final Set<Class<?>> logged = ConcurrentHashMap.newKeySet();
+
+  void add(CacheManager manager) {
+    // A scoped proxy works only within its scope, and each manager behind it is added by itself.
+    if (!(manager instanceof ScopedObject)) {
+      all.add(unwrap(manager));
+    }
+  }
+
+  /** Takes a manager whose caches all instances have in common, whatever their kind. */
+  void addSharedStore(CacheManager manager) {
+    ofSharedStores.add(unwrap(manager));
+  }
+
+  private static CacheManager unwrap(CacheManager manager) {
+    return manager instanceof Intercepted proxy ? (CacheManager) proxy.getWrappedObject() : manager;
+  }
+
+  List<CacheManager> all() {
+    return List.copyOf(all);
+  }
+
+  /** Returns the names that the managers list. */
+  Set<String> names() {
+    var names = new TreeSet<String>();
+    for (var manager : all()) {
+      try {
+        names.addAll(manager.getCacheNames());
+      } catch (RuntimeException e) {
+        // The manager is reported when an eviction cannot reach it.
+      }
+    }
+    return names;
+  }
+
+  /** Returns the caches that are listed under a name, without their decorators. */
+  List<Cache> cachesNamed(String name) {
+    return cachesNamed(name, all());
+  }
+
+  private List<Cache> cachesNamed(String name, List<CacheManager> managers) {
+    var listed = new ArrayList<Cache>();
+    for (var manager : managers) {
+      try {
+        var cache = manager.getCacheNames().contains(name) ? manager.getCache(name) : null;
+        if (cache != null) {
+          listed.add(Decorators.unwrap(cache));
+        }
+      } catch (RuntimeException e) {
+        if (logged.add(manager.getClass())) {
+          log.warn("Could not ask {} for cache '{}'", manager.getClass().getName(), name, e);
+        }
+      }
+    }
+    return listed;
+  }
+
+  /** Returns whether all instances see the same entries in a cache without decorators. */
+  boolean isSharedStore(Cache cache) {
+    if (Stores.isShared(cache)) {
+      return true;
+    }
+    // A manager of a remote store may return a new object for each call.
+    return !ofSharedStores.isEmpty()
+        && cachesNamed(cache.getName(), ofSharedStores).stream()
+            .anyMatch(
+                each ->
+                    each == cache
+                        || (each.getClass() == cache.getClass() && !Stores.isLocal(each)));
+  }
+
+  /** Returns whether a cache without decorators is known to be this instance's own. */
+  boolean isLocal(Cache cache) {
+    return Stores.isLocal(cache) && !isSharedStore(cache);
+  }
+}

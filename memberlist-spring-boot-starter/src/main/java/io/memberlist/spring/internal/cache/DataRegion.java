@@ -1,0 +1,167 @@
+package io.memberlist.spring.internal.cache;
+
+import io.memberlist.cluster.internal.eviction.KeyText;
+import io.memberlist.spring.internal.cache.Proxies.Call;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicLongArray;
+import org.hibernate.cache.spi.DomainDataRegion;
+import org.hibernate.cache.spi.access.CachedDomainDataAccess;
+import org.hibernate.cache.spi.access.CollectionDataAccess;
+import org.hibernate.cache.spi.access.EntityDataAccess;
+import org.hibernate.cache.spi.access.NaturalIdDataAccess;
+import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.hibernate.engine.spi.SharedSessionContractImplementor;
+import org.hibernate.metamodel.model.domain.NavigableRole;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A region of Hibernate's second-level cache with entities, collections or natural ids.
+ *
+ * <p>Whatever the concurrency strategy, Hibernate ends each change with {@code afterUpdate}, {@code
+ * unlockItem} or {@code unlockRegion}, once its transaction is complete. Thread-safe.
+ */
+final class DataRegion implements Region {
+
+  private static final int STRIPES = 512;
+
+  private final DomainDataRegion target;
+  private final SessionFactoryImplementor factory;
+  private final SharedRegionFactory owner;
+
+  /** The access to each entity and collection, by its role. */
+  private final Map<String, CachedDomainDataAccess> accesses = new ConcurrentHashMap<>();
+
+  /** Hibernate's time stamp of the last received eviction, by the hash of its key. */
+  private final AtomicLongArray evictedAt = new AtomicLongArray(STRIPES);
+
+  private final AtomicLong clearedAt = new AtomicLong();
+
+  DataRegion(
+      DomainDataRegion target, SessionFactoryImplementor factory, SharedRegionFactory owner) {
+    this.target = target;
+    this.factory = factory;
+    this.owner = owner;
+  }
+
+  /** Returns what Hibernate gets in place of the region. */
+  DomainDataRegion proxy() {
+    return Proxies.ofInterfaces(DomainDataRegion.class, target, this::onRegion);
+  }
+
+  private @Nullable Object onRegion(Call call) throws Throwable {
+    if (call.name().equals("destroy")) {
+      owner.destroyed(target.getName(), this);
+    }
+    var result = call.proceed();
+    if (call.name().equals("clear")) {
+      owner.sendAfterCommit(target.getName(), null);
+    } else if (result instanceof CachedDomainDataAccess access
+        && call.arguments()[0] instanceof NavigableRole navigable) {
+      var role = navigable.getFullPath();
+      if (!(access instanceof NaturalIdDataAccess)) {
+        accesses.put(role, access);
+      }
+      return Proxies.ofInterfaces(
+          CachedDomainDataAccess.class, access, inner -> onAccess(inner, access, role));
+    }
+    return result;
+  }
+
+  private @Nullable Object onAccess(Call call, CachedDomainDataAccess access, String role)
+      throws Throwable {
+    var arguments = call.arguments();
+    if (call.name().equals("putFromLoad")) {
+      return putFromLoad(call, access);
+    }
+    try {
+      return call.proceed();
+    } finally {
+      var name = target.getName();
+      switch (call.name()) {
+        case "afterUpdate", "unlockItem" -> owner.send(name, textOf(arguments[1], access, role));
+        case "unlockRegion" -> owner.send(name, null);
+        case "evict" -> owner.sendAfterCommit(name, textOf(arguments[0], access, role));
+        case "evictAll" -> owner.sendAfterCommit(name, null);
+        default -> {}
+      }
+    }
+  }
+
+  /** Keeps out what a transaction has read that began before an eviction arrived. */
+  private @Nullable Object putFromLoad(Call call, CachedDomainDataAccess access) throws Throwable {
+    var session = (SharedSessionContractImplementor) Objects.requireNonNull(call.arguments()[0]);
+    var key = Objects.requireNonNull(call.arguments()[1]);
+    long begunAt = session.getCacheTransactionSynchronization().getCachingTimestamp();
+    if (isOutdated(key, begunAt)) {
+      return false;
+    }
+    var stored = call.proceed();
+    if (isOutdated(key, begunAt)) {
+      access.evict(key);
+      return false;
+    }
+    return stored;
+  }
+
+  private boolean isOutdated(Object key, long begunAt) {
+    return begunAt <= Math.max(clearedAt.get(), evictedAt.get(stripeOf(key)));
+  }
+
+  private static int stripeOf(Object key) {
+    return Math.floorMod(key.hashCode(), STRIPES);
+  }
+
+  /** Returns null unless a receiver would arrive at an equal key, which a tenant's is not. */
+  private @Nullable KeyText textOf(
+      @Nullable Object key, CachedDomainDataAccess access, String role) {
+    if (key == null || access instanceof NaturalIdDataAccess) {
+      return null;
+    }
+    try {
+      var id =
+          PlainKeys.write(
+              access instanceof EntityDataAccess entities
+                  ? entities.getCacheKeyId(key)
+                  : ((CollectionDataAccess) access).getCacheKeyId(key));
+      if (id == null || !key.equals(keyOf(access, role, id))) {
+        return null;
+      }
+      var text = KeyText.of(ENTRY, List.of(new KeyText("text", role), id));
+      return text.text().length() <= KeyCodec.LONGEST_TEXT ? text : null;
+    } catch (RuntimeException e) {
+      return null; // The identifier has a type of the application's own.
+    }
+  }
+
+  private Object keyOf(CachedDomainDataAccess access, String role, KeyText id) {
+    var model = factory.getMappingMetamodel();
+    var value = PlainKeys.read(id);
+    return access instanceof EntityDataAccess entities
+        ? entities.generateCacheKey(value, model.getEntityDescriptor(role), factory, null)
+        : ((CollectionDataAccess) access)
+            .generateCacheKey(value, model.getCollectionDescriptor(role), factory, null);
+  }
+
+  @Override
+  public void evict(KeyText text) {
+    var parts = text.parts();
+    var role = parts.get(0).text();
+    var access = accesses.get(role);
+    if (access == null) {
+      throw new IllegalArgumentException("the region has no entity or collection of that name");
+    }
+    var key = keyOf(access, role, parts.get(1));
+    evictedAt.accumulateAndGet(stripeOf(key), owner.nextTimestamp(), Math::max);
+    access.evict(key);
+  }
+
+  @Override
+  public void clear() {
+    clearedAt.accumulateAndGet(owner.nextTimestamp(), Math::max);
+    target.clear();
+  }
+}

@@ -1,0 +1,44 @@
+package io.memberlist.spring.internal.cache;
+
+import java.util.List;
+import java.util.stream.StreamSupport;
+import javax.cache.Cache;
+import javax.cache.CacheManager;
+import javax.cache.Caching;
+import org.jspecify.annotations.Nullable;
+
+/** Tells by its provider where a JCache keeps its entries. Loaded only if JCache is present. */
+final class JCaches {
+
+  private static final List<Class<?>> LOCAL =
+      Stores.present(
+          "org.ehcache.jsr107.EhcacheCachingProvider",
+          "com.github.benmanes.caffeine.jcache.spi.CaffeineCachingProvider");
+
+  private static final List<Class<?>> SHARED =
+      Stores.present("com.hazelcast.cache.ICache", "org.redisson.jcache.JCache");
+
+  private JCaches() {}
+
+  static boolean isLocal(@Nullable Object store) {
+    return store instanceof Cache<?, ?> cache && isLocal(cache.getCacheManager(), null);
+  }
+
+  /** Takes Hibernate's settings, of which either or both may be missing. */
+  static boolean isLocal(@Nullable Object manager, @Nullable Object providerName) {
+    if (manager != null) {
+      return manager instanceof CacheManager given
+          && Stores.isAny(LOCAL, given.getCachingProvider());
+    }
+    if (providerName != null) {
+      return LOCAL.stream()
+          .anyMatch(type -> type.getName().equals(providerName.toString().strip()));
+    }
+    return StreamSupport.stream(Caching.getCachingProviders().spliterator(), false)
+        .allMatch(provider -> Stores.isAny(LOCAL, provider));
+  }
+
+  static boolean isShared(@Nullable Object store) {
+    return Stores.isAny(SHARED, store);
+  }
+}

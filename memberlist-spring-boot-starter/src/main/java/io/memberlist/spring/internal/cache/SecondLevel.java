@@ -1,0 +1,155 @@
+package io.memberlist.spring.internal.cache;
+
+import io.memberlist.cluster.internal.eviction.Eviction;
+import jakarta.persistence.EntityManagerFactory;
+import jakarta.persistence.PersistenceException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.hibernate.boot.registry.BootstrapServiceRegistryBuilder;
+import org.hibernate.boot.registry.selector.spi.StrategySelectionException;
+import org.hibernate.boot.registry.selector.spi.StrategySelector;
+import org.hibernate.cache.spi.RegionFactory;
+import org.hibernate.cfg.Environment;
+import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.PropertyAccessorFactory;
+import org.springframework.beans.factory.FactoryBean;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.NativeDetector;
+import org.springframework.util.ClassUtils;
+
+/** Finds Hibernate's second-level caches, and shares the local ones. Works without Hibernate. */
+public final class SecondLevel {
+
+  /**
+   * The second-level cache of a persistence unit, whose changes stay on this instance.
+   *
+   * @param local whether its store is known to be this instance's own
+   */
+  record Unshared(String bean, Set<String> regions, boolean local) {}
+
+  private static final boolean PRESENT =
+      ClassUtils.isPresent(
+          "org.hibernate.cache.spi.DomainDataRegion", SecondLevel.class.getClassLoader());
+
+  private SecondLevel() {}
+
+  /**
+   * Puts a {@link SharedRegionFactory} into the settings of a bean that is about to start Hibernate
+   * with a local cache.
+   *
+   * @param atOnce sends an eviction without waiting for a transaction
+   */
+  public static void prepare(Object bean, SharedCaches caches, Consumer<Eviction> atOnce) {
+    if (PRESENT && bean instanceof FactoryBean<?> factory && !NativeDetector.inNativeImage()) {
+      Hibernate.prepare(factory, caches, atOnce);
+    }
+  }
+
+  static List<Unshared> unshared(ConfigurableListableBeanFactory beans) {
+    return PRESENT ? Hibernate.unshared(beans) : List.of();
+  }
+
+  /** Loaded only if Hibernate is present. */
+  private static final class Hibernate {
+
+    private static final String REGION_FACTORY = "hibernate.cache.region.factory_class";
+
+    static void prepare(FactoryBean<?> bean, SharedCaches caches, Consumer<Eviction> atOnce) {
+      var own = settingsOf(bean);
+      if (own == null) {
+        return;
+      }
+      var settings = new HashMap<Object, Object>(Environment.getProperties());
+      settings.putAll(own);
+      try (var registry = new BootstrapServiceRegistryBuilder().build()) {
+        var selector = registry.requireService(StrategySelector.class);
+        var chosen = settings.get(REGION_FACTORY);
+        var known = selector.getRegisteredStrategyImplementors(RegionFactory.class);
+        if (chosen == null && known.size() == 1) {
+          chosen = known.iterator().next(); // So would Hibernate.
+        }
+        if (chosen != null && isLocal(chosen, selector, settings)) {
+          var original = selector.resolveStrategy(RegionFactory.class, chosen);
+          own.put(REGION_FACTORY, new SharedRegionFactory(original, caches, atOnce));
+        }
+      } catch (StrategySelectionException e) {
+        // Hibernate reports the setting itself, or the start names the cache as not shared.
+      }
+    }
+
+    /** Goes by the names of the properties, because spring-orm is not compiled against. */
+    @SuppressWarnings("unchecked")
+    private static @Nullable Map<Object, Object> settingsOf(FactoryBean<?> bean) {
+      Class<?> product;
+      try {
+        product = bean.getObjectType();
+      } catch (RuntimeException notYetInitialized) {
+        return null;
+      }
+      if (product == null || !EntityManagerFactory.class.isAssignableFrom(product)) {
+        return null;
+      }
+      var properties = PropertyAccessorFactory.forBeanPropertyAccess(bean);
+      for (var name : List.of("jpaPropertyMap", "hibernateProperties")) {
+        if (properties.isReadableProperty(name)) {
+          return (Map<Object, Object>) properties.getPropertyValue(name);
+        }
+      }
+      return null;
+    }
+
+    /** Takes a region factory, its class or one of its names. */
+    private static boolean isLocal(Object factory, StrategySelector selector, Map<?, ?> settings) {
+      try {
+        var type =
+            factory instanceof RegionFactory
+                ? factory.getClass()
+                : factory instanceof Class<?> given
+                    ? given
+                    : selector.selectStrategyImplementor(RegionFactory.class, factory.toString());
+        return selector
+                .selectStrategyImplementor(RegionFactory.class, "jcache")
+                .isAssignableFrom(type)
+            && JCaches.isLocal(
+                settings.get("hibernate.javax.cache.cache_manager"),
+                settings.get("hibernate.javax.cache.provider"));
+      } catch (StrategySelectionException withoutJCache) {
+        return false;
+      }
+    }
+
+    static List<Unshared> unshared(ConfigurableListableBeanFactory beans) {
+      var unshared = new ArrayList<Unshared>();
+      for (var name : beans.getBeanNamesForType(EntityManagerFactory.class, false, false)) {
+        var factory = beans.containsSingleton(name) ? sessionFactoryOf(beans.getBean(name)) : null;
+        if (factory == null || factory.getCache().getCacheRegionNames().isEmpty()) {
+          continue;
+        }
+        var regions = new TreeSet<>(factory.getCache().getCacheRegionNames());
+        var regionFactory = factory.getCache().getRegionFactory();
+        if (!(regionFactory instanceof SharedRegionFactory ours)) {
+          var selector = factory.getServiceRegistry().requireService(StrategySelector.class);
+          boolean local = isLocal(regionFactory, selector, factory.getProperties());
+          unshared.add(new Unshared(name, regions, local));
+        } else if (!ours.isShared()) {
+          unshared.add(new Unshared(name, regions, true));
+        }
+      }
+      return unshared;
+    }
+
+    private static @Nullable SessionFactoryImplementor sessionFactoryOf(Object bean) {
+      try {
+        return ((EntityManagerFactory) bean).unwrap(SessionFactoryImplementor.class);
+      } catch (PersistenceException | IllegalStateException anotherProviderOrClosed) {
+        return null;
+      }
+    }
+  }
+}

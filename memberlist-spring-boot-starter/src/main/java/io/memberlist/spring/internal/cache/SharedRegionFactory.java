@@ -1,0 +1,149 @@
+package io.memberlist.spring.internal.cache;
+
+import io.memberlist.cluster.internal.eviction.Eviction;
+import io.memberlist.cluster.internal.eviction.KeyText;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.hibernate.boot.spi.SessionFactoryOptions;
+import org.hibernate.cache.cfg.spi.DomainDataRegionBuildingContext;
+import org.hibernate.cache.cfg.spi.DomainDataRegionConfig;
+import org.hibernate.cache.spi.CacheTransactionSynchronization;
+import org.hibernate.cache.spi.DomainDataRegion;
+import org.hibernate.cache.spi.QueryResultsRegion;
+import org.hibernate.cache.spi.RegionFactory;
+import org.hibernate.cache.spi.TimestampsRegion;
+import org.hibernate.cache.spi.access.AccessType;
+import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.hibernate.engine.spi.SharedSessionContractImplementor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stands between Hibernate and the factory of its second-level cache. Event listeners would do for
+ * entities, but they miss bulk statements and the query cache.
+ *
+ * <p>The regions of one persistence unit refer to each other, so all are shared if one is.
+ */
+@SuppressWarnings("serial") // Hibernate's services are Serializable in name only.
+final class SharedRegionFactory implements RegionFactory {
+
+  private final RegionFactory target;
+  private final SharedCaches caches;
+  private final Consumer<Eviction> atOnce;
+  private final Map<String, Region> unshared = new LinkedHashMap<>();
+  private volatile boolean shared;
+  private volatile @Nullable String tableChanges;
+
+  SharedRegionFactory(RegionFactory target, SharedCaches caches, Consumer<Eviction> atOnce) {
+    this.target = target;
+    this.caches = caches;
+    this.atOnce = atOnce;
+  }
+
+  boolean isShared() {
+    return shared;
+  }
+
+  /** Sends the change of a transaction that is complete. A null key stands for the whole region. */
+  void send(String region, @Nullable KeyText key) {
+    if (shared) {
+      atOnce.accept(new Eviction(region, key));
+    }
+  }
+
+  void sendAfterCommit(String region, @Nullable KeyText key) {
+    if (shared) {
+      caches.send(new Eviction(region, key));
+    }
+  }
+
+  private synchronized void built(String name, Region region) {
+    unshared.put(name, region);
+    if (shared || caches.selects(name)) {
+      shared = true;
+      unshared.forEach(caches::addRegion);
+      unshared.clear();
+    } else {
+      caches.addUnsharedRegion(name);
+    }
+  }
+
+  void destroyed(String name, Region region) {
+    caches.removeRegion(name, region);
+  }
+
+  @Override
+  public DomainDataRegion buildDomainDataRegion(
+      DomainDataRegionConfig config, DomainDataRegionBuildingContext context) {
+    var original = target.buildDomainDataRegion(config, context);
+    var region = new DataRegion(original, context.getSessionFactory(), this);
+    built(original.getName(), region);
+    return region.proxy();
+  }
+
+  @Override
+  public TimestampsRegion buildTimestampsRegion(String name, SessionFactoryImplementor factory) {
+    var region = new TableChanges(target.buildTimestampsRegion(name, factory), this);
+    tableChanges = region.getName();
+    built(region.getName(), region.received);
+    return region;
+  }
+
+  /** Others may not have created this region yet, so its clear outdates all their queries. */
+  @Override
+  public QueryResultsRegion buildQueryResultsRegion(
+      String name, SessionFactoryImplementor factory) {
+    return Proxies.ofInterfaces(
+        QueryResultsRegion.class,
+        target.buildQueryResultsRegion(name, factory),
+        call -> {
+          var result = call.proceed();
+          var tables = tableChanges;
+          if (tables != null && call.name().equals("clear")) {
+            sendAfterCommit(tables, null);
+          }
+          return result;
+        });
+  }
+
+  @Override
+  public void start(SessionFactoryOptions options, Map<String, Object> settings) {
+    target.start(options, settings);
+  }
+
+  @Override
+  public void stop() {
+    target.stop();
+  }
+
+  @Override
+  public boolean isMinimalPutsEnabledByDefault() {
+    return target.isMinimalPutsEnabledByDefault();
+  }
+
+  @Override
+  public AccessType getDefaultAccessType() {
+    return target.getDefaultAccessType();
+  }
+
+  @Override
+  public String qualify(String name) {
+    return target.qualify(name);
+  }
+
+  @Override
+  public CacheTransactionSynchronization createTransactionContext(
+      SharedSessionContractImplementor session) {
+    return target.createTransactionContext(session);
+  }
+
+  @Override
+  public long nextTimestamp() {
+    return target.nextTimestamp();
+  }
+
+  @Override
+  public long getTimeout() {
+    return target.getTimeout();
+  }
+}

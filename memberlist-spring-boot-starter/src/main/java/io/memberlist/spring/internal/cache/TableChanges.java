@@ -1,0 +1,79 @@
+package io.memberlist.spring.internal.cache;
+
+import io.memberlist.cluster.internal.eviction.KeyText;
+import java.util.concurrent.atomic.AtomicLong;
+import org.hibernate.cache.spi.RegionFactory;
+import org.hibernate.cache.spi.TimestampsRegion;
+import org.hibernate.engine.spi.SharedSessionContractImplementor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The region in which Hibernate notes when each table has last changed, to tell whether a cached
+ * query is outdated. Clocks differ, so a receiver notes its own time. Thread-safe.
+ */
+final class TableChanges implements TimestampsRegion {
+
+  private final TimestampsRegion target;
+  private final SharedRegionFactory owner;
+
+  /** When every table may have changed. An emptied region would say that none has. */
+  private final AtomicLong allChangedAt = new AtomicLong();
+
+  final Region received =
+      new Region() {
+        @Override
+        @SuppressWarnings("NullAway") // JCache's regions ignore the session.
+        public void evict(KeyText table) {
+          target.putIntoCache(table.text(), owner.nextTimestamp(), null);
+        }
+
+        @Override
+        public void clear() {
+          allChangedAt.accumulateAndGet(owner.nextTimestamp(), Math::max);
+        }
+      };
+
+  TableChanges(TimestampsRegion target, SharedRegionFactory owner) {
+    this.target = target;
+    this.owner = owner;
+  }
+
+  @Override
+  public @Nullable Object getFromCache(Object table, SharedSessionContractImplementor session) {
+    var noted = target.getFromCache(table, session);
+    long all = allChangedAt.get();
+    return all == 0 || (noted instanceof Long time && time > all) ? noted : (Object) all;
+  }
+
+  /** Hibernate notes a time in the future while a transaction runs, and the present after it. */
+  @Override
+  public void putIntoCache(Object table, Object time, SharedSessionContractImplementor session) {
+    target.putIntoCache(table, time, session);
+    if (!(time instanceof Long noted && noted > owner.nextTimestamp())) {
+      owner.send(getName(), table instanceof String name ? new KeyText(Region.TABLE, name) : null);
+    }
+  }
+
+  @Override
+  public String getName() {
+    return target.getName();
+  }
+
+  @Override
+  public RegionFactory getRegionFactory() {
+    return owner;
+  }
+
+  @Override
+  public void clear() {
+    received.clear();
+    target.clear();
+    owner.sendAfterCommit(getName(), null);
+  }
+
+  @Override
+  public void destroy() {
+    owner.destroyed(getName(), received);
+    target.destroy();
+  }
+}

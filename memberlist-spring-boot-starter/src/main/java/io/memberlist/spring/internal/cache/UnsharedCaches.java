@@ -1,0 +1,112 @@
+package io.memberlist.spring.internal.cache;
+
+import io.memberlist.spring.cluster.CacheEvictions;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.cache.CacheManager;
+
+/** Names the caches whose changes stay on this instance. It creates no bean and no cache. */
+public final class UnsharedCaches {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
+
+  private UnsharedCaches() {}
+
+  /** Returns the local ones, Hibernate's included, whether or not cache eviction is on. */
+  public static List<String> in(ConfigurableListableBeanFactory beans) {
+    var managers = new CacheManagers();
+    singletons(beans, CacheManager.class).forEach(managers::add);
+    var names = new TreeSet<>(managers.names());
+    names.removeIf(name -> managers.cachesNamed(name).stream().noneMatch(managers::isLocal));
+    if (!managers.all().isEmpty() && managers.all().stream().allMatch(Stores::createsLocalCaches)) {
+      names.addAll(CacheNames.annotated(beans));
+    }
+    for (var evictions : singletons(beans, CacheEvictions.class)) {
+      names.removeIf(evictions::selects);
+    }
+    var result = new ArrayList<String>();
+    for (var unit : SecondLevel.unshared(beans)) {
+      if (unit.local()) {
+        names.removeAll(unit.regions());
+        result.add("Hibernate's second-level cache of '" + unit.bean() + "'");
+      }
+    }
+    result.addAll(0, names);
+    return result;
+  }
+
+  private static <T> List<T> singletons(ConfigurableListableBeanFactory beans, Class<T> type) {
+    return List.of(beans.getBeanNamesForType(type, false, false)).stream()
+        .filter(beans::containsSingleton)
+        .map(name -> beans.getBean(name, type))
+        .toList();
+  }
+
+  /** Names each second-level cache of Hibernate that is not shared. */
+  public static void logSecondLevel(SharedCaches caches, ConfigurableListableBeanFactory beans) {
+    for (var unit : SecondLevel.unshared(beans)) {
+      if (unit.local()) {
+        log.warn(
+            "Hibernate's second-level cache of '{}' is not shared, so other instances keep old"
+                + " entities and query results, and may write them back. {} Its regions: {}",
+            unit.bean(),
+            unit.regions().stream().anyMatch(caches::selects)
+                ? "Create that factory with Spring's LocalContainerEntityManagerFactoryBean, let no"
+                    + " BeanPostProcessor depend on it, and build no native image."
+                : "Remove memberlist.cache-eviction.caches, or add one of its regions.",
+            unit.regions());
+      } else {
+        var text =
+            "Hibernate's second-level cache of '{}' is left out of cache eviction, because it is"
+                + " neither Ehcache nor Caffeine behind JCache. It stays fresh only if all"
+                + " instances use one store. Its regions: {}";
+        if (Collections.disjoint(unit.regions(), caches.known())) {
+          log.info(text, unit.bean(), unit.regions());
+        } else {
+          log.warn(text, unit.bean(), unit.regions());
+        }
+      }
+    }
+  }
+
+  /** Names the caches that are left out, unless the application's list says so itself. */
+  public static void logLeftOut(SharedCaches caches) {
+    if (!caches.sharesAllLocal()) {
+      return;
+    }
+    var managers = caches.managers();
+    var stores = new TreeSet<String>();
+    var unknown = new TreeSet<String>();
+    for (var name : managers.names()) {
+      for (var cache : managers.cachesNamed(name)) {
+        if (!managers.isLocal(cache)) {
+          (managers.isSharedStore(cache) ? stores : unknown).add(name);
+        }
+      }
+    }
+    var others =
+        managers.all().stream()
+            .filter(manager -> !Stores.createsLocalCaches(manager))
+            .map(manager -> manager.getClass().getSimpleName())
+            .distinct()
+            .sorted()
+            .toList();
+    log.info(
+        "Sharing the evictions of the local caches {}, and of those that are created later{}{}",
+        caches.names(),
+        stores.isEmpty() ? "" : ". Left out, because all instances use one store: " + stores,
+        others.isEmpty() ? "" : ". Of " + others + ", only Caffeine, Ehcache and maps are shared");
+    if (!unknown.isEmpty()) {
+      log.warn(
+          "The caches {} are left out of cache eviction, because they are not known to be local. If"
+              + " they are, list all caches in memberlist.cache-eviction.caches. If not, name their"
+              + " manager in memberlist.cache-eviction.shared-store-managers",
+          unknown);
+    }
+  }
+}

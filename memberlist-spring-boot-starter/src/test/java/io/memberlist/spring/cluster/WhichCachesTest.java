@@ -1,0 +1,242 @@
+package io.memberlist.spring.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
+
+import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration;
+import io.memberlist.spring.internal.cache.UnsharedCaches;
+import io.memberlist.spring.internal.status.CacheStatus;
+import io.memberlist.spring.internal.status.FeatureStatus;
+import io.memberlist.spring.test.TestApplication;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.caffeine.CaffeineCacheManager;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.cache.support.NoOpCache;
+import org.springframework.cache.support.SimpleCacheManager;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Which caches are shared, with and without a list, and what the start says of the others. */
+@ExtendWith(OutputCaptureExtension.class)
+class WhichCachesTest {
+
+  private static final String ENABLED = "memberlist.cache-eviction.enabled=true";
+
+  private final ApplicationContextRunner runner =
+      new ApplicationContextRunner()
+          .withConfiguration(
+              AutoConfigurations.of(
+                  MemberlistAutoConfiguration.class,
+                  MemberlistClusterEventsAutoConfiguration.class))
+          .withPropertyValues("memberlist.auto-startup=false");
+
+  @Configuration(proxyBeanMethods = false)
+  @EnableCaching
+  static class Dynamic {
+    @Bean
+    CacheManager cacheManager() {
+      return new CaffeineCacheManager();
+    }
+  }
+
+  static class Prices {
+    @Cacheable("prices")
+    public int of(String sku) {
+      return 1;
+    }
+  }
+
+  private static TestApplication start(String name, String application, String... more) {
+    var all = new ArrayList<>(List.of(more));
+    all.addAll(
+        List.of(ENABLED, "memberlist.name=" + name, "spring.application.name=" + application));
+    return TestApplication.startWithoutWeb(List.of(Dynamic.class), all.toArray(String[]::new));
+  }
+
+  private static Cache cache(ApplicationContext context, String name) {
+    return context.getBean(CacheManager.class).getCache(name);
+  }
+
+  @Test
+  @Tag("boot")
+  void withoutAListALaterCacheIsSharedAmongOwnInstancesOnly(CapturedOutput output) {
+    try (var a = start("a", "shop");
+        var b = start("b", "shop", "memberlist.join.seeds=" + a.seed());
+        var other =
+            start(
+                "other",
+                "billing",
+                "memberlist.join.seeds=" + a.seed(),
+                "memberlist.cache-eviction.caches=later,last");
+        var lagging =
+            start(
+                "lagging",
+                "shop",
+                "memberlist.join.seeds=" + a.seed(),
+                "memberlist.cache-eviction.caches=last")) {
+      var all = List.of(a, b, other, lagging);
+      await().until(() -> all.stream().allMatch(each -> each.memberlist().numMembers() == 4));
+      for (var each : all) {
+        List.of("tea", "rum", "gin").forEach(key -> cache(each.context(), "later").put(key, 1));
+        cache(each.context(), "last").put("end", 1);
+      }
+
+      cache(other.context(), "later").evict("gin");
+      cache(a.context(), "later").evict("tea");
+      cache(a.context(), "later").evict("wine");
+      cache(a.context(), "last").evict("end");
+
+      await().until(() -> cache(b.context(), "last").get("end") == null);
+      await().until(() -> cache(lagging.context(), "last").get("end") == null);
+      assertThat(cache(b.context(), "later").get("tea")).isNull();
+      assertThat(cache(b.context(), "later").get("rum")).isNotNull();
+      assertThat(cache(b.context(), "later").get("gin")).isNotNull();
+      assertThat(cache(other.context(), "later").get("tea")).isNotNull();
+      assertThat(output).containsOnlyOnce("shares the evictions of cache 'later', but this one");
+
+      b.memberlist().shutdown();
+      b.memberlist().start();
+
+      var status = b.context().getBean(CacheEvictions.class);
+      await().until(() -> status.sharedCaches().stream().noneMatch(c -> c.clears().isEmpty()));
+      assertThat(FeatureStatus.ofAll(b.context().getBeanFactory())).contains(status);
+      assertThat(status.sharedCaches())
+          .extracting(CacheStatus::name)
+          .containsExactly("last", "later");
+      assertThat(status.sharedCaches().get(1).clears())
+          .extracting(CacheStatus.Clear::cause)
+          .contains("restarted");
+      var meters = b.context().getBean(MeterRegistry.class);
+      assertThat(meters.find("memberlist.cache.clears").tag("cache", "later").meters())
+          .isNotEmpty();
+      assertThat(meters.find("memberlist.cache.overflows").tag("cache", "later").meters())
+          .isNotEmpty();
+    }
+  }
+
+  @Test
+  void theStartNamesTheCachesThatItLeavesOut(CapturedOutput output) {
+    var unknown = new SimpleCacheManager();
+    unknown.setCaches(List.of(new NoOpCache("custom")));
+    runner
+        .withPropertyValues(ENABLED, "memberlist.cache-eviction.shared-store-managers=remote")
+        .withBean("local", CacheManager.class, () -> new ConcurrentMapCacheManager("prices"))
+        .withBean("remote", CacheManager.class, () -> new ConcurrentMapCacheManager("sessions"))
+        .withBean("unknown", CacheManager.class, () -> unknown)
+        .run(
+            context ->
+                assertThat(context.getBean(CacheEvictions.class).names())
+                    .containsExactly("prices"));
+
+    assertThat(output).contains("use one store: [sessions]", "The caches [custom] are left out");
+  }
+
+  @Test
+  void aReceivedEvictionLeavesTheCachesOfANamedManagerAlone() {
+    runner
+        .withPropertyValues(
+            ENABLED,
+            "memberlist.cache-eviction.caches=prices",
+            "memberlist.cache-eviction.shared-store-managers=remote")
+        .withBean("local", CacheManager.class, () -> new ConcurrentMapCacheManager("prices"))
+        .withBean("remote", CacheManager.class, () -> new ConcurrentMapCacheManager("prices"))
+        .run(
+            context -> {
+              var local = context.getBean("local", CacheManager.class).getCache("prices");
+              var remote = context.getBean("remote", CacheManager.class).getCache("prices");
+              local.put("tea", 1);
+              remote.put("tea", 1);
+
+              ReceivedClusterEvent<CacheEviction> received = mock();
+              when(received.getEvent()).thenReturn(new CacheEviction("prices", null, null));
+              context.getBean(CacheEvictions.class).on(received);
+
+              assertThat(local.get("tea")).isNull();
+              assertThat(remote.get("tea")).isNotNull();
+            });
+  }
+
+  @Test
+  void aMisspeltManagerFailsTheStart() {
+    runner
+        .withPropertyValues(ENABLED, "memberlist.cache-eviction.shared-store-managers=remtoe")
+        .withUserConfiguration(Dynamic.class)
+        .run(
+            context ->
+                assertThat(context)
+                    .getFailure()
+                    .hasMessageContainingAll("shared-store-managers", "remtoe"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"prices stock", "\"prices,stock\"", " 'prices' , stock "})
+  void theListIsReadLikeEveryOther(String list) {
+    runner
+        .withPropertyValues(ENABLED, "memberlist.cache-eviction.caches=" + list)
+        .withUserConfiguration(Dynamic.class)
+        .run(
+            context ->
+                assertThat(context.getBean(CacheEvictions.class).names())
+                    .containsExactly("prices", "stock"));
+  }
+
+  @Test
+  void aListedNameMayStillHaveABlank(CapturedOutput output) {
+    runner
+        .withPropertyValues(ENABLED, "memberlist.cache-eviction.caches=daily prices")
+        .withBean(CacheManager.class, () -> new ConcurrentMapCacheManager("daily prices"))
+        .run(
+            context -> {
+              cache(context, "daily prices").evict("tea");
+              assertThat(context.getBean(CacheEvictions.class).names()).contains("daily prices");
+            });
+
+    assertThat(output).doesNotContain("Unknown cache");
+  }
+
+  @Test
+  void aListWithoutTheSwitchIsWarnedOf(CapturedOutput output) {
+    var listed = runner.withPropertyValues("memberlist.cache-eviction.caches[0]=prices");
+
+    listed
+        .withPropertyValues("memberlist.cache-eviction.enabled=false")
+        .run(context -> assertThat(output).doesNotContain("no eviction is shared"));
+    listed.run(context -> assertThat(output).contains("no eviction is shared"));
+  }
+
+  @Test
+  void localCachesThatAreNotSharedAreNamedBeforeTheirFirstUse() {
+    var caching = runner.withUserConfiguration(Dynamic.class, Prices.class);
+
+    caching.run(
+        context ->
+            assertThat(UnsharedCaches.in(context.getBeanFactory())).containsExactly("prices"));
+    caching
+        .withPropertyValues(ENABLED, "memberlist.cache-eviction.caches=stock")
+        .run(
+            context ->
+                assertThat(UnsharedCaches.in(context.getBeanFactory())).containsExactly("prices"));
+    caching
+        .withPropertyValues(ENABLED)
+        .run(context -> assertThat(UnsharedCaches.in(context.getBeanFactory())).isEmpty());
+  }
+}
