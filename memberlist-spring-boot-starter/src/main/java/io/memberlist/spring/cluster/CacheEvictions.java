@@ -3,7 +3,6 @@ package io.memberlist.spring.cluster;
 import io.memberlist.Internal;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
-import io.memberlist.SettingText;
 import io.memberlist.channel.Gap;
 import io.memberlist.cluster.internal.eviction.Eviction;
 import io.memberlist.cluster.internal.eviction.EvictionChannel;
@@ -117,8 +116,8 @@ public final class CacheEvictions
       Set<String> sharedStoreManagers,
       Supplier<ClusterEventPublisher> publisher,
       Supplier<Iterable<CacheManager>> managers) {
-    this.listed = SettingText.list(names).stream().distinct().sorted().toList();
-    this.sharedStoreManagers = SettingText.list(sharedStoreManagers);
+    this.listed = CacheNames.wordsOf(names).stream().distinct().sorted().toList();
+    this.sharedStoreManagers = CacheNames.wordsOf(sharedStoreManagers);
     this.publisher = publisher;
     this.managers = managers;
     this.caches =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
+import static org.springframework.cloud.loadbalancer.core.CachingServiceInstanceListSupplier.SERVICE_INSTANCE_CACHE_NAME;
 
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration;
@@ -139,7 +140,10 @@ class WhichCachesTest {
     unknown.setCaches(List.of(new NoOpCache("custom")));
     runner
         .withPropertyValues(ENABLED, "memberlist.cache-eviction.shared-store-managers=remote")
-        .withBean("local", CacheManager.class, () -> new ConcurrentMapCacheManager("prices"))
+        .withBean(
+            "local",
+            CacheManager.class,
+            () -> new ConcurrentMapCacheManager("prices", SERVICE_INSTANCE_CACHE_NAME))
         .withBean("remote", CacheManager.class, () -> new ConcurrentMapCacheManager("sessions"))
         .withBean("unknown", CacheManager.class, () -> unknown)
         .run(

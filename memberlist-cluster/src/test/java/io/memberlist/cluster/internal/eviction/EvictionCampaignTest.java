@@ -55,6 +55,15 @@ class EvictionCampaignTest {
     assertThat(evictions.packets).as("seed %d", seed).isLessThan(3 * events.packets);
   }
 
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void rollingRestartsUnderTheSameNamesClearNothing(long seed) {
+    var rows = run(seed, EnumSet.of(Fault.ROLLING_RESTART), true);
+
+    rows.assertFresh();
+    assertThat(rows.processes.values()).as("seed %d", seed).flatMap(each -> each.clears).isEmpty();
+  }
+
   @Test
   void theCheckFindsInstancesThatIgnoreWhatTheyHear() {
     assertThatThrownBy(run(1, Set.of(), false)::assertFresh).hasMessageContaining("stale");

@@ -19,6 +19,9 @@ final class CacheManagers {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
+  /** The load balancer's cache, which holds this instance's own view of other services. */
+  static final String LOAD_BALANCER = "CachingServiceInstanceListSupplierCache";
+
   /** Weak, because a scoped manager ends with its request or session. */
   private final Set<CacheManager> all =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
@@ -46,7 +49,7 @@ final class CacheManagers {
     return List.copyOf(all);
   }
 
-  /** Returns the names that the managers list. */
+  /** Returns the names of the application's caches that the managers list. */
   Set<String> names() {
     var names = new TreeSet<String>();
     for (var manager : all()) {
@@ -56,6 +59,7 @@ final class CacheManagers {
         // The manager is reported when an eviction cannot reach it.
       }
     }
+    names.remove(LOAD_BALANCER);
     return names;
   }
 

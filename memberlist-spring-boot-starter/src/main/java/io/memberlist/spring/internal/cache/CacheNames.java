@@ -27,12 +27,20 @@ public final class CacheNames {
   private final Set<String> items = new LinkedHashSet<>();
 
   CacheNames(Collection<String> typed) {
-    words = new LinkedHashSet<>(SettingText.list(typed));
+    words = new LinkedHashSet<>(wordsOf(typed));
     for (var item : typed) {
       for (var name : item.split(",", -1)) {
         items.add(SettingText.plain(name));
       }
     }
+  }
+
+  /** Reads a list. If one pair of quotes stood around all of it, binding has torn that apart. */
+  public static List<String> wordsOf(Collection<String> typed) {
+    return SettingText.list(typed).stream()
+        .map(word -> word.replaceAll("^[\"']|[\"']$", ""))
+        .filter(word -> !word.isEmpty())
+        .toList();
   }
 
   Set<String> words() {

@@ -91,7 +91,9 @@ public final class SharedCaches implements LocalCaches {
 
   /** Returns whether a local cache of that name is shared, or will be once it exists. */
   public boolean selects(String name) {
-    return listed.isEmpty() || listed.contains(name) || caches.containsKey(name);
+    return listed.isEmpty()
+        ? !name.equals(CacheManagers.LOAD_BALANCER)
+        : listed.contains(name) || caches.containsKey(name);
   }
 
   /** Returns whether the evictions of other members reach a cache, if its name is shared. */

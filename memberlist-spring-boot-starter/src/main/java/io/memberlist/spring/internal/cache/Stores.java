@@ -29,7 +29,8 @@ final class Stores {
   private static final List<Class<?>> LOCAL_MANAGERS =
       present(
           ConcurrentMapCacheManager.class.getName(),
-          "org.springframework.cache.caffeine.CaffeineCacheManager");
+          "org.springframework.cache.caffeine.CaffeineCacheManager",
+          "org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager");
 
   /** Spring's caches and native stores whose entries all instances see. */
   private static final List<Class<?>> SHARED =

@@ -148,6 +148,6 @@ class CommitRepeatsTest {
     timer.remove().run();
 
     assertThat(repeated).containsExactly("b1", "a*", "b1");
-    assertThat(output).contains("More than 10000 keys", "[a*]");
+    assertThat(output).contains("More than 10000 keys", "commits: a*");
   }
 }
