@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import javax.cache.configuration.MutableConfiguration;
 import javax.cache.spi.CachingProvider;
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
@@ -33,9 +34,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.BeanUtils;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cache.jcache.JCacheCacheManager;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -135,6 +140,20 @@ class SecondLevelCacheTest {
       assertThat(output).contains("'entityManagerFactory' is not shared", "add one of its regions");
       assertThat(UnsharedCaches.in(alone.context().getBeanFactory()))
           .containsExactly("Hibernate's second-level cache of 'entityManagerFactory'");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {CAFFEINE, EHCACHE})
+  void springsOwnCachesOfTheseProvidersCountAsLocal(Class<? extends CachingProvider> type) {
+    try (var provider = BeanUtils.instantiateClass(type)) {
+      provider.getCacheManager().createCache("prices", new MutableConfiguration<>());
+      var manager = new JCacheCacheManager(provider.getCacheManager());
+      manager.afterPropertiesSet();
+      var beans = new DefaultListableBeanFactory();
+      beans.registerSingleton("cacheManager", manager);
+
+      assertThat(UnsharedCaches.in(beans)).containsExactly("prices");
     }
   }
 

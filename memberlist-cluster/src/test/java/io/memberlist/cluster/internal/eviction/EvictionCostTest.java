@@ -10,6 +10,7 @@ import io.memberlist.test.VirtualCluster;
 import io.memberlist.test.VirtualNode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What disturbances cost in packets and clears. {@code -Dmembers=300} takes a larger cluster. */
@@ -34,41 +34,54 @@ class EvictionCostTest {
     CUT_OF_A_THIRD
   }
 
-  @ParameterizedTest
-  @EnumSource
-  void aDisturbanceCostsAtMostThreeTimesThePacketsOfEvents(Disturbance disturbance) {
-    long events = packetsOf(disturbance, false);
-    long evictions = packetsOf(disturbance, true);
+  @Test
+  void aDisturbanceCostsAtMostThreeTimesThePacketsOfEvents() {
+    var events = packets(false);
+    var evictions = packets(true);
 
-    System.out.printf(
-        "packets, %d members, %s: events %d, evictions %d%n",
-        MEMBERS, disturbance, events, evictions);
-    assertThat(evictions).isLessThanOrEqualTo(3 * events);
+    for (var each : Disturbance.values()) {
+      System.out.printf(
+          "packets, %d members, %s: events %d, evictions %d%n",
+          MEMBERS, each, events.get(each), evictions.get(each));
+      assertThat(evictions.get(each))
+          .as("%s, seed %d", each, SEED)
+          .isLessThanOrEqualTo(3 * events.get(each));
+    }
   }
 
-  /** Counts for ten seconds from the end of the disturbance. */
-  private static long packetsOf(Disturbance disturbance, boolean evictions) {
+  /** One cluster suffers all in turn. Each is counted until ten seconds after its end. */
+  private static Map<Disturbance, Long> packets(boolean evictions) {
+    var packets = new EnumMap<Disturbance, Long>(Disturbance.class);
     try (var fleet = new Fleet(MEMBERS, evictions)) {
       fleet.evictEverywhere();
-      var nodes = fleet.cluster.nodes();
-      var last = nodes.get(MEMBERS - 1);
-      long before = fleet.packets();
-      switch (disturbance) {
-        case LEAVE -> last.memberlist().close();
-        case CRASH -> last.kill();
-        case PAUSE -> {
-          last.pause(ofSeconds(10));
-          fleet.cluster.advance(ofSeconds(10));
-        }
-        case CUT_OF_A_THIRD -> {
-          fleet.cluster.partition(
-              nodes.stream().limit(MEMBERS / 3).map(VirtualNode::name).toArray(String[]::new));
-          fleet.cluster.advance(ofSeconds(4));
-          fleet.cluster.heal();
-        }
+      for (var disturbance : Disturbance.values()) {
+        long before = fleet.packets();
+        disturb(fleet.cluster, disturbance);
+        fleet.cluster.advance(ofSeconds(10));
+        packets.put(disturbance, fleet.packets() - before);
       }
-      fleet.cluster.advance(ofSeconds(10));
-      return fleet.packets() - before;
+    }
+    return packets;
+  }
+
+  private static void disturb(VirtualCluster cluster, Disturbance disturbance) {
+    var victim = cluster.nodes().get(MEMBERS - 1 - disturbance.ordinal());
+    switch (disturbance) {
+      case LEAVE -> victim.memberlist().close();
+      case CRASH -> victim.kill();
+      case PAUSE -> {
+        victim.pause(ofSeconds(10));
+        cluster.advance(ofSeconds(10));
+      }
+      case CUT_OF_A_THIRD -> {
+        cluster.partition(
+            cluster.nodes().stream()
+                .limit(MEMBERS / 3)
+                .map(VirtualNode::name)
+                .toArray(String[]::new));
+        cluster.advance(ofSeconds(4));
+        cluster.heal();
+      }
     }
   }
 
@@ -143,7 +156,11 @@ class EvictionCostTest {
       cluster =
           VirtualCluster.of(SEED).preset(() -> Config.lan().withImprovements()).nodes(0).off();
       for (int i = 0; i < members; i++) {
-        add("node-" + i).restart();
+        var node = add("node-" + i).memberlist();
+        node.start();
+        if (i > 0) {
+          node.join(List.of("node-0"));
+        }
       }
       cluster.awaitConverged();
     }

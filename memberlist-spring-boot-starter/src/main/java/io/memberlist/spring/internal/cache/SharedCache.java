@@ -1,5 +1,6 @@
 package io.memberlist.spring.internal.cache;
 
+import io.memberlist.UntrustedText;
 import io.memberlist.cluster.internal.eviction.Eviction;
 import io.memberlist.cluster.internal.eviction.KeyText;
 import java.util.ArrayList;
@@ -113,7 +114,10 @@ final class SharedCache {
       }
     } catch (RuntimeException e) {
       if (logged.add(e.getClass())) {
-        log.warn("Clearing cache '{}', because an eviction from another member failed", name, e);
+        log.warn(
+            "Clearing cache '{}', because an eviction from another member failed: {}",
+            name,
+            UntrustedText.escape(e.toString()));
       }
       keyClears.incrementAndGet();
       clear();
