@@ -156,7 +156,7 @@ class OldMembersTest {
     when(channel.isRunning()).thenReturn(true);
     when(channel.random()).thenReturn(new Random(1));
     doAnswer(answerVoid(Runnable::run)).when(channel).execute(any());
-    doAnswer(call -> onChannel.add(call.getArgument(0))).when(channel).send(any());
+    when(channel.to(any())).thenReturn(onChannel::add);
     doAnswer(
             call -> {
               handlers.put(call.getArgument(0), call.getArgument(1));
