@@ -1,6 +1,7 @@
 package io.memberlist.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.awaitility.Awaitility.await;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
@@ -55,7 +56,8 @@ class ServerSentEventsTest {
                     var seed = b.getBean(Memberlist.class).localNode().addressText();
                     a.getBean(Memberlist.class).join(List.of(seed));
                     var mvc = MockMvcBuilders.standaloneSetup(b.getBean(stream)).build();
-                    var response = mvc.perform(get("/news")).andReturn().getResponse();
+                    var result = mvc.perform(get("/news")).andReturn();
+                    var response = result.getResponse();
 
                     a.getBean(ClusterEventPublisher.class).publish(news);
                     await()
@@ -64,6 +66,11 @@ class ServerSentEventsTest {
                             () ->
                                 assertThat(response.getContentAsString())
                                     .matches("data: ?sale\n\n"));
+
+                    b.close();
+                    assertThatNoException()
+                        .as("the stream ends with the application")
+                        .isThrownBy(() -> result.getAsyncResult(30_000));
                   }));
     }
   }

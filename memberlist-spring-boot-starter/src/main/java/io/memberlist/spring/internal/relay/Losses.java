@@ -1,5 +1,6 @@
 package io.memberlist.spring.internal.relay;
 
+import io.memberlist.UntrustedText;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -42,7 +43,7 @@ public final class Losses {
     long now = System.nanoTime();
     if (count == 1 || now - loggedAt.get(reason.ordinal()) > QUIET_NANOS) {
       loggedAt.set(reason.ordinal(), now);
-      log.warn("{} relay: {} ({} so far)", relay, detail.replaceAll("\\p{Cntrl}", "?"), count);
+      log.warn("{} relay: {} ({} so far)", relay, UntrustedText.escape(detail), count);
     }
   }
 

@@ -3,33 +3,48 @@ package io.memberlist.spring.internal.websocket;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.msgpack.core.MessagePack;
+import org.msgpack.core.MessageUnpacker;
 import org.springframework.messaging.Message;
 import org.springframework.messaging.MessageHeaders;
 import org.springframework.messaging.simp.SimpMessageHeaderAccessor;
 import org.springframework.messaging.simp.SimpMessageType;
 import org.springframework.messaging.support.MessageBuilder;
-import org.springframework.util.InvalidMimeTypeException;
 import org.springframework.util.MimeType;
 
 /**
  * The form in which a message travels: MessagePack values for the application, the destination, the
- * content type and the native headers, and then the payload. The session does not travel, because
- * its id may belong to somebody else on another instance.
+ * content type and the native headers, and then the payload.
+ *
+ * <p>The recipient and the application's headers are an extension, which is written as the binary
+ * name of a native header without values, because the first release skips that. It ignores a whole
+ * message that begins with an empty string, which it takes for another application's name.
  */
-final class BrokerMessage {
+record BrokerMessage(Message<byte[]> message, Recipient recipient) {
 
-  private BrokerMessage() {}
-
-  static byte[] encode(String application, Message<?> message, byte[] payload) {
+  static byte[] encode(
+      String application,
+      Message<?> message,
+      byte[] payload,
+      Map<String, Object> own,
+      Recipient recipient) {
     var headers = SimpMessageHeaderAccessor.wrap(message);
     var nativeHeaders = headers.toNativeHeaderMap();
+    boolean extended = !own.isEmpty() || !recipient.equals(Recipient.ALL);
     try (var out = MessagePack.newDefaultBufferPacker()) {
+      if (recipient.session() != null || !recipient.users()) {
+        out.packString(""); // The first release would give it to all sessions of the user.
+      }
       out.packString(application).packString(Objects.toString(headers.getDestination()));
       out.packString(Objects.toString(headers.getHeader(MessageHeaders.CONTENT_TYPE), ""));
-      out.packMapHeader(nativeHeaders.size());
+      out.packMapHeader(nativeHeaders.size() + (extended ? 1 : 0));
+      if (extended) {
+        var extension = extension(own, recipient);
+        out.packBinaryHeader(extension.length).writePayload(extension).packArrayHeader(0);
+      }
       for (var header : nativeHeaders.entrySet()) {
         List<String> values = header.getValue().stream().filter(Objects::nonNull).toList();
         out.packString(header.getKey()).packArrayHeader(values.size());
@@ -44,10 +59,27 @@ final class BrokerMessage {
     }
   }
 
+  private static byte[] extension(Map<String, Object> own, Recipient recipient) throws IOException {
+    try (var out = MessagePack.newDefaultBufferPacker()) {
+      out.packBoolean(recipient.broker()).packBoolean(recipient.users());
+      if (recipient.session() == null) {
+        out.packNil();
+      } else {
+        out.packString(recipient.session());
+      }
+      out.packMapHeader(own.size());
+      for (var header : own.entrySet()) {
+        PlainValues.write(header.getValue(), out.packString(header.getKey()));
+      }
+      return out.toByteArray();
+    }
+  }
+
   /** Returns the message, or null if it is for another application. */
-  static @Nullable Message<byte[]> decode(String application, byte[] bytes) throws IOException {
+  static @Nullable BrokerMessage decode(String application, byte[] bytes) throws IOException {
     try (var in = MessagePack.newDefaultUnpacker(bytes)) {
-      if (!application.equalsIgnoreCase(in.unpackString())) {
+      var first = in.unpackString();
+      if (!application.equalsIgnoreCase(first.isEmpty() ? in.unpackString() : first)) {
         return null;
       }
       var headers = SimpMessageHeaderAccessor.create(SimpMessageType.MESSAGE);
@@ -56,16 +88,43 @@ final class BrokerMessage {
       if (!contentType.isEmpty()) {
         headers.setContentType(MimeType.valueOf(contentType));
       }
+      var recipient = Recipient.ALL;
       for (int names = in.unpackMapHeader(); names > 0; names--) {
+        if (in.getNextFormat().getValueType().isBinaryType()) {
+          int length = Math.min(in.unpackBinaryHeader(), bytes.length);
+          try (var extension = MessagePack.newDefaultUnpacker(in.readPayload(length))) {
+            recipient = readExtension(extension, headers);
+          }
+          in.unpackArrayHeader();
+          continue;
+        }
         var name = in.unpackString();
         for (int values = in.unpackArrayHeader(); values > 0; values--) {
           headers.addNativeHeader(name, in.unpackString());
         }
       }
       var payload = in.readPayload(bytes.length - (int) in.getTotalReadBytes());
-      return MessageBuilder.createMessage(payload, headers.getMessageHeaders());
-    } catch (InvalidMimeTypeException e) {
+      return new BrokerMessage(
+          MessageBuilder.createMessage(payload, headers.getMessageHeaders()), recipient);
+    } catch (IllegalArgumentException e) { // Spring has refused the content type or a header.
       throw new IOException(e);
     }
+  }
+
+  /** Ignores trailing bytes, so that fields can be added. */
+  private static Recipient readExtension(MessageUnpacker in, SimpMessageHeaderAccessor headers)
+      throws IOException {
+    var recipient =
+        new Recipient(
+            in.unpackBoolean(), in.unpackBoolean(), in.tryUnpackNil() ? null : in.unpackString());
+    headers.setSessionId(recipient.session());
+    for (int left = in.unpackMapHeader(); left > 0; left--) {
+      var name = in.unpackString();
+      var value = PlainValues.read(in);
+      if (!ApplicationHeaders.isSprings(name)) {
+        headers.setHeader(name, value);
+      }
+    }
+    return recipient;
   }
 }

@@ -2,37 +2,37 @@ package io.memberlist.spring.internal.websocket;
 
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.messaging.Message;
 import org.springframework.messaging.MessageChannel;
-import org.springframework.messaging.MessageHandler;
 import org.springframework.messaging.simp.SimpMessageHeaderAccessor;
-import org.springframework.messaging.support.ExecutorChannelInterceptor;
+import org.springframework.messaging.simp.SimpMessageType;
+import org.springframework.messaging.support.ChannelInterceptor;
+import org.springframework.messaging.support.InterceptableChannel;
 
 /**
- * Gives what a client sends straight to the broker to the local subscribers in order, although a
- * pool of threads handles it. Spring's {@code preserveReceiveOrder} would also make the client's
- * calls of controllers wait for each other, and hide the errors of interceptors from it.
+ * Gives a client's messages to the broker in order, although a pool of threads handles them.
+ * Spring's {@code preserveReceiveOrder} would also make the client's calls of controllers wait for
+ * each other, and hide the errors of interceptors from it.
  */
-final class ClientOrder implements ExecutorChannelInterceptor {
+final class ClientOrder implements ChannelInterceptor {
 
   private static final String ATTRIBUTE = ClientOrder.class.getName();
 
   /** The messages of one session that no thread of the pool has taken yet. */
   private static final class Pending {
     final Queue<Message<?>> messages = new ConcurrentLinkedQueue<>();
-
-    synchronized void deliverTo(LocalBroker broker) {
-      for (var next = messages.poll(); next != null; next = messages.poll()) {
-        broker.deliver(next);
-      }
-    }
+    final AtomicBoolean busy = new AtomicBoolean();
   }
 
-  private final LocalBroker broker;
+  private final InterceptableChannel inbound;
+  private final Consumer<Message<?>> handler;
 
-  ClientOrder(LocalBroker broker) {
-    this.broker = broker;
+  ClientOrder(InterceptableChannel inbound, Consumer<Message<?>> handler) {
+    this.inbound = inbound;
+    this.handler = handler;
   }
 
   @Override
@@ -45,19 +45,43 @@ final class ClientOrder implements ExecutorChannelInterceptor {
   }
 
   @Override
-  public @Nullable Message<?> beforeHandle(
-      Message<?> message, MessageChannel channel, MessageHandler handler) {
-    var pending = broker.includes(handler) ? pending(message) : null;
-    if (pending == null) {
-      return message;
+  public void afterSendCompletion(
+      Message<?> message, MessageChannel channel, boolean sent, @Nullable Exception failure) {
+    var pending = sent ? null : pending(message);
+    if (pending != null) {
+      pending.messages.remove(message); // The pool has rejected it.
     }
-    pending.deliverTo(broker);
-    return null;
+  }
+
+  /**
+   * Handles the waiting messages of this one's session, unless another thread is doing so.
+   *
+   * @return false if the message was never queued
+   */
+  boolean handleSessionOf(Message<?> message) {
+    var pending = pending(message);
+    while (pending != null && !pending.messages.isEmpty() && !pending.busy.getAndSet(true)) {
+      try {
+        var next = pending.messages.poll();
+        if (next != null) {
+          handler.accept(next);
+        }
+      } finally {
+        pending.busy.set(false);
+      }
+    }
+    return pending != null;
   }
 
   private @Nullable Pending pending(Message<?> message) {
-    var session = SimpMessageHeaderAccessor.getSessionAttributes(message.getHeaders());
-    return session != null && broker.accepts(message)
+    var headers = message.getHeaders();
+    var session = SimpMessageHeaderAccessor.getSessionAttributes(headers);
+    var interceptors = inbound.getInterceptors();
+    // An interceptor behind this one could still change or reject what has been queued.
+    boolean isLast = interceptors.get(interceptors.size() - 1).equals(this);
+    return session != null
+            && isLast
+            && SimpMessageHeaderAccessor.getMessageType(headers) == SimpMessageType.MESSAGE
         ? (Pending) session.computeIfAbsent(ATTRIBUTE, name -> new Pending())
         : null;
   }

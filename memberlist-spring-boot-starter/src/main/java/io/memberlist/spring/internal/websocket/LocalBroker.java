@@ -2,7 +2,10 @@ package io.memberlist.spring.internal.websocket;
 
 import static org.springframework.messaging.core.AbstractMessageSendingTemplate.CONVERSION_HINT_HEADER;
 
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
@@ -10,6 +13,7 @@ import org.springframework.core.MethodParameter;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.messaging.Message;
 import org.springframework.messaging.MessageHandler;
+import org.springframework.messaging.MessageHeaders;
 import org.springframework.messaging.simp.SimpMessageHeaderAccessor;
 import org.springframework.messaging.simp.SimpMessageType;
 import org.springframework.messaging.simp.SimpMessagingTemplate;
@@ -25,6 +29,7 @@ final class LocalBroker {
   private final UserDestinationMessageHandler users;
   private final SimpUserRegistry registry;
   private final String userPrefix;
+  private final Set<String> sessions = ConcurrentHashMap.newKeySet();
 
   LocalBroker(SimpleBrokerMessageHandler broker, BeanFactory beans) {
     this.broker = broker;
@@ -36,46 +41,94 @@ final class LocalBroker {
             .getUserDestinationPrefix();
   }
 
-  /** Bypasses the broker channel, whose interceptors have seen the message where it was sent. */
-  void deliver(Message<?> message) {
-    broker.handleMessage(message);
-    users.handleMessage(message);
-  }
-
-  boolean includes(MessageHandler handler) {
-    return handler.equals(broker) || handler.equals(users);
-  }
-
-  /** Returns whether this is a message to subscribers, unlike a subscription or a heartbeat. */
-  boolean accepts(Message<?> message) {
-    var destination = SimpMessageHeaderAccessor.getDestination(message.getHeaders());
-    var prefixes = broker.getDestinationPrefixes();
-    return SimpMessageHeaderAccessor.getMessageType(message.getHeaders()) == SimpMessageType.MESSAGE
-        && destination != null
-        && (destination.startsWith(userPrefix)
-            || prefixes.isEmpty()
-            || prefixes.stream().anyMatch(destination::startsWith));
-  }
-
-  /** Returns whether Spring gives the message to just one session, which is on this instance. */
-  boolean isForOneSession(Message<?> message) {
-    var headers = message.getHeaders();
-    // Spring marks each copy that it has made for one of a user's sessions with this header.
-    if (SimpMessageHeaderAccessor.getFirstNativeHeader(
-            SimpMessageHeaderAccessor.ORIGINAL_DESTINATION, headers)
-        != null) {
-      return true;
+  /** Notes which sessions are on this instance. The user registry knows only those with a user. */
+  void trackSession(Message<?> inbound) {
+    var session = SimpMessageHeaderAccessor.getSessionId(inbound.getHeaders());
+    var type = SimpMessageHeaderAccessor.getMessageType(inbound.getHeaders());
+    if (session != null && type == SimpMessageType.CONNECT) {
+      sessions.add(session);
+    } else if (session != null && type == SimpMessageType.DISCONNECT) {
+      sessions.remove(session);
     }
+  }
+
+  /** Bypasses the broker channel, whose interceptors have seen the message where it was sent. */
+  void deliver(Message<?> message, Recipient recipient) {
+    var session = recipient.session();
+    // Spring gives a message for a session that it does not know to all sessions of the user.
+    if (session != null && !(sessions.contains(session) && isAddressed(session, message))) {
+      return;
+    }
+    if (recipient.broker()) {
+      broker.handleMessage(message);
+    }
+    if (recipient.users() && namesUser(message)) {
+      users.handleMessage(message);
+    }
+  }
+
+  /** Returns those that can give a message to subscribers. */
+  List<MessageHandler> handlers() {
+    return List.of(broker, users);
+  }
+
+  /**
+   * Returns who on the other instances gets a message that a handler is about to get here, or null
+   * for nobody. If that is one session, the handler here must not get the message.
+   */
+  @Nullable Recipient recipient(Message<?> message, MessageHandler handler) {
+    var headers = message.getHeaders();
     var destination = SimpMessageHeaderAccessor.getDestination(headers);
+    if (destination == null) {
+      return null;
+    }
+    boolean toUser = destination.startsWith(userPrefix);
+    var prefixes = broker.getDestinationPrefixes();
+    // With the prefix "/user", the broker serves such a destination as well, like any topic.
+    boolean toTopic =
+        prefixes.isEmpty() ? !toUser : prefixes.stream().anyMatch(destination::startsWith);
+    if (handler.equals(broker)) {
+      return !toTopic ? null : toUser ? Recipient.BROKER : Recipient.ALL;
+    }
+    if (!namesUser(message)) {
+      return null;
+    }
     var session = SimpMessageHeaderAccessor.getSessionId(headers);
-    if (session == null || destination == null || !destination.startsWith(userPrefix)) {
+    if (session != null && !isOrWasHere(session, headers)) {
+      return Recipient.session(session);
+    }
+    if (session != null
+        && (isAddressed(session, message)
+            || isReplyToOneSession(headers.get(CONVERSION_HINT_HEADER)))) {
+      return null;
+    }
+    return toTopic ? Recipient.USERS : Recipient.ALL;
+  }
+
+  /** Spring throws an exception for a user destination that ends with the name. */
+  private boolean namesUser(Message<?> message) {
+    var destination = SimpMessageHeaderAccessor.getDestination(message.getHeaders());
+    return destination != null
+        && destination.startsWith(userPrefix)
+        && destination.indexOf('/', userPrefix.length()) > 0;
+  }
+
+  /** What a client has sent, and a controller's reply to it, can outlive the session. */
+  private boolean isOrWasHere(String session, MessageHeaders headers) {
+    return sessions.contains(session)
+        || SimpMessageHeaderAccessor.getSessionAttributes(headers) != null
+        || headers.get(CONVERSION_HINT_HEADER) instanceof MethodParameter;
+  }
+
+  /** Returns whether the message's destination names the session, or the session's user. */
+  private boolean isAddressed(String session, Message<?> message) {
+    var destination = SimpMessageHeaderAccessor.getDestination(message.getHeaders());
+    if (destination == null || !destination.startsWith(userPrefix)) {
       return false;
     }
     var name = destination.substring(userPrefix.length()).split("/", 2)[0].replace("%2F", "/");
     var user = registry.getUser(name);
-    return name.equals(session)
-        || isReplyToOneSession(headers.get(CONVERSION_HINT_HEADER))
-        || (user != null && user.getSession(session) != null);
+    return name.equals(session) || (user != null && user.getSession(session) != null);
   }
 
   /** A controller's reply names its method, which tells this even after the session has ended. */

@@ -1,30 +1,33 @@
 package io.memberlist.spring.internal.websocket;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.springframework.messaging.simp.SimpMessageHeaderAccessor.ORIGINAL_DESTINATION;
+import static org.springframework.messaging.support.NativeMessageHeaderAccessor.getFirstNativeHeader;
 
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
+import io.memberlist.spring.cluster.LocalClients;
 import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.config.KeyRequirement;
 import io.memberlist.spring.internal.relay.Losses;
 import io.memberlist.spring.internal.relay.RelayChannel;
+import io.memberlist.spring.internal.status.FeatureStatus;
 import java.io.IOException;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.ApplicationContext;
 import org.springframework.messaging.Message;
-import org.springframework.messaging.MessageChannel;
+import org.springframework.messaging.MessageHandler;
 import org.springframework.messaging.simp.SimpMessageHeaderAccessor;
 import org.springframework.messaging.simp.broker.AbstractBrokerMessageHandler;
-import org.springframework.messaging.simp.broker.OrderedMessageChannelDecorator;
 import org.springframework.messaging.simp.broker.SimpleBrokerMessageHandler;
-import org.springframework.messaging.support.ChannelInterceptor;
-import org.springframework.messaging.support.InterceptableChannel;
 
 /** Repeats what the simple broker is given on the other instances of the application. */
-public final class WebSocketRelay implements SmartInitializingSingleton, AutoCloseable {
+public final class WebSocketRelay
+    implements SmartInitializingSingleton, FeatureStatus, AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
@@ -60,8 +63,7 @@ public final class WebSocketRelay implements SmartInitializingSingleton, AutoClo
   private void connect(SimpleBrokerMessageHandler broker, Memberlist node) {
     var key = KeyRequirement.check(node, context.getEnvironment(), "write to WebSocket clients");
     var local = new LocalBroker(broker, context);
-    // Without this, a pool of threads writes to each client in any order.
-    broker.setPreservePublishOrder(true);
+    PublishOrder.preserve(broker);
     // A member that announces no name gets the messages too, and decides for itself.
     var opened =
         new RelayChannel(
@@ -75,14 +77,14 @@ public final class WebSocketRelay implements SmartInitializingSingleton, AutoClo
             new Incoming(local));
     channel = opened;
 
-    // These interceptors come last, so nothing travels that the application's have rejected.
     var outgoing = new Outgoing(local, opened);
-    ((InterceptableChannel) broker.getBrokerChannel()).addInterceptor(outgoing);
-    var inbound = broker.getClientInboundChannel();
-    ((InterceptableChannel) inbound).addInterceptor(outgoing);
-    if (!OrderedMessageChannelDecorator.supportsOrderedMessages(inbound)) {
-      ((InterceptableChannel) inbound).addInterceptor(new ClientOrder(local));
-    }
+    Handling.ofBrokerChannel(broker, local, outgoing::fromApplication);
+    Handling.ofInboundChannel(broker, local, outgoing::fromClient);
+  }
+
+  @Override
+  public Map<String, String> settings() {
+    return Map.of("memberlist.websocket.enabled", "true");
   }
 
   @Override
@@ -92,32 +94,54 @@ public final class WebSocketRelay implements SmartInitializingSingleton, AutoClo
     }
   }
 
-  /** Runs on the sender's thread, before any executor can change the order. */
-  private final class Outgoing implements ChannelInterceptor {
+  /** Takes a message as the application's interceptors have left it. */
+  private final class Outgoing {
     private final LocalBroker local;
     private final RelayChannel others;
+    private final ApplicationHeaders ownHeaders = new ApplicationHeaders();
 
     Outgoing(LocalBroker local, RelayChannel others) {
       this.local = local;
       this.others = others;
     }
 
-    @Override
-    public Message<?> preSend(Message<?> message, MessageChannel source) {
-      if (local.accepts(message) && !local.isForOneSession(message)) {
-        var destination = SimpMessageHeaderAccessor.getDestination(message.getHeaders());
-        var subject = "a message to " + destination;
-        if (!UTF_8.newEncoder().canEncode(subject)) {
-          // It would arrive with a question mark, which may be the name of another user.
-          losses.add(Losses.Reason.UNSENT, subject + " has half a character in its destination");
-        } else if (message.getPayload() instanceof byte[] payload) {
-          others.send(BrokerMessage.encode(application, message, payload), subject);
-        } else {
-          losses.add(
-              Losses.Reason.UNSENT, subject + " has no bytes as payload; use convertAndSend");
-        }
+    void fromApplication(Message<?> message, MessageHandler handler) {
+      var headers = message.getHeaders();
+      // Spring marks each copy that it has made for one of a user's sessions with this header.
+      boolean resolved = getFirstNativeHeader(ORIGINAL_DESTINATION, headers) != null;
+      // A template turns the entries of a plain map into native headers.
+      boolean localOnly =
+          "true".equals(String.valueOf(headers.get(LocalClients.HEADER)))
+              || "true".equals(getFirstNativeHeader(LocalClients.HEADER, headers));
+      deliver(message, handler, !resolved && !localOnly);
+    }
+
+    void fromClient(Message<?> message, MessageHandler handler) {
+      deliver(message, handler, true);
+    }
+
+    private void deliver(Message<?> message, MessageHandler handler, boolean travels) {
+      var recipient = local.recipient(message, handler);
+      if (recipient != null && travels) {
+        send(message, recipient);
       }
-      return message;
+      if (recipient == null || recipient.session() == null) {
+        handler.handleMessage(message);
+      }
+    }
+
+    private void send(Message<?> message, Recipient recipient) {
+      var destination = SimpMessageHeaderAccessor.getDestination(message.getHeaders());
+      var subject = "a message to " + destination;
+      if (!UTF_8.newEncoder().canEncode(subject)) {
+        // It would arrive with a question mark, which may be the name of another user.
+        losses.add(Losses.Reason.UNSENT, subject + " has half a character in its destination");
+      } else if (message.getPayload() instanceof byte[] payload) {
+        var own = ownHeaders.of(message.getHeaders());
+        others.send(BrokerMessage.encode(application, message, payload, own, recipient), subject);
+      } else {
+        losses.add(Losses.Reason.UNSENT, subject + " has no bytes as payload; use convertAndSend");
+      }
     }
   }
 
@@ -130,9 +154,9 @@ public final class WebSocketRelay implements SmartInitializingSingleton, AutoClo
 
     @Override
     public void received(String sender, byte[] bytes) throws IOException {
-      var message = BrokerMessage.decode(application, bytes);
-      if (message != null) {
-        local.deliver(message);
+      var read = BrokerMessage.decode(application, bytes);
+      if (read != null) {
+        local.deliver(read.message(), read.recipient());
       }
     }
 

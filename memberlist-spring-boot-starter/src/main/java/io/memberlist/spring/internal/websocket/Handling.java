@@ -1,0 +1,144 @@
+package io.memberlist.spring.internal.websocket;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.messaging.Message;
+import org.springframework.messaging.MessageChannel;
+import org.springframework.messaging.MessageHandler;
+import org.springframework.messaging.simp.SimpMessageHeaderAccessor;
+import org.springframework.messaging.simp.SimpMessageType;
+import org.springframework.messaging.simp.broker.AbstractBrokerMessageHandler;
+import org.springframework.messaging.simp.broker.OrderedMessageChannelDecorator;
+import org.springframework.messaging.support.ExecutorChannelInterceptor;
+import org.springframework.messaging.support.InterceptableChannel;
+
+/**
+ * Takes a channel's messages on their way to the broker, and calls the channel's other interceptors
+ * as the channel would. So the relay gets just what they let through, even from one that is added
+ * later, and {@link ClientOrder} can choose which message is next.
+ */
+final class Handling implements ExecutorChannelInterceptor {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
+
+  private final MessageChannel channel;
+  private final LocalBroker local;
+  private final BiConsumer<Message<?>, MessageHandler> relay;
+  private final boolean inbound;
+  private @Nullable ClientOrder order;
+
+  private Handling(
+      MessageChannel channel,
+      LocalBroker local,
+      BiConsumer<Message<?>, MessageHandler> relay,
+      boolean inbound) {
+    this.channel = channel;
+    this.local = local;
+    this.relay = relay;
+    this.inbound = inbound;
+  }
+
+  /** Lets {@code relay} call the broker's handlers with what the application sends. */
+  static void ofBrokerChannel(
+      AbstractBrokerMessageHandler broker,
+      LocalBroker local,
+      BiConsumer<Message<?>, MessageHandler> relay) {
+    new Handling(broker.getBrokerChannel(), local, relay, false).install();
+  }
+
+  /** Lets {@code relay} call the broker's handlers with what clients send. */
+  static void ofInboundChannel(
+      AbstractBrokerMessageHandler broker,
+      LocalBroker local,
+      BiConsumer<Message<?>, MessageHandler> relay) {
+    var channel = broker.getClientInboundChannel();
+    var handling = new Handling(channel, local, relay, true);
+    if (!OrderedMessageChannelDecorator.supportsOrderedMessages(channel)) {
+      handling.order = new ClientOrder((InterceptableChannel) channel, handling::handleQueued);
+      ((InterceptableChannel) channel).addInterceptor(handling.order);
+    }
+    handling.install();
+  }
+
+  /** An interceptor that is added at an index would still be the last in {@code beforeHandle}. */
+  private void install() {
+    var interceptors = new ArrayList<>(((InterceptableChannel) channel).getInterceptors());
+    interceptors.add(0, this);
+    ((InterceptableChannel) channel).setInterceptors(interceptors);
+  }
+
+  @Override
+  public Message<?> preSend(Message<?> message, MessageChannel source) {
+    if (inbound) {
+      local.trackSession(message);
+    }
+    return message;
+  }
+
+  @Override
+  public @Nullable Message<?> beforeHandle(
+      Message<?> message, MessageChannel source, MessageHandler handler) {
+    if (SimpMessageHeaderAccessor.getMessageType(message.getHeaders()) != SimpMessageType.MESSAGE
+        || !local.handlers().contains(handler)) {
+      return message;
+    }
+    if (order == null || !order.handleSessionOf(message)) {
+      handle(message, handler);
+    }
+    return null;
+  }
+
+  /** A failure must not hold up the messages behind it, and has no caller to go to. */
+  private void handleQueued(Message<?> message) {
+    for (var handler : local.handlers()) {
+      try {
+        handle(message, handler);
+      } catch (RuntimeException e) {
+        log.error("Handling the message of a WebSocket client has failed", e);
+      }
+    }
+  }
+
+  private void handle(Message<?> original, MessageHandler handler) {
+    var entered = new ArrayList<ExecutorChannelInterceptor>();
+    var message = original;
+    RuntimeException failure = null;
+    try {
+      for (var each : ((InterceptableChannel) channel).getInterceptors()) {
+        if (each instanceof ExecutorChannelInterceptor interceptor && !each.equals(this)) {
+          var next = interceptor.beforeHandle(message, channel, handler);
+          if (next == null) {
+            message = original;
+            return;
+          }
+          message = next;
+          entered.add(0, interceptor);
+        }
+      }
+      relay.accept(message, handler);
+    } catch (RuntimeException e) {
+      failure = e;
+      throw e;
+    } finally {
+      afterHandled(entered, message, handler, failure);
+    }
+  }
+
+  private void afterHandled(
+      List<ExecutorChannelInterceptor> interceptors,
+      Message<?> message,
+      MessageHandler handler,
+      @Nullable Exception failure) {
+    for (var interceptor : interceptors) {
+      try {
+        interceptor.afterMessageHandled(message, channel, handler, failure);
+      } catch (RuntimeException e) {
+        log.error("afterMessageHandled of {} has failed", interceptor, e);
+      }
+    }
+  }
+}
