@@ -9,6 +9,7 @@ import io.memberlist.spring.internal.boot3.Jackson2Mapping;
 import io.memberlist.spring.internal.bus.BusCodec;
 import io.memberlist.spring.internal.bus.MemberlistBusBridge;
 import io.memberlist.spring.internal.relay.LossMeters;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigureOrder;
@@ -18,6 +19,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.cloud.bus.BusBridge;
 import org.springframework.cloud.bus.BusConsumer;
+import org.springframework.cloud.bus.BusProperties;
 import org.springframework.cloud.bus.ServiceMatcher;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -36,8 +38,7 @@ import org.springframework.messaging.converter.MessageConverter;
     })
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
 @ConditionalOnClass(BusBridge.class)
-@ConditionalOnBean({MemberlistAutoConfiguration.class, BusConsumer.class})
-@ConditionalOnSingleCandidate(Memberlist.class)
+@ConditionalOnBean(BusConsumer.class)
 @ConditionalOnMissingBean(BusBridge.class)
 @ImportRuntimeHints(MemberlistBusBridge.Hints.class)
 public final class MemberlistBusAutoConfiguration {
@@ -48,6 +49,8 @@ public final class MemberlistBusAutoConfiguration {
 
   @Bean
   @Lazy(false)
+  @ConditionalOnBean(MemberlistAutoConfiguration.class)
+  @ConditionalOnSingleCandidate(Memberlist.class)
   MemberlistBusBridge memberlistBusBridge(
       Memberlist node, BusConsumer consumer, ServiceMatcher matcher, ApplicationContext context) {
     if (!context.containsBean(CONVERTER)) {
@@ -61,11 +64,25 @@ public final class MemberlistBusAutoConfiguration {
                 Jackson2Mapping::standard)
             : JacksonClusterEventCodec.ofApplication(context);
     var codec = new BusCodec(json, context.getBean(CONVERTER, MessageConverter.class));
-    return new MemberlistBusBridge(node, context.getEnvironment(), codec, consumer, matcher);
+    var destination = context.getBean(BusProperties.class).getDestination();
+    return new MemberlistBusBridge(
+        node, context.getEnvironment(), destination, codec, consumer, matcher);
+  }
+
+  /** Spring Cloud Bus does not start without a bridge, so a disabled node gives a bus of one. */
+  @Bean
+  @Lazy(false)
+  @ConditionalOnMissingBean(MemberlistAutoConfiguration.class)
+  BusBridge memberlistLocalBusBridge(BusConsumer consumer) {
+    LoggerFactory.getLogger("io.memberlist.spring.cluster")
+        .info("The node is disabled, so the events of Spring Cloud Bus stay on this instance");
+    return consumer::accept;
   }
 
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(name = "io.micrometer.core.instrument.binder.MeterBinder")
+  @ConditionalOnBean(MemberlistAutoConfiguration.class)
+  @ConditionalOnSingleCandidate(Memberlist.class)
   static class Meters {
 
     @Bean

@@ -1,16 +1,22 @@
 package io.memberlist.spring.internal.bus;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.memberlist.Memberlist;
 import io.memberlist.spring.internal.config.KeyRequirement;
 import io.memberlist.spring.internal.relay.Losses;
 import io.memberlist.spring.internal.relay.RelayChannel;
+import io.memberlist.spring.internal.status.FeatureStatus;
 import java.io.IOException;
 import java.lang.reflect.Field;
+import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.cloud.bus.BusBridge;
+import org.springframework.cloud.bus.BusConstants;
 import org.springframework.cloud.bus.BusConsumer;
 import org.springframework.cloud.bus.ServiceMatcher;
 import org.springframework.cloud.bus.event.RemoteApplicationEvent;
@@ -19,16 +25,18 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Gives each event to all members, as a broker would. That includes the sender, which acknowledges
- * and traces its own events when they come back. Each receiver matches the destination itself.
+ * Gives each event to all members on its bus, as a broker would. That includes the sender, which
+ * acknowledges and traces its own events when they come back. Each receiver matches the destination
+ * itself.
  */
-public final class MemberlistBusBridge implements BusBridge, AutoCloseable {
+public final class MemberlistBusBridge implements BusBridge, FeatureStatus, AutoCloseable {
 
   private static final Field ORIGIN =
       Objects.requireNonNull(
           ReflectionUtils.findField(RemoteApplicationEvent.class, "originService"));
 
   private final Memberlist node;
+  private final String destination;
   private final BusCodec codec;
   private final BusConsumer consumer;
   private final ServiceMatcher matcher;
@@ -39,15 +47,30 @@ public final class MemberlistBusBridge implements BusBridge, AutoCloseable {
   public MemberlistBusBridge(
       Memberlist node,
       Environment environment,
+      String destination,
       BusCodec codec,
       BusConsumer consumer,
       ServiceMatcher matcher) {
     this.node = node;
+    this.destination = destination;
     this.codec = codec;
     this.consumer = consumer;
     this.matcher = matcher;
     var key = KeyRequirement.check(node, environment, "change properties through Spring Cloud Bus");
-    channel = new RelayChannel(node, "memberlist.bus", member -> true, key, losses, this::received);
+    channel =
+        new RelayChannel(node, channelOf(destination), member -> true, key, losses, this::received);
+  }
+
+  /** Each destination is a bus of its own. A hash fits any name into that of a channel. */
+  static String channelOf(String destination) {
+    return destination.equals(BusConstants.DESTINATION)
+        ? "memberlist.bus"
+        : "memberlist.bus." + UUID.nameUUIDFromBytes(destination.getBytes(UTF_8));
+  }
+
+  @Override
+  public Map<String, String> settings() {
+    return Map.of("spring.cloud.bus.destination", destination);
   }
 
   public Losses losses() {

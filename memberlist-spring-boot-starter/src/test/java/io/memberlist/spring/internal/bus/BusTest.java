@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.msgpack.core.MessagePack;
 import org.springframework.cloud.bus.BusBridge;
+import org.springframework.cloud.bus.BusProperties;
 import org.springframework.cloud.bus.ServiceMatcher;
 import org.springframework.cloud.bus.event.AckRemoteApplicationEvent;
 import org.springframework.cloud.bus.event.RefreshRemoteApplicationEvent;
@@ -158,6 +159,41 @@ class BusTest {
         .hasMessageContainingAll("Spring Cloud Bus", "memberlist.trusted-network");
     try (var other = start(List.of(Heard.class, OtherBridge.class), noWeb)) {
       assertThat(other.context().getBeanNamesForType(BusBridge.class)).containsExactly("broker");
+    }
+  }
+
+  @Test
+  void anotherDestinationIsABusOfItsOwn() {
+    var apart = "spring.cloud.bus.destination=billing";
+    var seed = "memberlist.join.seeds=" + instances.get(0).seed();
+    try (var first = start(List.of(Heard.class), KEY, apart, seed, "memberlist.name=first");
+        var second = start(List.of(Heard.class), KEY, apart, seed, "memberlist.name=second")) {
+      await().until(() -> first.memberlist().numMembers() == 5);
+      await().until(() -> instances.get(0).memberlist().numMembers() == 5);
+
+      first.post("/actuator/busenv", "{\"name\":\"rate\",\"value\":\"7\"}");
+      await().until(() -> second.context().getEnvironment().containsProperty("rate"));
+      settle();
+
+      assertThat(instances).noneMatch(a -> a.context().getEnvironment().containsProperty("rate"));
+      assertThat(second.context().getBean(Heard.class).events).noneMatch(Said.class::isInstance);
+    }
+  }
+
+  @Test
+  void theDefaultDestinationHasTheReleasedChannel() {
+    assertThat(MemberlistBusBridge.channelOf(new BusProperties().getDestination()))
+        .isEqualTo("memberlist.bus");
+  }
+
+  @Test
+  void withoutANodeTheBusServesItsOwnInstance() {
+    try (var alone = start(List.of(Heard.class), "memberlist.enabled=false")) {
+      assertThat(alone.post("/actuator/busrefresh", "{}").status()).isEqualTo(204);
+
+      assertThat(alone.context().getBean(Heard.class).events)
+          .filteredOn(RefreshScopeRefreshedEvent.class::isInstance)
+          .hasSize(1);
     }
   }
 
