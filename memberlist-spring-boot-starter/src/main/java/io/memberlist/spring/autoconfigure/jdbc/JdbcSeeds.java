@@ -3,6 +3,7 @@ package io.memberlist.spring.autoconfigure.jdbc;
 import static io.memberlist.spring.autoconfigure.jdbc.MemberlistJdbcProperties.PREFIX;
 
 import io.memberlist.Memberlist;
+import io.memberlist.UntrustedText;
 import io.memberlist.internal.net.FormerMember;
 import io.memberlist.spring.autoconfigure.SeedProvider;
 import io.memberlist.spring.autoconfigure.jdbc.SeedTable.Row;
@@ -116,7 +117,7 @@ final class JdbcSeeds implements SeedProvider, SmartLifecycle {
   private void renew() {
     try {
       var own = ownRow();
-      if (own == null || !own.equals(written)) {
+      if (!Objects.equals(own, written)) {
         deleteRow();
       }
       if (own != null) {
@@ -133,11 +134,19 @@ final class JdbcSeeds implements SeedProvider, SmartLifecycle {
     }
   }
 
-  private void deleteRow() throws SQLException {
+  /** A row that cannot be deleted must not keep the node from writing its next one. */
+  private void deleteRow() {
     var row = written;
-    if (row != null) {
-      table.delete(row);
-      written = null;
+    written = null;
+    try {
+      if (row != null) {
+        table.delete(row);
+      }
+    } catch (SQLException e) {
+      log.info(
+          "This node's row in {} could not be deleted, and will expire: {}",
+          properties.getTableName(),
+          UntrustedText.escape(e.toString()));
     }
   }
 
@@ -154,7 +163,7 @@ final class JdbcSeeds implements SeedProvider, SmartLifecycle {
         properties.getTableName(),
         reason.replaceAll("\\s+", " "),
         failure instanceof SeedTable.UnreadableTableException
-            ? "If the table is missing, create it with classpath:%s, or set '%s.initialize-schema' to 'always' for a user who may create tables."
+            ? "If the table is missing, create it with classpath:%s, or set '%s.initialize-schema' to 'always' for a user who may create tables. Otherwise, grant the database user SELECT, INSERT, UPDATE and DELETE on it."
                 .formatted(SeedTable.SCHEMA, PREFIX)
             : "The cluster keeps running, and this node keeps trying.");
   }
@@ -185,12 +194,7 @@ final class JdbcSeeds implements SeedProvider, SmartLifecycle {
     if (stopping == null) {
       return;
     }
-    var deletion =
-        stopping.submit(
-            () -> {
-              deleteRow();
-              return true;
-            });
+    var deletion = stopping.submit(this::deleteRow);
     stopping.shutdown();
     if (!completesInTime(deletion)) {
       log.info(

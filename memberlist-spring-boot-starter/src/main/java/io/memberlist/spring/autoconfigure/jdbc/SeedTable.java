@@ -2,6 +2,7 @@ package io.memberlist.spring.autoconfigure.jdbc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.memberlist.UntrustedText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.Connection;
@@ -14,6 +15,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TimeZone;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.core.io.ClassPathResource;
 
 /**
@@ -21,6 +25,8 @@ import org.springframework.core.io.ClassPathResource;
  * differ. It uses plain JDBC and standard SQL, so that any {@code DataSource} will do.
  */
 final class SeedTable {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.join");
 
   static final String SCHEMA = "io/memberlist/spring/autoconfigure/jdbc/schema.sql";
 
@@ -32,7 +38,7 @@ final class SeedTable {
   /** An instance. The address is {@code host:port}. */
   record Row(String label, String address, String name) {}
 
-  /** The database answers, but the table cannot be read. */
+  /** The database answers, but the table is missing or the user lacks a right. */
   static final class UnreadableTableException extends SQLException {
     private static final long serialVersionUID = 1;
 
@@ -48,6 +54,15 @@ final class SeedTable {
   private final DataSource dataSource;
   private final MemberlistJdbcProperties properties;
   private final String table;
+
+  /** Whether the database stores an empty string as null, as Oracle does. */
+  private volatile boolean emptyIsNull;
+
+  /** Rows that expired until then count as deleted, although the database has refused that. */
+  private volatile long undeletedUntil = Long.MIN_VALUE;
+
+  private volatile @Nullable Row written;
+  private volatile @Nullable Row shared;
 
   SeedTable(DataSource dataSource, MemberlistJdbcProperties properties) {
     this.dataSource = dataSource;
@@ -66,7 +81,11 @@ final class SeedTable {
     return connected(
         connection -> {
           long now = nowInExistingTable(connection);
-          write(connection, own, now + properties.getExpiry().toMillis());
+          try {
+            write(connection, own, now + properties.getExpiry().toMillis());
+          } catch (SQLException e) {
+            throw isRefusal(e) ? new UnreadableTableException(e) : e;
+          }
           return others(connection, own, now);
         });
   }
@@ -74,17 +93,38 @@ final class SeedTable {
   /** Deletes an instance's row, unless another instance has taken over its address. */
   void delete(Row own) throws SQLException {
     var sql = "DELETE FROM %s WHERE cluster_label = ? AND address = ? AND node_name = ?";
-    connected(connection -> update(connection, sql, own.label, own.address, own.name));
+    connected(connection -> update(connection, sql, stored(own.label), own.address, own.name));
   }
 
   private void write(Connection connection, Row own, long expiresAt) throws SQLException {
-    var update =
-        "UPDATE %s SET node_name = ?, expires_at = ? WHERE cluster_label = ? AND address = ?";
+    var takeOver =
+        "UPDATE %s SET expires_at = ?, node_name = ? WHERE cluster_label = ? AND address = ?";
     var insert =
-        "INSERT INTO %s (node_name, expires_at, cluster_label, address) VALUES (?, ?, ?, ?)";
-    Object[] values = {own.name, expiresAt, own.label, own.address};
-    if (update(connection, update, values) == 0) {
-      update(connection, insert, values);
+        "INSERT INTO %s (expires_at, node_name, cluster_label, address) VALUES (?, ?, ?, ?)";
+    var extend =
+        "UPDATE %s SET expires_at = ? WHERE node_name = ? AND cluster_label = ? AND address = ?";
+    Object[] values = {expiresAt, own.name, stored(own.label), own.address};
+    if (update(connection, extend, values) == 0) {
+      if (update(connection, takeOver, values) == 0) {
+        update(connection, insert, values);
+      } else if (own.equals(written)) {
+        warnOfSharedAddress(own);
+      }
+    }
+    written = own;
+  }
+
+  /** A predecessor at this address does not write again, so the other instance is alive. */
+  private void warnOfSharedAddress(Row own) {
+    if (!own.equals(shared)) {
+      shared = own;
+      log.warn(
+          "Another running instance has written this node's address {} into the table of seeds {},"
+              + " as containers on two Docker hosts do, so the two cannot find each other. Set"
+              + " 'memberlist.advertise-addr' and 'memberlist.advertise-port' on each to where the"
+              + " others can reach it",
+          own.address,
+          table);
     }
   }
 
@@ -93,19 +133,20 @@ final class SeedTable {
     var expired = new ArrayList<Row>();
     var sql =
         "SELECT cluster_label, address, node_name, expires_at FROM %s WHERE cluster_label = ?";
-    try (var query = prepare(connection, sql, own.label);
+    try (var query = prepare(connection, sql, stored(own.label));
         var rows = query.executeQuery()) {
       while (rows.next()) {
-        var row = new Row(rows.getString(1), rows.getString(2), rows.getString(3));
         // The label is compared again, because some databases ignore case.
-        if (row.label.equals(own.label) && !row.address.equals(own.address)) {
-          (rows.getLong(4) <= now ? expired : others).add(row);
+        boolean sameLabel = stored(own.label).equals(rows.getString(1));
+        var row = new Row(own.label, rows.getString(2), rows.getString(3));
+        long expiresAt = rows.getLong(4);
+        if (sameLabel && !row.address.equals(own.address) && expiresAt > undeletedUntil) {
+          (expiresAt <= now ? expired : others).add(row);
         }
       }
     }
     if (!expired.isEmpty()) {
-      var delete = "DELETE FROM %s WHERE cluster_label = ? AND expires_at <= ?";
-      update(connection, delete, own.label, now);
+      deleteExpired(connection, own.label, now);
       if (others.isEmpty()) {
         expired.add(own);
         return expired;
@@ -114,12 +155,42 @@ final class SeedTable {
     return others;
   }
 
+  private void deleteExpired(Connection connection, String label, long now) throws SQLException {
+    try {
+      var sql = "DELETE FROM %s WHERE cluster_label = ? AND expires_at <= ?";
+      update(connection, sql, stored(label), now);
+    } catch (SQLException e) {
+      if (!isRefusal(e)) {
+        throw e;
+      }
+      if (undeletedUntil == Long.MIN_VALUE) {
+        log.warn(
+            "Expired rows stay in the table of seeds {}, and are ignored. Grant the database user"
+                + " the right to DELETE from it: {}",
+            table,
+            UntrustedText.escape(e.toString()));
+      }
+      undeletedUntil = now;
+    }
+  }
+
+  private String stored(String label) {
+    return label.isEmpty() && emptyIsNull ? " " : label;
+  }
+
+  /**
+   * Class 42 of the standard's states covers unknown tables and columns, and missing rights. The
+   * other states are those of SQL Server and H2.
+   */
+  private static boolean isRefusal(SQLException e) {
+    return String.valueOf(e.getSQLState()).matches("42.*|S000[125]|90096");
+  }
+
   private long nowInExistingTable(Connection connection) throws SQLException {
     try {
       return now(connection);
     } catch (SQLException e) {
-      // Class 42 of the standard's states covers unknown tables and columns, and missing rights.
-      if (e.getSQLState() == null || !e.getSQLState().matches("42.*|S000[12]")) {
+      if (e.getSQLState() != null && !isRefusal(e)) { // SQLite has no states.
         throw e;
       }
       if (!mayCreate(connection)) {
@@ -140,12 +211,13 @@ final class SeedTable {
 
   /** Some databases select only from a table; the count yields a row even if it is empty. */
   private long now(Connection connection) throws SQLException {
-    try (var query = prepare(connection, "SELECT CURRENT_TIMESTAMP, COUNT(*) FROM %s");
+    try (var query = prepare(connection, "SELECT CURRENT_TIMESTAMP, COUNT(*), '' FROM %s");
         var row = query.executeQuery()) {
       row.next();
       // A time without a zone must mean the same to all instances, whatever their own zones are.
-      return row.getTimestamp(1, Calendar.getInstance(TimeZone.getTimeZone("UTC"), Locale.ROOT))
-          .getTime();
+      var now = row.getTimestamp(1, Calendar.getInstance(TimeZone.getTimeZone("UTC"), Locale.ROOT));
+      emptyIsNull = row.getString(3) == null;
+      return now.getTime();
     }
   }
 
@@ -179,7 +251,9 @@ final class SeedTable {
   private PreparedStatement prepare(Connection connection, String sql, Object... values)
       throws SQLException {
     var statement = connection.prepareStatement(sql.formatted(table));
-    statement.setQueryTimeout(QUERY_TIMEOUT_SECONDS);
+    if (statement.getQueryTimeout() == 0) {
+      statement.setQueryTimeout(QUERY_TIMEOUT_SECONDS);
+    }
     for (int i = 0; i < values.length; i++) {
       statement.setObject(i + 1, values[i]);
     }
@@ -193,7 +267,7 @@ final class SeedTable {
       boolean autoCommit = connection.getAutoCommit();
       connection.setAutoCommit(true);
       try {
-        return work.with(connection);
+        return keepingQueryTimeout(connection, work);
       } finally {
         if (!connection.isClosed()) {
           connection.setAutoCommit(autoCommit);
@@ -203,7 +277,25 @@ final class SeedTable {
     }
   }
 
-  private static int swapNetworkTimeout(Connection connection, int millis) throws SQLException {
+  /** H2 applies the time-out of a statement to its whole connection. */
+  private static <T> T keepingQueryTimeout(Connection connection, Work<T> work)
+      throws SQLException {
+    try (var statement = connection.createStatement()) {
+      boolean hadNone = statement.getQueryTimeout() == 0;
+      try {
+        return work.with(connection);
+      } finally {
+        if (hadNone && !connection.isClosed()) {
+          statement.setQueryTimeout(0);
+        }
+      }
+    }
+  }
+
+  /** Bypasses the pool, because HikariCP discards a connection that lacks a feature. */
+  private static int swapNetworkTimeout(Connection pooled, int millis) throws SQLException {
+    var connection =
+        pooled.isWrapperFor(Connection.class) ? pooled.unwrap(Connection.class) : pooled;
     try {
       int before = connection.getNetworkTimeout();
       connection.setNetworkTimeout(Runnable::run, millis);

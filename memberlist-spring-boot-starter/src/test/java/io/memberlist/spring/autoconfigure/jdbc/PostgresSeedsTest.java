@@ -4,6 +4,7 @@ import static io.memberlist.spring.autoconfigure.jdbc.Instances.await;
 import static io.memberlist.spring.autoconfigure.jdbc.Instances.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.memberlist.spring.autoconfigure.jdbc.SeedTable.Row;
 import java.util.function.IntSupplier;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.postgresql.ds.PGSimpleDataSource;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -54,6 +56,27 @@ class PostgresSeedsTest extends SeedTableContract {
                   .contains("relation \"memberlist_seeds\" does not exist")
                   .contains("'memberlist.join.jdbc.initialize-schema' to 'always'");
             });
+  }
+
+  @Test
+  void missingRightsAreNamedAndThatToDeleteIsNotNeededToJoin(CapturedOutput log) throws Exception {
+    var crashed = new Row("", "10.0.0.1:7946", "crashed");
+    var own = new Row("", "10.0.0.2:7946", "b");
+    table().renew(crashed);
+    Sql.run(dataSource(), "UPDATE memberlist_seeds SET expires_at = 0");
+    Sql.run(dataSource(), "CREATE USER app; GRANT SELECT ON memberlist_seeds TO app");
+    var limited = new PGSimpleDataSource();
+    limited.setURL(((PGSimpleDataSource) dataSource()).getURL());
+    limited.setUser("app");
+
+    Instances.named("a", limited)
+        .run(a -> await().until(() -> log.getOut().contains("SELECT, INSERT, UPDATE and DELETE")));
+
+    Sql.run(dataSource(), "GRANT INSERT, UPDATE ON memberlist_seeds TO app");
+    var table = new SeedTable(limited, properties);
+    assertThat(table.renew(own)).containsExactly(crashed, own);
+    assertThat(table.renew(own)).isEmpty();
+    assertThat(log.getOut()).containsOnlyOnce("the right to DELETE");
   }
 
   @Test

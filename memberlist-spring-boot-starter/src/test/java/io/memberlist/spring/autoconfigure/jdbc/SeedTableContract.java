@@ -21,6 +21,9 @@ import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** What the table of seeds does in every database. */
 abstract class SeedTableContract {
@@ -89,6 +92,20 @@ abstract class SeedTableContract {
     assertThat(table().renew(B)).containsExactly(successor);
     table().delete(successor);
     assertThat(names()).containsExactly("b");
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void twoRunningInstancesWithOneAddressAreToldWhatToSet(CapturedOutput log) throws SQLException {
+    var first = table();
+    first.renew(A);
+    first.renew(A);
+    table().renew(new Row(A.label(), A.address(), "twin"));
+    assertThat(log.getOut()).as("it may be a successor").doesNotContain("advertise-addr");
+
+    first.renew(A);
+
+    assertThat(log.getOut()).contains(A.address(), "memberlist.advertise-addr");
   }
 
   @Test
