@@ -149,13 +149,25 @@ final class KnownProperties {
     }
     var last = lastSegment(wanted);
     var other = lastSegment(known);
-    int group = group(wanted).equals(group(known)) ? 0 : 1;
+    int group = groupDistance(group(wanted), group(known));
     int edits = editDistance(last, other);
     if (edits <= Math.min(2, last.length() / 3)) {
-      return 2 * edits + group;
+      return 3 * edits + group;
     }
     boolean overlaps = last.length() > 2 && (other.contains(last) || last.contains(other));
-    return overlaps ? 5 + group : Integer.MAX_VALUE;
+    return overlaps ? 8 + group : Integer.MAX_VALUE;
+  }
+
+  /** Many groups have a property {@code enabled}, so a similar group must beat the others. */
+  private static int groupDistance(String wanted, String known) {
+    if (wanted.equals(known)) {
+      return 0;
+    }
+    var word = lastSegment(wanted).replaceFirst("s$", "");
+    boolean similar =
+        editDistance(wanted, known) <= 2
+            || wanted.contains(".") && lastSegment(known).contains(word);
+    return similar ? 1 : 2;
   }
 
   private static String group(String name) {
