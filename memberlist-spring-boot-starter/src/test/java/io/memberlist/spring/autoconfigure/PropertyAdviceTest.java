@@ -46,13 +46,15 @@ class PropertyAdviceTest {
     "spring.memberlist.join.seeds, memberlist.join.seeds",
     "spring.cloud.memberlist.seeds, memberlist.join.seeds",
     "memberlist.joinseeds, memberlist.join.seeds",
-    "memberlist.encryption.secret-key, memberlist.secret-key",
+    "memberlist.websockets.enabled, memberlist.websocket.enabled",
+    "memberlist.websocket, memberlist.websocket.enabled",
+    "memberlist.caches.enabled, memberlist.cache-eviction.enabled",
+    "memberlist.jdbc.enabled, memberlist.join.jdbc.enabled",
     "memberlist.bind-address, memberlist.bind-addr",
     "memberlist.port, memberlist.bind-port",
     "memberlist.cluster-name, memberlist.label",
     "memberlist.peers, memberlist.join.seeds",
     "memberlist.join.hosts, memberlist.join.seeds",
-    "memberlist.key, memberlist.encryption.keys",
     "memberlist.detecton.crash-evidence, memberlist.detection.crash-evidence",
     "memberlist.discovery.service, memberlist.discovery.service-id"
   })
@@ -63,6 +65,27 @@ class PropertyAdviceTest {
     assertThat(said(output))
         .containsExactly(
             "Unknown property %s, set in application.yml; did you mean %s?".formatted(name, meant));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "memberlist.encryption.secret-key, x, memberlist.secret-key",
+    "memberlist.key, x, memberlist.encryption.keys",
+    "memberlist.encryption.enabled, true, memberlist.secret-key",
+    "memberlist.encryption, MDEyMzQ1Njc4OWFiY2RlZg==, memberlist.secret-key",
+    "memberlist.token, MDEyMzQ1Njc4OWFiY2RlZg==, memberlist.secret-key",
+    "MEMBERLIST_TOKEN, MDEyMzQ1Njc4OWFiY2RlZg==, memberlist.secret-key"
+  })
+  void aMisspeltKeyIsSaidNotToEncrypt(
+      String name, String value, String meant, CapturedOutput output) {
+    Map<String, Object> setting = Map.of(name, value);
+    advise(name.contains(".") ? setting : Map.of(), name.contains(".") ? Map.of() : setting);
+
+    assertThat(said(output))
+        .singleElement()
+        .asString()
+        .contains(name, "not encrypted", "did you mean " + meant + "?")
+        .doesNotContain("MDEy");
   }
 
   @Test

@@ -1,12 +1,15 @@
 package io.memberlist.spring.autoconfigure.actuate;
 
+import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
  * Masks keys in {@code /env} and {@code /configprops}. Applies even if the memberlist endpoint is
@@ -19,7 +22,8 @@ public final class MemberlistSanitizingAutoConfiguration {
   @Bean
   @Lazy
   @ConditionalOnMissingBean(name = "memberlistSanitizingFunction")
-  SanitizingFunction memberlistSanitizingFunction() {
-    return data -> SecretNames.matches(data.getKey()) ? data.withSanitizedValue() : data;
+  SanitizingFunction memberlistSanitizingFunction(
+      ConfigurableEnvironment environment, ObjectProvider<Memberlist> nodes) {
+    return new KeySanitizer(environment, nodes);
   }
 }

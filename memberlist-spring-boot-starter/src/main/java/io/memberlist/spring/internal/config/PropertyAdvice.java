@@ -126,8 +126,13 @@ public final class PropertyAdvice {
   private void warnUnknown(PropertySource<?> source, String name, boolean environmentVariable)
       throws IOException {
     var suggestions = known.suggestions(name, environmentVariable);
-    if (environmentVariable && suggestions.isEmpty() // the variable may belong to another program
-        || known.isGroup(name) // an empty YAML section
+    boolean group = known.isGroup(name);
+    if (group && known.find(name + ".enabled", false) != null) {
+      suggestions = List.of(name + ".enabled");
+    }
+    // An environment variable may belong to another program.
+    if (environmentVariable && suggestions.isEmpty() && !looksLikeKey(source, name)
+        || group && List.of("", "{}", "[]", "null").contains(value(source, name)) // YAML section
         || KnownProperties.ofAll().find(name, environmentVariable) != null) {
       return;
     }
@@ -135,13 +140,31 @@ public final class PropertyAdvice {
   }
 
   private void warnUnknown(PropertySource<?> source, String name, List<String> suggestions) {
-    if (loggedOnce.add(name)) {
+    if (!loggedOnce.add(name)) {
+      return;
+    }
+    if (looksLikeKey(source, name)) {
+      log.warn(
+          "Unknown property {}, set in {}, looks like a key, but traffic is not encrypted with it;"
+              + " did you mean {}?",
+          name,
+          origin(source, name),
+          suggestions.isEmpty() || !suggestions.stream().allMatch(KeyLookalikes::isName)
+              ? "memberlist.secret-key"
+              : String.join(" or ", suggestions));
+    } else {
       log.warn(
           "Unknown property {}, set in {}{}",
           name,
           origin(source, name),
           suggestions.isEmpty() ? "" : "; did you mean " + String.join(" or ", suggestions) + "?");
     }
+  }
+
+  /** Without the padding, too many words would pass for a key. */
+  private boolean looksLikeKey(PropertySource<?> source, String name) {
+    return KeyLookalikes.isName(name)
+        || KeyLookalikes.keysIn(value(source, name)).stream().anyMatch(key -> key.endsWith("="));
   }
 
   /** An unresolved placeholder gives every instance the same name or label. */

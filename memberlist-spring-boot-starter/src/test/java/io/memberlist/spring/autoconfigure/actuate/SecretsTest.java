@@ -43,7 +43,11 @@ class SecretsTest {
   void noKeyAppearsInAnyEndpointOrOnThePageOrInTheLog(CapturedOutput output) {
     try (var application =
         TestApplication.start(
-            "memberlist.secret-key=" + base64(SECRET),
+            "memberlist.secret-key=${GOSSIP_KEY}",
+            "GOSSIP_KEY=" + base64(SECRET),
+            "command=java -jar app.jar --key=" + base64(RING) + " --fast",
+            "next-key=" + base64(ADDED),
+            "build=MDEyMzQ1Njc4OWFiY2RlZg==",
             "memberlist.encryption.keys[0]=" + base64(RING),
             "management.endpoint.memberlist.access=unrestricted",
             "management.endpoint.env.show-values=always",
@@ -80,6 +84,7 @@ class SecretsTest {
         assertThat(answer.status()).as(path).isEqualTo(200);
         assertThat(answer.text()).as(path).doesNotContain(traces());
       }
+      assertThat(application.get("/actuator/env/build").text()).contains("MDEy");
       assertThat(application.get("/actuator/env/memberlist.secret-key").text()).contains("******");
       assertThat(application.get("/actuator/configprops/memberlist").text()).contains("******");
     }

@@ -1,0 +1,56 @@
+package io.memberlist.spring.autoconfigure.actuate;
+
+import io.memberlist.Keyring;
+import io.memberlist.Memberlist;
+import io.memberlist.spring.internal.config.KeyLookalikes;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.endpoint.SanitizableData;
+import org.springframework.boot.actuate.endpoint.SanitizingFunction;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.util.ObjectUtils;
+
+/**
+ * Masks the properties for keys, and every other value that contains a key, such as the variable
+ * behind a placeholder or the command line. Keys are looked up each time, because they can change.
+ */
+record KeySanitizer(ConfigurableEnvironment environment, ObjectProvider<Memberlist> nodes)
+    implements SanitizingFunction {
+
+  /** The shortest key without its padding. It saves the look-up for most values. */
+  private static final Pattern BASE64 = Pattern.compile("[\\w+/-]{22}");
+
+  @Override
+  public SanitizableData apply(SanitizableData data) {
+    // JSON and shells escape characters of base64 with a backslash.
+    var text = ObjectUtils.nullSafeToString(data.getValue()).replace("\\", "");
+    boolean secret =
+        SecretNames.matches(data.getKey())
+            || (BASE64.matcher(text).find()
+                && keys().stream().anyMatch(key -> text.contains(key.replace("=", ""))));
+    return secret ? data.withSanitizedValue() : data;
+  }
+
+  /** Includes keys that are overridden or misspelt, since some other instance may use them. */
+  private List<String> keys() {
+    var keys = new ArrayList<String>();
+    for (var source : environment.getPropertySources()) {
+      if (source instanceof EnumerablePropertySource<?> enumerable) {
+        for (var name : enumerable.getPropertyNames()) {
+          if (KeyLookalikes.isName(name)) {
+            var value = String.valueOf(source.getProperty(name));
+            keys.addAll(KeyLookalikes.keysIn(environment.resolvePlaceholders(value)));
+          }
+        }
+      }
+    }
+    nodes.stream()
+        .flatMap(node -> node.keyring().map(Keyring::keys).orElse(List.of()).stream())
+        .forEach(key -> keys.add(Base64.getEncoder().encodeToString(key)));
+    return keys;
+  }
+}
