@@ -22,6 +22,7 @@ class KeyRequirementTest {
   @Test
   void startFailsWithoutAKeyAndWithAnEmptyKeyring() {
     assertThatThrownBy(this::check)
+        .hasMessageStartingWith("The memberlist configuration is not valid: memberlist.secret-key")
         .hasMessageContainingAll("could call methods", "no key", "memberlist.trusted-network=true");
     config.keyring(Keyring.empty());
     assertThatThrownBy(this::check).hasMessageContaining("no key");

@@ -47,7 +47,10 @@ public final class KeyRequirement {
     var problem = requirement.problem();
     if (problem != null) {
       throw new InvalidMemberlistPropertyException(
-          List.of(new Violation(WAIVER, "false", problem)));
+          List.of(
+              requirement.hasKey()
+                  ? new Violation("memberlist.gossip-verify-incoming", "false", problem)
+                  : new Violation("memberlist.secret-key", "(not set)", problem)));
     }
     return requirement;
   }
@@ -65,11 +68,15 @@ public final class KeyRequirement {
     return problem == null;
   }
 
+  private boolean hasKey() {
+    return node.keyring().filter(keys -> keys.size() > 0).isPresent();
+  }
+
   private @Nullable String problem() {
     if (waived) {
       return null;
     }
-    boolean hasKey = node.keyring().filter(keys -> keys.size() > 0).isPresent();
+    boolean hasKey = hasKey();
     if (hasKey && node.config().gossipVerifyIncoming()) {
       return null;
     }
@@ -78,7 +85,8 @@ public final class KeyRequirement {
             risk,
             hasKey
                 ? "unencrypted messages are accepted. Set memberlist.gossip-verify-incoming=true"
-                : "the node has no key. Give all members the same memberlist.secret-key",
+                : "the node has no key. Create one with 'openssl rand -base64 32' and give it"
+                    + " to all instances as memberlist.secret-key",
             WAIVER);
   }
 }
