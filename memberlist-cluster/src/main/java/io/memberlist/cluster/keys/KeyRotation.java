@@ -85,6 +85,14 @@ public final class KeyRotation implements AutoCloseable {
     dismissed.add(member);
   }
 
+  /**
+   * Asks all members which failed ones they wait for. A node that has started since a failure does
+   * not know of it. Like any call, this makes one that is under way fail.
+   */
+  public CompletableFuture<Set<String>> missing() {
+    return new Call(node, requests, dismissed, "").missing();
+  }
+
   /** Stops taking part, and fails the calls that this node is making. */
   @Override
   public void close() {

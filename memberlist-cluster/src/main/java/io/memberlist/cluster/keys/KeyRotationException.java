@@ -1,5 +1,7 @@
 package io.memberlist.cluster.keys;
 
+import static io.memberlist.UntrustedText.escape;
+
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
@@ -24,7 +26,7 @@ public final class KeyRotationException extends RuntimeException {
     int more = members.size() - MEMBERS_IN_MESSAGE;
     return members.entrySet().stream()
         .limit(MEMBERS_IN_MESSAGE)
-        .map(each -> "Member '" + each.getKey() + "' " + each.getValue() + ".")
+        .map(each -> "Member '" + escape(each.getKey()) + "' " + escape(each.getValue()) + ".")
         .collect(Collectors.joining(" ", "", more > 0 ? " There are " + more + " more." : ""));
   }
 

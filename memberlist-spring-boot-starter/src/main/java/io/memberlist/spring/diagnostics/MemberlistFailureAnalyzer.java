@@ -1,5 +1,7 @@
 package io.memberlist.spring.diagnostics;
 
+import static io.memberlist.UntrustedText.escape;
+
 import io.memberlist.AddressNotAllowedException;
 import io.memberlist.ConfigException.Violation;
 import io.memberlist.NameTakenException;
@@ -254,7 +256,7 @@ final class MemberlistFailureAnalyzer implements FailureAnalyzer {
         address == null || address.getAddress() == null
             ? ""
             : " (" + new Address(address, null) + ")";
-    return "%n    - %s%s: %s".formatted(failure.seed(), resolved, failure.reason());
+    return "%n    - %s%s: %s".formatted(escape(failure.seed()), resolved, failure.reason());
   }
 
   private FailureAnalysis mismatch(ProtocolMismatchException cause) {
@@ -268,7 +270,7 @@ final class MemberlistFailureAnalyzer implements FailureAnalyzer {
             : "all members understand " + cause.min() + ".." + cause.max();
     return new FailureAnalysis(
         "Memberlist could not join: %s speaks %s version %s, this node %s; %s."
-            .formatted(cause.node(), kind, cause.current(), own, understood),
+            .formatted(escape(cause.node()), kind, cause.current(), own, understood),
         cause.delegate()
             ? "Set 'memberlist.delegate-protocol-version', '-min' and '-max' so that the ranges"
                 + " overlap."

@@ -3,6 +3,7 @@ package io.memberlist.cluster.internal.keys;
 import static io.memberlist.cluster.internal.keys.KeyHolder.log;
 
 import io.memberlist.Memberlist;
+import io.memberlist.UntrustedText;
 import io.memberlist.cluster.internal.keys.Step.Kind;
 import io.memberlist.cluster.internal.request.RequestChannel;
 import io.memberlist.cluster.keys.ClusterKeys;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Collectors;
 
 /** Leads one rotation or removal through its rounds. */
 public final class Call {
@@ -23,6 +25,7 @@ public final class Call {
   public static final Duration STEP_TIMEOUT = Duration.ofSeconds(10);
 
   private static final byte[] NO_KEY = {};
+  private static final String REMOVAL = "removal of";
 
   private final Memberlist node;
   private final RequestChannel requests;
@@ -50,16 +53,31 @@ public final class Call {
 
   public CompletableFuture<ClusterKeys> remove() {
     return logged(
-        "removal of",
+        REMOVAL,
         claim()
             .thenRun(this::requireUnused)
             .thenCompose(unused -> round(Kind.DRAIN, NO_KEY))
             .thenCompose(drained -> commit(Kind.REMOVE)));
   }
 
-  private CompletableFuture<Void> claim() {
+  /** Returns whom the members wait for, as far as they answer. */
+  public CompletableFuture<Set<String>> missing() {
+    addressAll();
+    return ask(Kind.CLAIM, NO_KEY)
+        .thenApply(
+            answers ->
+                answers.values().values().stream()
+                    .flatMap(report -> report.missing().stream())
+                    .collect(Collectors.toUnmodifiableSet()));
+  }
+
+  private void addressAll() {
     tickets.put(self, 0L);
     node.members().forEach(member -> tickets.put(member.name(), 0L));
+  }
+
+  private CompletableFuture<Void> claim() {
+    addressAll();
     return round(Kind.CLAIM, NO_KEY)
         .thenAccept(
             reports -> {
@@ -142,11 +160,9 @@ public final class Call {
       obstacles.putIfAbsent(name, "has just joined or gone; repeat the call");
     }
     for (var name : report.missing()) {
-      var text = "is missing; wait until it returns, or dismiss it on '%s' and call there";
-      if (member.equals(self)) {
-        obstacles.put(name, text.formatted(member));
-      } else if (!dismissed.contains(name)) {
-        obstacles.putIfAbsent(name, text.formatted(member));
+      if (member.equals(self) || !dismissed.contains(name)) {
+        var text = "is missing; wait until it returns, or dismiss it on '%s' and call there";
+        obstacles.put(name, text.formatted(self));
       }
     }
   }
@@ -183,6 +199,11 @@ public final class Call {
           if (failure != null) {
             var cause = failure.getCause() == null ? failure : failure.getCause();
             log.warn("The {} key {} has not finished. {}", what, fingerprint, cause.getMessage());
+          } else if (what.equals(REMOVAL) && !keys.changed()) {
+            log.warn(
+                "No member holds the key {}, so nothing was removed. They hold {}",
+                fingerprint,
+                UntrustedText.escape(keys.keys().toString()));
           } else if (keys.outdated().isEmpty()) {
             log.info("The {} key {} has finished on all members", what, fingerprint);
           } else {
@@ -191,7 +212,7 @@ public final class Call {
                     + " after a restart once their key is removed",
                 what,
                 fingerprint,
-                keys.outdated());
+                keys.outdated().stream().map(UntrustedText::escape).toList());
           }
         });
   }

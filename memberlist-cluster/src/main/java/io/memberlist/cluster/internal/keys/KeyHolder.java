@@ -3,6 +3,7 @@ package io.memberlist.cluster.internal.keys;
 import io.memberlist.Keyring;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
+import io.memberlist.UntrustedText;
 import io.memberlist.channel.Channel;
 import io.memberlist.cluster.keys.KeyringStore;
 import java.io.IOException;
@@ -69,7 +70,8 @@ public final class KeyHolder {
         && node.config().gossipVerifyOutgoing();
   }
 
-  public CompletionStage<Report> take(String caller, Step step) {
+  public CompletionStage<Report> take(String member, Step step) {
+    var caller = UntrustedText.escape(member); // It is only logged.
     if (step.kind() != Step.Kind.DRAIN) {
       return CompletableFuture.completedFuture(takeNow(caller, step));
     }

@@ -7,6 +7,7 @@ import io.memberlist.cluster.keys.KeyRotationException;
 import io.memberlist.spring.autoconfigure.JoinBoard;
 import io.memberlist.spring.autoconfigure.actuate.OperationDescriptors.KeyChange;
 import io.memberlist.spring.autoconfigure.actuate.OperationDescriptors.Obstacles;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +24,9 @@ final class ClusterKeyOperations {
       "The outdated members have no keyring file, and were started with an old key. Once that is"
           + " removed, they can restart only with the new key in their configuration.";
 
+  private static final String NOT_HELD =
+      "No member holds a key with this fingerprint, so nothing was removed.";
+
   private final Memberlist memberlist;
   private final JoinBoard board;
   private final @Nullable KeyRotation rotation;
@@ -38,12 +42,13 @@ final class ClusterKeyOperations {
       throw EndpointException.badRequest("This call always makes the key primary.", "primary");
     }
     var decoded = KeyOperations.decode(key);
-    return await(rotation().rotate(decoded));
+    return describe(await(rotation().rotate(decoded)), null);
   }
 
   KeyChange remove(String fingerprint) {
     try {
-      return await(rotation().remove(fingerprint));
+      var keys = await(rotation().remove(fingerprint));
+      return describe(keys, keys.changed() ? null : NOT_HELD);
     } catch (IllegalArgumentException e) {
       throw EndpointException.badRequest(
           "The path must end with a fingerprint of 16 hexadecimal digits.", "fingerprint");
@@ -54,6 +59,14 @@ final class ClusterKeyOperations {
     if (rotation != null) {
       rotation.dismiss(member);
     }
+  }
+
+  /** Returns whether a member that this node does not know would hold up a change of keys. */
+  boolean isMissedOnlyByOthers(String member) {
+    return rotation != null
+        && memberlist.node(member).isEmpty()
+        && memberlist.missing().stream().noneMatch(each -> each.name().equals(member))
+        && await(rotation.missing().exceptionally(refused -> Set.of())).contains(member);
   }
 
   private KeyRotation rotation() {
@@ -75,11 +88,14 @@ final class ClusterKeyOperations {
     return rotation;
   }
 
-  private static KeyChange await(CompletableFuture<ClusterKeys> call) {
+  private static KeyChange describe(ClusterKeys keys, @Nullable String urgent) {
+    var warning = urgent != null || keys.outdated().isEmpty() ? urgent : OUTDATED;
+    return new KeyChange(keys.members(), keys.keys(), keys.changed(), keys.outdated(), warning);
+  }
+
+  private static <T> T await(CompletableFuture<T> call) {
     try {
-      var keys = call.get(WAIT_SECONDS, TimeUnit.SECONDS);
-      var warning = keys.outdated().isEmpty() ? null : OUTDATED;
-      return new KeyChange(keys.members(), keys.keys(), keys.changed(), keys.outdated(), warning);
+      return call.get(WAIT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof KeyRotationException refusal) {
         var error = String.valueOf(refusal.getMessage());

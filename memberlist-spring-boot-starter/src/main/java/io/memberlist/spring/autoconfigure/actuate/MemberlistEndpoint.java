@@ -140,7 +140,9 @@ public class MemberlistEndpoint {
         return clusterKeys.remove(join(name));
       }
       case "members" -> {
-        node.forget(join(name));
+        if (!clusterKeys.isMissedOnlyByOthers(join(name))) {
+          node.forget(join(name));
+        }
         clusterKeys.dismiss(join(name));
       }
       default -> throw unknown(section);

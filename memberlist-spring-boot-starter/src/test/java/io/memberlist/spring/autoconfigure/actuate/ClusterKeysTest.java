@@ -3,6 +3,9 @@ package io.memberlist.spring.autoconfigure.actuate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.memberlist.Config;
+import io.memberlist.Keyring;
+import io.memberlist.Memberlist;
 import io.memberlist.spring.test.Ports;
 import io.memberlist.spring.test.TestApplication;
 import io.memberlist.spring.test.TestApplication.Response;
@@ -96,6 +99,27 @@ class ClusterKeysTest {
     assertThat(file).content().contains(NEW).doesNotContain(OLD);
     assertThat(b.memberlist().keyring().orElseThrow().size()).isEqualTo(1);
     assertThat(log.getAll()).contains("has changed the keys").doesNotContain(OLD, NEW);
+  }
+
+  @Test
+  void aMemberIsDismissedOnAnInstanceThatNeverKnewIt(CapturedOutput log) {
+    var a = start("a", OPT_IN, "memberlist.secret-key=" + OLD);
+    var config = Config.local().name("gone").bindAddr("127.0.0.1").bindPort(0);
+    var gone = Memberlist.create(config.keyring(Keyring.of(Keyring.parseKey(OLD))).build());
+    gone.join(List.of(a.seed()));
+    await().until(() -> a.memberlist().numMembers() == 2);
+    gone.shutdown();
+    await().until(() -> a.memberlist().missing().size() == 1);
+    var late = start("late", OPT_IN, "memberlist.secret-key=" + OLD);
+    assertThat(late.memberlist().node("gone")).isEmpty();
+    assertRefused(late.post(PATH, BODY), 409, "dismiss it on 'late'");
+
+    assertThat(late.delete("/actuator/memberlist/members/typo").status()).isEqualTo(404);
+    assertThat(late.delete("/actuator/memberlist/members/gone").status()).isEqualTo(204);
+
+    assertThat(late.delete(PATH + "/0123456789abcdef").text()).contains("nothing was removed");
+    assertThat(log.getOut()).contains("No member holds the key").doesNotContain("has finished");
+    assertThat(late.post(PATH, BODY).status()).isEqualTo(200);
   }
 
   @Test
