@@ -128,8 +128,8 @@ public final class MemberlistEndpointAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     MemberlistEndpointWebExtension memberlistEndpointWebExtension(
-        MemberlistEndpoint endpoint, Memberlist memberlist) {
-      return new MemberlistEndpointWebExtension(endpoint, memberlist);
+        MemberlistEndpoint endpoint, Memberlist memberlist, JoinBoard board, Seeds seeds) {
+      return new MemberlistEndpointWebExtension(endpoint, memberlist, board, seeds);
     }
 
     @Bean

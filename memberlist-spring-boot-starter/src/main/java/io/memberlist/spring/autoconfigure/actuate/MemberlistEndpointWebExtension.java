@@ -1,6 +1,8 @@
 package io.memberlist.spring.autoconfigure.actuate;
 
 import io.memberlist.Memberlist;
+import io.memberlist.spring.autoconfigure.JoinBoard;
+import io.memberlist.spring.autoconfigure.Seeds;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.function.Supplier;
@@ -25,8 +27,13 @@ public class MemberlistEndpointWebExtension {
 
   private final MemberlistEndpoint delegate;
   private final Memberlist memberlist;
+  private final JoinBoard board;
+  private final Seeds seeds;
 
-  MemberlistEndpointWebExtension(MemberlistEndpoint delegate, Memberlist memberlist) {
+  MemberlistEndpointWebExtension(
+      MemberlistEndpoint delegate, Memberlist memberlist, JoinBoard board, Seeds seeds) {
+    this.board = board;
+    this.seeds = seeds;
     this.delegate = delegate;
     this.memberlist = memberlist;
   }
@@ -75,9 +82,15 @@ public class MemberlistEndpointWebExtension {
     return Arrays.copyOfRange(path, 1, path.length);
   }
 
-  /** Calls {@link MemberlistEndpoint#section}. Status codes: 200, 400, 404. */
+  /** Calls {@link MemberlistEndpoint#section}. Status codes: 200, 400, 404, 503. */
   public WebEndpointResponse<Object> section(String section, @Nullable String state) {
-    return respond(() -> delegate.section(section, state));
+    return respond(
+        () -> {
+          if (section.equals("prometheus")) {
+            PrometheusTargets.requireComplete(memberlist, board, seeds);
+          }
+          return delegate.section(section, state);
+        });
   }
 
   /** Calls {@link MemberlistEndpoint#entry}. Status codes: 200, 404. */

@@ -2,7 +2,9 @@ package io.memberlist.spring.autoconfigure.actuate;
 
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
+import io.memberlist.spring.autoconfigure.JoinBoard;
 import io.memberlist.spring.autoconfigure.NodeTags;
+import io.memberlist.spring.autoconfigure.Seeds;
 import io.memberlist.spring.discovery.ServiceTags;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -28,6 +30,18 @@ final class PrometheusTargets {
   private static final int MAX_PORT = 65_535;
 
   private PrometheusTargets() {}
+
+  /** Prometheus keeps its targets after an error, but replaces them with any list that it gets. */
+  static void requireComplete(Memberlist memberlist, JoinBoard board, Seeds seeds) {
+    boolean knowsAll =
+        memberlist.numMembers() > 1 || board.status().joined() || board.isAlone() || !seeds.any();
+    if (memberlist.status() != Memberlist.Status.RUNNING || !knowsAll) {
+      throw EndpointException.of(
+          EndpointException.UNAVAILABLE,
+          "This instance has not joined its cluster, or has left it. Ask another one.",
+          null);
+    }
+  }
 
   static List<Map<String, Object>> of(Memberlist memberlist, Instant now) {
     var byName = Comparator.comparing(Node::name);
