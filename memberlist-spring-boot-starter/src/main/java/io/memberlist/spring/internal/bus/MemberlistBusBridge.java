@@ -84,6 +84,9 @@ public final class MemberlistBusBridge implements BusBridge, FeatureStatus, Auto
 
   private void received(String sender, byte[] bytes) throws IOException {
     var event = codec.decode(bytes);
+    if (event.getOriginService() == null) {
+      throw new IOException("the event has no origin");
+    }
     boolean own = sender.equals(node.config().name());
     if (own && event instanceof UnknownRemoteApplicationEvent unknown) {
       throw new IOException(unknown.getTypeInfo() + " is not in a @RemoteApplicationEventScan");
