@@ -160,9 +160,11 @@ public final class Call {
       obstacles.putIfAbsent(name, "has just joined or gone; repeat the call");
     }
     for (var name : report.missing()) {
-      if (member.equals(self) || !dismissed.contains(name)) {
-        var text = "is missing; wait until it returns, or dismiss it on '%s' and call there";
-        obstacles.put(name, text.formatted(self));
+      var text = "is missing; wait until it returns, or dismiss it on '%s' and call there";
+      if (member.equals(self)) {
+        obstacles.put(name, text.formatted(member));
+      } else if (!dismissed.contains(name)) {
+        obstacles.putIfAbsent(name, text.formatted(member));
       }
     }
   }

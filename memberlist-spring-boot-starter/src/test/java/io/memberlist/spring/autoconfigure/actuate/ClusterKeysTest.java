@@ -112,7 +112,7 @@ class ClusterKeysTest {
     await().until(() -> a.memberlist().missing().size() == 1);
     var late = start("late", OPT_IN, "memberlist.secret-key=" + OLD);
     assertThat(late.memberlist().node("gone")).isEmpty();
-    assertRefused(late.post(PATH, BODY), 409, "dismiss it on 'late'");
+    assertRefused(late.post(PATH, BODY), 409, "Member 'gone' is missing");
 
     assertThat(late.delete("/actuator/memberlist/members/typo").status()).isEqualTo(404);
     assertThat(late.delete("/actuator/memberlist/members/gone").status()).isEqualTo(204);
