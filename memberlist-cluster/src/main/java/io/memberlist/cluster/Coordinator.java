@@ -5,18 +5,23 @@ import io.memberlist.cluster.internal.coordinator.CoordinatorSettings;
 import io.memberlist.cluster.internal.coordinator.Election;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the instance that has been running longest for work that only one should do. <b>This is
- * best effort, not a lock.</b> Each side of a partition has a coordinator unless {@link
- * Builder#minMembers} is above half of the instances, and running work is never interrupted.
+ * Selects the instance that has been running longest for work that only one should do. Instances
+ * that are {@linkplain Builder#ready ready} come first, and a job that only some of them
+ * {@linkplain #addJob have} runs on the first of those. <b>This is best effort, not a lock.</b>
+ * Each side of a partition has a coordinator unless {@link Builder#minMembers} is above half of the
+ * instances, and running work is never interrupted.
  *
  * <pre>{@code
  * var coordinator = Coordinator.builder(memberlist).build();
@@ -60,9 +65,27 @@ public final class Coordinator implements AutoCloseable {
   }
 
   /**
+   * Says that this instance has a job, or changes its schedule. The job then runs on the first in
+   * line among the instances that have added it, which need not be the coordinator. A job that is
+   * not added runs on the coordinator. Add jobs before the node starts if possible.
+   *
+   * @param job 1 to 1,000 characters
+   * @param schedule any text that is equal on instances with the same due times
+   * @throws IllegalStateException if 1,000 other jobs have been added
+   */
+  public void addJob(String job, String schedule) {
+    election.addJob(job, schedule);
+  }
+
+  /** Says that this instance no longer has a job that it added, and hands that job over. */
+  public void removeJob(String job) {
+    election.removeJob(job);
+  }
+
+  /**
    * Runs a due time of a job on one instance. Every instance calls this when the job is due, with
    * the same name and instant. If the coordinator fails before it has announced the due time, its
-   * successor makes up for it.
+   * successor makes up for it. The run leaves a record in {@link #jobs}.
    *
    * @param job 1 to 1,000 characters
    * @param due the scheduled instant, not the current time
@@ -74,7 +97,7 @@ public final class Coordinator implements AutoCloseable {
             executor.execute(
                 () -> {
                   try (turn) {
-                    work.run();
+                    election.run(job, work);
                   }
                 });
     election.due(job, due, CompletableFuture.completedFuture(Optional.empty()), run);
@@ -116,6 +139,32 @@ public final class Coordinator implements AutoCloseable {
   }
 
   /**
+   * Returns a turn for a job that each instance repeats on its own timer, if this instance runs
+   * that job. Otherwise the call is kept. If this instance takes the job over, it is made once the
+   * last {@linkplain #ran recorded} run is a period ago.
+   *
+   * @param period zero for a job that is not repeated, which is deferred as by {@link #call}
+   * @param later gets the turn of a call that was kept; it must not block
+   */
+  public Optional<Turn> periodic(String job, Duration period, Consumer<Turn> later) {
+    return election.periodic(job, period, later);
+  }
+
+  /**
+   * Records a run that has just ended on this instance. Call it before closing the run's turn.
+   *
+   * @param failure what the job threw, or null. Only the name of its class is kept and sent.
+   */
+  public void ran(String job, Duration duration, @Nullable Throwable failure) {
+    election.ran(job, duration, failure);
+  }
+
+  /** Returns the jobs that any instance has added or run, sorted by name. */
+  public List<Job> jobs() {
+    return election.jobs();
+  }
+
+  /**
    * Gives up the role, and any claim to it until the node is started again. The successor takes
    * over as soon as the open turns are closed or {@link Builder#handOverTimeout} has passed.
    *
@@ -130,7 +179,7 @@ public final class Coordinator implements AutoCloseable {
     return election.isBusy();
   }
 
-  /** Returns how many due times and deferred calls this instance has reported as skipped. */
+  /** Returns how many due times and calls this instance has reported as skipped. */
   public long skipped() {
     return election.skipped();
   }
@@ -157,6 +206,8 @@ public final class Coordinator implements AutoCloseable {
     private Duration handOverTimeout = Duration.ofSeconds(15);
     private Duration maxLateness = Duration.ofMinutes(10);
     private Roster roster = (local, member) -> true;
+    private BooleanSupplier ready = () -> true;
+    private @Nullable InstantSource clock;
     private Consumer<Boolean> listener = held -> {};
 
     private Builder(Memberlist node) {
@@ -178,7 +229,7 @@ public final class Coordinator implements AutoCloseable {
       return this;
     }
 
-    /** Sets how long a hand-over waits for running jobs; 15 s by default. */
+    /** Sets how long an instance that stops waits for its running jobs; 15 s by default. */
     public Builder handOverTimeout(Duration time) {
       handOverTimeout = notNegative("handOverTimeout", time);
       return this;
@@ -200,6 +251,26 @@ public final class Coordinator implements AutoCloseable {
      */
     public Builder missed(Executor executor, BiConsumer<String, Instant> jobs) {
       missed = (job, due) -> executor.execute(() -> jobs.accept(job, due));
+      return this;
+    }
+
+    /**
+     * Sets what tells whether this instance is ready; by default it always is. Ready instances come
+     * first in line. A change counts once it has lasted for 3 s.
+     *
+     * @param check is asked several times a second, and must neither block nor throw
+     */
+    public Builder ready(BooleanSupplier check) {
+      ready = Objects.requireNonNull(check, "ready");
+      return this;
+    }
+
+    /**
+     * Sets the clock by which the application schedules its jobs, so that instances can compare
+     * theirs. The default is the node's, which does not notice when the system's clock is set.
+     */
+    public Builder clock(InstantSource source) {
+      clock = Objects.requireNonNull(source, "clock");
       return this;
     }
 
@@ -233,7 +304,7 @@ public final class Coordinator implements AutoCloseable {
     public Coordinator build() {
       var settings =
           new CoordinatorSettings(
-              name, settleTime, minMembers, handOverTimeout, maxLateness, missed);
+              name, settleTime, minMembers, handOverTimeout, maxLateness, missed, ready, clock);
       return new Coordinator(Election.open(node, settings, roster, listener));
     }
 

@@ -18,7 +18,10 @@ public interface ManagedOwnership extends Ownership, AutoCloseable {
     NOT_READY,
     /** It is in touch with too few instances. */
     NO_MAJORITY,
-    /** It has just become ready or been paused, and waits for the others to give up its share. */
+    /**
+     * It has just become ready or been paused, and waits for the others to give up its share. Or it
+     * waits until no instance with another count of its shards is ready.
+     */
     TAKING_OVER,
     /** It owns its share. */
     OWNING

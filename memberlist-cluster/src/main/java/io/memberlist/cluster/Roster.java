@@ -30,6 +30,14 @@ public interface Roster {
     return UNKNOWN;
   }
 
+  /**
+   * Returns whether a member's metadata says that it is ready. This counts only for a member that
+   * is in line without running a coordinator, since the others say so themselves.
+   */
+  default boolean isReady(Node member) {
+    return true;
+  }
+
   /** Puts a corrected start into the local node's metadata, without blocking. */
   default void announce(long start) {}
 }

@@ -2,6 +2,8 @@ package io.memberlist.spring.autoconfigure;
 
 import io.memberlist.Internal;
 import io.memberlist.JoinProgress;
+import io.memberlist.Problem;
+import io.memberlist.spring.internal.status.FeatureStatus;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -12,10 +14,11 @@ import java.util.function.UnaryOperator;
  * @hidden
  */
 @Internal
-public final class JoinBoard implements Supplier<JoinProgress> {
+public final class JoinBoard implements Supplier<JoinProgress>, FeatureStatus {
 
   private volatile JoinStatus status = JoinStatus.initial(List.of());
   private volatile boolean alone;
+  private volatile Supplier<List<Problem>> problems = List::of;
 
   JoinBoard() {}
 
@@ -33,6 +36,16 @@ public final class JoinBoard implements Supplier<JoinProgress> {
   public synchronized void update(UnaryOperator<JoinStatus> change) {
     status = change.apply(status);
     alone = false;
+  }
+
+  /** Sets what knows the problems of the current join. */
+  public void reportFrom(Supplier<List<Problem>> join) {
+    problems = join;
+  }
+
+  @Override
+  public List<Problem> problems() {
+    return problems.get();
   }
 
   /** Notes that the latest attempt has shown this node to be the first of its cluster. */

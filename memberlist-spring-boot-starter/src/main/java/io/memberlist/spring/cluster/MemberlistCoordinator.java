@@ -4,6 +4,7 @@ import io.memberlist.EventDelegate;
 import io.memberlist.Memberlist;
 import io.memberlist.MemberlistException;
 import io.memberlist.cluster.Coordinator;
+import io.memberlist.cluster.Job;
 import io.memberlist.spring.autoconfigure.NodeTags;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistCoordinatorProperties;
 import io.memberlist.spring.discovery.ServiceTags;
@@ -11,12 +12,19 @@ import io.memberlist.spring.event.MemberlistEvent;
 import io.memberlist.spring.event.MemberlistFailedEvent;
 import io.memberlist.spring.event.MemberlistStartedEvent;
 import io.memberlist.spring.event.MemberlistStoppedEvent;
+import io.memberlist.spring.event.NodeJoinedEvent;
 import io.memberlist.spring.internal.Listeners;
+import io.memberlist.spring.internal.SoleInstance;
+import io.memberlist.spring.internal.jobs.Availability;
 import io.memberlist.spring.internal.jobs.Elections;
+import io.memberlist.spring.internal.jobs.JobRunner;
+import io.memberlist.spring.internal.jobs.JobsStatus;
 import io.memberlist.spring.internal.jobs.TaggedInstances;
 import io.memberlist.spring.internal.lifecycle.Phases;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -36,12 +44,14 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
  * Selects the earliest-started live instance of this application for work that only one instance
- * should do. This is best effort, not a lock; {@link Coordinator} has the rules.
+ * should do. Instances that are ready and in service come first. This is best effort, not a lock;
+ * {@link Coordinator} has the rules.
  *
  * <p>This instance enters the election only once this bean is queried, its events have a listener,
  * or a method is annotated with {@link RunOnCoordinator}. It hands over before the node leaves.
@@ -65,7 +75,9 @@ public final class MemberlistCoordinator
   private final ThreadFactory threads;
   private final ThreadPoolExecutor listeners;
 
-  private volatile @Nullable Coordinator election;
+  private volatile @Nullable JobRunner runner;
+  private volatile @Nullable Availability availability;
+  private volatile @Nullable SoleInstance sole;
   private volatile @Nullable BiConsumer<String, Instant> cronJobs;
   private volatile boolean wanted;
   private volatile boolean stopped;
@@ -107,7 +119,10 @@ public final class MemberlistCoordinator
     this.tags = tags;
     this.publisher = publisher;
     this.instances =
-        new TaggedInstances(this::correctStart, () -> Elections.wasNamedBlank(publisher));
+        new TaggedInstances(
+            this::correctStart,
+            () -> Elections.wasNamedBlank(publisher),
+            () -> availability().isAnnounced());
     this.wanted = !(publisher instanceof ApplicationContext);
     var factory = new CustomizableThreadFactory("memberlist-coordinator-");
     factory.setDaemon(true);
@@ -128,12 +143,33 @@ public final class MemberlistCoordinator
 
   /** Returns whether this application is the coordinator. */
   public boolean isCoordinator() {
-    return consult().filter(Coordinator::isCoordinator).isPresent();
+    return consult().filter(each -> each.isCoordinator() || soleName().isPresent()).isPresent();
   }
 
   /** Returns the coordinator's node name, or empty if there is no coordinator. */
   public Optional<String> current() {
-    return consult().flatMap(Coordinator::current);
+    return consult().flatMap(each -> soleName().or(each::current));
+  }
+
+  /**
+   * Runs one due time of a job that is scheduled in code, on the coordinator. Every instance calls
+   * this when the job is due, with the same name and instant. If the coordinator fails before it
+   * has begun, its successor runs the work that it was given, on the application's scheduler.
+   * Otherwise the work runs on the calling thread, and what it throws is thrown here.
+   *
+   * <p>The call waits for one round trip to the other instances. The run leaves a record in {@link
+   * #jobs}. In meters, all such jobs have the name {@code other}.
+   *
+   * @param job 1 to 1,000 characters, which may be chosen at run time; up to 1,000 names are kept
+   * @param due the scheduled instant, not the current time. Those of one name must ascend.
+   */
+  public void runOnce(String job, Instant due, Runnable work) {
+    runner().ifPresent(jobs -> jobs.runOnce(job, due, work));
+  }
+
+  /** Returns the jobs of all instances of this application, each with its last run, by name. */
+  public List<Job> jobs() {
+    return consult().map(Coordinator::jobs).orElse(List.of());
   }
 
   /**
@@ -144,16 +180,44 @@ public final class MemberlistCoordinator
     return wanted ? current() : oldest();
   }
 
-  /** Returns how many due times and deferred calls this instance has reported as skipped. */
+  /** Returns how many due times and calls this instance has reported as skipped. */
   public long skipped() {
-    var entered = election;
-    return entered == null ? 0 : entered.skipped();
+    return entered().map(Coordinator::skipped).orElse(0L);
   }
 
   /** Returns for how long there has been no coordinator; zero if this instance needs none. */
   public Duration vacancy() {
-    var entered = election;
-    return entered == null ? Duration.ZERO : entered.vacancy();
+    return entered().map(Coordinator::vacancy).orElse(Duration.ZERO);
+  }
+
+  private Optional<Coordinator> entered() {
+    return Optional.ofNullable(runner).map(JobRunner::election);
+  }
+
+  private boolean isAlone() {
+    var instance = sole;
+    return instance != null && !stopped && instance.isAlone(memberlist.get());
+  }
+
+  private Optional<String> soleName() {
+    return isAlone() && memberlist.get().status() == Memberlist.Status.RUNNING
+        ? Optional.of(memberlist.get().config().name())
+        : Optional.empty();
+  }
+
+  private @Nullable ConfigurableApplicationContext context() {
+    return publisher instanceof ConfigurableApplicationContext context && context.isActive()
+        ? context
+        : null;
+  }
+
+  private Availability availability() {
+    var known = availability;
+    if (known == null) {
+      known = new Availability(context());
+      availability = known;
+    }
+    return known;
   }
 
   private Optional<String> oldest() {
@@ -163,12 +227,13 @@ public final class MemberlistCoordinator
 
   /** The first query in a settled cluster waits for the round trip that entering takes. */
   private Optional<Coordinator> consult() {
-    if (election != null || memberlist.get().status() != Memberlist.Status.RUNNING) {
-      return Optional.ofNullable(election);
+    if (runner != null || memberlist.get().status() != Memberlist.Status.RUNNING) {
+      return entered();
     }
     var entered = election();
     long end = System.nanoTime() + BRIEFLY.toNanos();
     while (entered.filter(each -> each.current().isEmpty()).isPresent()
+        && !isAlone()
         && oldest().isPresent()
         && System.nanoTime() - end < 0) {
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(2));
@@ -178,24 +243,45 @@ public final class MemberlistCoordinator
 
   /** Enters the election. The result is empty if the node is a mock or this bean is closed. */
   Optional<Coordinator> election() {
-    return Optional.ofNullable(election != null ? election : enter(memberlist.get()));
+    return runner().map(JobRunner::election);
   }
 
-  private synchronized @Nullable Coordinator enter(Memberlist node) {
-    wanted = true;
-    if (election == null && !closed && node.config() != null) {
-      var builder =
-          Coordinator.builder(node)
-              .settleTime(properties.getSettleTime())
-              .minMembers(properties.getMinMembers())
-              .handOverTimeout(properties.getHandOverTimeout())
-              .maxLateness(properties.getMaxLateness())
-              .roster(instances)
-              .listener(listeners, this::publish)
-              .missed(task -> threads.newThread(task).start(), this::makeUp);
-      election = Elections.enter(builder, publisher);
+  /**
+   * Like {@link #election}. Beans are looked up outside the lock, as their creators may need it.
+   */
+  Optional<JobRunner> runner() {
+    if (runner == null) {
+      var context = context();
+      var created = enter(memberlist.get(), availability(), context);
+      if (created != null && context != null) {
+        JobsStatus.register(context.getBeanFactory(), created.election(), properties);
+        created.registerMeters();
+      }
     }
-    return election;
+    return Optional.ofNullable(runner);
+  }
+
+  /** Returns the runner if this call has created it. */
+  private synchronized @Nullable JobRunner enter(
+      Memberlist node, Availability readiness, @Nullable ConfigurableApplicationContext context) {
+    wanted = true;
+    if (runner != null || closed || node.config() == null) {
+      return null;
+    }
+    sole = context == null ? null : SoleInstance.in(context.getEnvironment());
+    var builder =
+        Coordinator.builder(node)
+            .settleTime(sole != null ? Duration.ZERO : properties.getSettleTime())
+            .minMembers(properties.getMinMembers())
+            .handOverTimeout(properties.getHandOverTimeout())
+            .maxLateness(properties.getMaxLateness())
+            .roster(instances)
+            .ready(readiness::isReady)
+            .clock(InstantSource.system())
+            .listener(listeners, this::publish)
+            .missed(task -> threads.newThread(task).start(), this::makeUp);
+    runner = new JobRunner(Elections.enter(builder, publisher), this::isAlone, context);
+    return runner;
   }
 
   /** Sets what calls a cron job for a due time that came before the scheduler began. */
@@ -217,8 +303,11 @@ public final class MemberlistCoordinator
     if (wanted && (ended || event instanceof MemberlistStartedEvent)) {
       election();
     }
+    if (runner != null && event instanceof NodeJoinedEvent joined) {
+      instances.warnOfOtherSpelling(memberlist.get(), joined.getNode());
+    }
     // A node that fails does not tell its channels.
-    if (ended && election != null) {
+    if (ended && runner != null) {
       listeners.execute(
           () -> publish(granted && memberlist.get().status() == Memberlist.Status.RUNNING));
     }
@@ -230,7 +319,9 @@ public final class MemberlistCoordinator
     }
     granted = held;
     if (held) {
-      TaggedInstances.warnOfAmbiguousName(memberlist.get());
+      var node = memberlist.get();
+      TaggedInstances.warnIfUnnamed(node);
+      node.members().forEach(member -> instances.warnOfOtherSpelling(node, member));
     }
     var event = held ? new CoordinatorGrantedEvent(this) : new CoordinatorRevokedEvent(this);
     try {
@@ -265,7 +356,7 @@ public final class MemberlistCoordinator
   @Override
   public void stop() {
     stopped = true;
-    var entered = election;
+    var entered = entered().orElse(null);
     if (entered != null) {
       var handedOver = entered.handOver();
       // A node in a test's virtual time stands still now, so only a running job is worth waiting
@@ -290,7 +381,7 @@ public final class MemberlistCoordinator
 
   @Override
   public boolean isRunning() {
-    return election != null && !stopped;
+    return runner != null && !stopped;
   }
 
   @Override
@@ -301,7 +392,7 @@ public final class MemberlistCoordinator
   @Override
   public synchronized void close() {
     closed = true;
-    var entered = election;
+    var entered = runner;
     if (entered != null) {
       entered.close();
     }

@@ -7,18 +7,27 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Skips calls to the annotated method unless this instance is the application's coordinator. Meant
- * for {@code @Scheduled} methods. Best effort, not a lock; see {@link MemberlistCoordinator}.
+ * Lets a method run on only one instance of the application. Best effort, not a lock; see {@link
+ * MemberlistCoordinator}.
+ *
+ * <p>A {@code @Scheduled} method runs on the longest-running instance among those that schedule it,
+ * ready ones first. Each due time of a cron schedule runs once, also when that instance changes.
+ * Any other call runs on the coordinator. It is deferred while there is none at the start or in a
+ * hand-over, and dropped with a warning after a failure.
  *
  * <p>The method must be called from outside its bean, and must not be private, static or final. A
  * skipped call returns null, zero or an empty result. A reactive method is guarded at each
  * subscription.
- *
- * <p>Each due time of a cron schedule runs once, also across a change of coordinator. Any other
- * call is deferred while there is no coordinator at the start or in a hand-over, and then runs once
- * if this instance gets the role.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
-public @interface RunOnCoordinator {}
+public @interface RunOnCoordinator {
+
+  /**
+   * The name by which instances, logs and meters know the job; by default {@code bean.method}.
+   * Before you rename the bean or the method, set it to that default, or old and new instances each
+   * run their own job during the rollout. No two scheduled methods may have the same name.
+   */
+  String name() default "";
+}

@@ -3,17 +3,17 @@ package io.memberlist.spring.cluster;
 import io.memberlist.Internal;
 import io.memberlist.spring.event.MemberlistEvent;
 import io.memberlist.spring.internal.events.HeardTypes;
-import io.memberlist.spring.internal.jobs.CronJobs;
 import io.memberlist.spring.internal.jobs.CronScheduler;
 import io.memberlist.spring.internal.jobs.JobGuard;
 import io.memberlist.spring.internal.jobs.JobShapes;
+import io.memberlist.spring.internal.jobs.ScheduledJobs;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,6 +21,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.Pointcut;
 import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
 import org.springframework.aop.support.AopUtils;
@@ -28,15 +29,19 @@ import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
+import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
 import org.springframework.core.Ordered;
 import org.springframework.core.type.classreading.SimpleMetadataReaderFactory;
-import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.scheduling.config.TaskManagementConfigUtils;
@@ -52,6 +57,7 @@ import org.springframework.util.ClassUtils;
 public final class RunOnCoordinatorPostProcessor
     implements BeanPostProcessor,
         SmartInstantiationAwareBeanPostProcessor,
+        DestructionAwareBeanPostProcessor,
         BeanFactoryAware,
         Ordered,
         SmartInitializingSingleton,
@@ -65,7 +71,8 @@ public final class RunOnCoordinatorPostProcessor
   private final Set<String> missing = new HashSet<>();
 
   private final Set<String> guardedNames = ConcurrentHashMap.newKeySet();
-  private @Nullable CronJobs cronJobs;
+  private volatile @Nullable ScheduledJobs jobs;
+  private volatile boolean singletonsExist;
   private @Nullable BeanFactory beans;
   private @Nullable ScheduledTaskRegistrar registrar;
 
@@ -91,13 +98,13 @@ public final class RunOnCoordinatorPostProcessor
     if (!isGuarded(type)) {
       return type;
     }
-    var advisor = new DefaultPointcutAdvisor(Proxies.GUARDED, guard(beanName));
+    var advisor = new DefaultPointcutAdvisor(Proxies.GUARDED, guard(beanName, type));
     boolean ofClass = new JobShapes(type).needsClassProxy();
     return new Proxies(advisor, beans, ofClass).determineBeanType(type, beanName);
   }
 
-  private JobGuard guard(String beanName) {
-    return new JobGuard(beanName, () -> coordinator.get().election(), this::scheduler);
+  private JobGuard guard(String beanName, Class<?> type) {
+    return new JobGuard(beanName, type, () -> coordinator.get().runner());
   }
 
   @Override
@@ -105,28 +112,62 @@ public final class RunOnCoordinatorPostProcessor
     if (isOfSpring(bean.getClass()) || !isGuarded(AopProxyUtils.ultimateTargetClass(bean))) {
       return bean;
     }
-    var shapes = new JobShapes(ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean)));
+    var type = ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean));
+    var shapes = new JobShapes(type);
     shapes.checkClass(bean);
     boolean ofClass = !AopUtils.isJdkDynamicProxy(bean) && shapes.needsClassProxy();
-    var proxy = Proxies.guard(bean, beanName, guard(beanName), beans, ofClass);
+    var proxy = Proxies.guard(bean, beanName, guard(beanName, type), beans, ofClass);
     shapes.checkMethods(proxy);
-    cronJobs().add(beanName, proxy, shapes);
+    // Spring schedules the target of a scoped proxy, which is a bean of its own.
+    if (!(bean instanceof AopInfrastructureBean) && isSchedulingEnabled()) {
+      jobs().add(beanName, proxy, shapes, this::resolve);
+    }
     guardedNames.addAll(shapes.guardedNames());
     wrapSchedulerIfNeeded();
+    enterElectionIfNeeded();
     return proxy;
+  }
+
+  private boolean isSchedulingEnabled() {
+    return beans instanceof ListableBeanFactory all
+        && all.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, true, false).length
+            > 0;
+  }
+
+  private String resolve(String text) {
+    return beans instanceof ConfigurableBeanFactory factory && !text.isEmpty()
+        ? Objects.requireNonNullElse(
+            new EmbeddedValueResolver(factory).resolveStringValue(text), "")
+        : text;
+  }
+
+  @Override
+  public boolean requiresDestruction(Object bean) {
+    var known = jobs;
+    return known != null && known.hasJobs(bean);
+  }
+
+  @Override
+  public void postProcessBeforeDestruction(Object bean, String beanName) {
+    jobs().remove(bean);
   }
 
   /** Enters the election before the node starts, if the application has a guarded method. */
   @Override
   public void afterSingletonsInstantiated() {
-    if (!guardedNames.isEmpty()) {
-      coordinator.get().election();
+    singletonsExist = true;
+    enterElectionIfNeeded();
+  }
+
+  private void enterElectionIfNeeded() {
+    if (singletonsExist && !guardedNames.isEmpty()) {
+      coordinator.get().runner().ifPresent(jobs()::announceWith);
     }
   }
 
   /**
-   * Lets guarded cron jobs know the instant that they were scheduled for. The registrar keeps the
-   * application's scheduler until there is a bean with a guarded method.
+   * Lets guarded methods know when the scheduler calls them. The registrar keeps the application's
+   * scheduler until there is a bean with a guarded method.
    */
   @Override
   public synchronized void configureTasks(ScheduledTaskRegistrar tasks) {
@@ -150,19 +191,16 @@ public final class RunOnCoordinatorPostProcessor
   }
 
   private void offerJobs(CronScheduler scheduler) {
-    coordinator.get().makeUpWith((job, due) -> cronJobs().fire(job, due, scheduler));
+    coordinator.get().makeUpWith((job, due) -> jobs().fire(job, due, scheduler));
   }
 
-  private synchronized CronJobs cronJobs() {
-    if (cronJobs == null) {
-      cronJobs = new CronJobs();
+  private synchronized ScheduledJobs jobs() {
+    var known = jobs;
+    if (known == null) {
+      known = new ScheduledJobs();
+      jobs = known;
     }
-    return cronJobs;
-  }
-
-  private @Nullable Executor scheduler() {
-    var scheduler = beans == null ? null : beans.getBeanProvider(TaskScheduler.class).getIfUnique();
-    return scheduler instanceof Executor executor ? executor : null;
+    return known;
   }
 
   private boolean isGuarded(Class<?> type) {
@@ -191,7 +229,8 @@ public final class RunOnCoordinatorPostProcessor
         if (method.getAnnotationsByType(Scheduled.class).length > 0
             && isMissing(TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME)) {
           log.warn(
-              "{} never runs: @Scheduled does nothing without @EnableScheduling", name(method));
+              "{} never runs on this instance: @Scheduled does nothing without @EnableScheduling",
+              name(method));
         }
       } else if (method.isAnnotationPresent(Async.class)
           && Arrays.stream(method.getParameterTypes())

@@ -1,5 +1,7 @@
 package io.memberlist.cluster.internal.coordinator;
 
+import static io.memberlist.UntrustedText.escape;
+
 import io.memberlist.channel.Channel;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Waiting;
 import java.time.Duration;
@@ -79,7 +81,7 @@ final class AdoptedRuns {
       try {
         application.accept(time.job, Instant.ofEpochMilli(time.due));
       } catch (RuntimeException e) {
-        Election.LOG.warn("Could not ask the application to make up for {}", time.job, e);
+        Election.LOG.warn("Could not ask the application to make up for {}", escape(time.job), e);
         return false;
       }
     }

@@ -32,6 +32,7 @@ final class BlindPeriods {
   }
 
   private final Channel channel;
+  private final Clocks clocks;
   private final Candidates candidates;
   private final QuorumGuard quorum;
 
@@ -49,8 +50,9 @@ final class BlindPeriods {
   private long pauses;
   private long informedSince;
 
-  BlindPeriods(Channel channel, Candidates candidates, QuorumGuard quorum) {
+  BlindPeriods(Channel channel, Clocks clocks, Candidates candidates, QuorumGuard quorum) {
     this.channel = channel;
+    this.clocks = clocks;
     this.candidates = candidates;
     this.quorum = quorum;
   }
@@ -105,7 +107,7 @@ final class BlindPeriods {
       close();
     }
     openSince = open != null && openSince - since < 0 ? openSince : since;
-    open = new End(now, channel.now().toEpochMilli());
+    open = new End(now, clocks.millis());
     inQuestion.addAll(instances);
   }
 

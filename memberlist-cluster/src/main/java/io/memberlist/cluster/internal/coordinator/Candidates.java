@@ -10,7 +10,6 @@ import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Status;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,8 +17,15 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The other instances, and the line in which they and this one wait for the role. */
+/** The other instances, and how this one compares with them. */
 final class Candidates {
+
+  /**
+   * Says whether instances have gone away without a word.
+   *
+   * @param ofHolder whether one of them may have had a duty while this instance was settled
+   */
+  record UnheardLoss(boolean any, boolean ofHolder) {}
 
   /** Uptimes that differ by less, or by less than clocks drift, do not tell who was first. */
   private static final long UPTIME_MARGIN_NANOS = Duration.ofMillis(100).toNanos();
@@ -39,9 +45,6 @@ final class Candidates {
 
   /** For this long after its start, an instance distrusts its own clock more than another's. */
   private static final long NEWCOMER_NANOS = Duration.ofSeconds(10).toNanos();
-
-  private static final Comparator<Peer> LINE =
-      Comparator.comparingLong(Peer::start).thenComparing(Peer::name);
 
   private final Memberlist node;
   private final Channel channel;
@@ -64,6 +67,8 @@ final class Candidates {
   private boolean lastOneLeft;
   private boolean replacedUnheard;
   private boolean heardAny;
+  private boolean olderVersion;
+  private Readiness readiness = new Readiness(true);
 
   Candidates(Memberlist node, Channel channel, Roster roster) {
     this.node = node;
@@ -72,7 +77,9 @@ final class Candidates {
   }
 
   /** Begins anew for a start of the node, which may have been running for a while. */
-  void reset(Node local) {
+  void reset(Node local, boolean ready) {
+    readiness = new Readiness(ready);
+    olderVersion = false;
     candidates.clear();
     strangers.clear();
     goneUnheard.clear();
@@ -132,12 +139,13 @@ final class Candidates {
           || peer.node.incarnation() != member.incarnation()
           || !peer.node.address().equals(member.address())
           || peer.announcedStart != announced) {
-        peer = peer == null ? new Peer(member, announced, now) : peer;
+        peer = peer == null ? new Peer(member, announced, roster.isReady(member), now) : peer;
         peer.found = !heardAny || (peer.found && peer.announcedStart == announced);
         candidates.put(member.name(), peer);
         changed.add(peer);
       }
       peer.node = member;
+      peer.seemsReady = roster.isReady(member);
       peer.announcedStart = announced;
     }
     recount();
@@ -178,13 +186,32 @@ final class Candidates {
 
   private Peer replace(Peer former) {
     former.aliveAt = former.isAlive() ? channel.nanoTime() : former.aliveAt;
-    var peer = new Peer(former.node, former.announcedStart, channel.nanoTime());
+    var peer = new Peer(former.node, former.announcedStart, former.seemsReady, channel.nanoTime());
     candidates.put(peer.name(), peer);
+    recount();
     return peer;
   }
 
   private void recount() {
     counted = all().stream().filter(Peer::counts).map(Peer::name).toList();
+    olderVersion = any(Peer::isOlderVersion);
+  }
+
+  boolean hasOlderVersion() {
+    return olderVersion;
+  }
+
+  /**
+   * Follows the readiness of all. A coordinator that becomes ready moves nothing, so needs no wait.
+   */
+  void observeReadiness(boolean ready, boolean coordinator, long now) {
+    readiness = ready && coordinator ? new Readiness(true) : readiness;
+    readiness.observe(ready, now);
+    all().forEach(peer -> peer.readiness.observe(peer.seemsReady, now));
+  }
+
+  boolean isReady() {
+    return readiness.isReady();
   }
 
   /** Moves this instance behind a peer that has clearly been running longer. */
@@ -194,7 +221,7 @@ final class Candidates {
         peer.status != null
             ? peer.status.uptimeNanos() > uptime + UPTIME_MARGIN_NANOS + uptime / DRIFT_DIVISOR
             : uptime < NEWCOMER_NANOS && peer.start() > channel.now().toEpochMilli() + 1000;
-    if (!older || start == Roster.BY_NAME || isAhead(peer) || peer.start() == Long.MAX_VALUE) {
+    if (!older || start == Roster.BY_NAME || isOlder(peer) || peer.start() == Long.MAX_VALUE) {
       return false;
     }
     start = Math.max(start, peer.start() + 1);
@@ -202,14 +229,9 @@ final class Candidates {
     return true;
   }
 
-  /** Returns whether the peer's place in line is before this instance's. */
-  boolean isAhead(Peer peer) {
+  /** Returns whether the peer started before this instance. */
+  boolean isOlder(Peer peer) {
     return peer.start() == start ? peer.name().compareTo(localName()) < 0 : peer.start() < start;
-  }
-
-  /** Returns the first in line among the peers that match. */
-  @Nullable Peer first(Predicate<Peer> filter) {
-    return all().stream().filter(filter).min(LINE).orElse(null);
   }
 
   boolean any(Predicate<Peer> filter) {
@@ -259,20 +281,17 @@ final class Candidates {
                 !candidates.containsKey(each.getKey()) && now - each.getValue() < LISTING_NANOS);
   }
 
-  /**
-   * Returns whether an instance that may have had the role has gone away unheard since the last
-   * call. While this instance is starting, any other may have had it.
-   */
-  boolean takeUnheardLoss(boolean starting) {
+  /** Returns what has been lost since the last call. */
+  UnheardLoss takeUnheardLoss() {
     long now = channel.nanoTime();
     var silent =
         goneUnheard.stream()
             .filter(peer -> !peer.left || now - peer.aliveAt > TRANSIT_NANOS)
             .toList();
     goneUnheard.removeAll(silent);
-    boolean lost = replacedUnheard || silent.stream().anyMatch(peer -> starting || peer.found);
+    boolean ofHolder = replacedUnheard || silent.stream().anyMatch(peer -> peer.found);
     replacedUnheard = false;
-    return lost;
+    return new UnheardLoss(ofHolder || !silent.isEmpty(), ofHolder);
   }
 
   /** Notes the last status of an instance, which the news of its leave may have overtaken. */

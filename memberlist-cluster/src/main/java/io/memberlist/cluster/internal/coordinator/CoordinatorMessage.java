@@ -7,8 +7,11 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** What instances tell each other. Unknown types and trailing bytes are left to later versions. */
 interface CoordinatorMessage {
@@ -16,6 +19,7 @@ interface CoordinatorMessage {
   byte STATUS = 1;
   byte RUN = 2;
   byte ANSWER = 3;
+  byte OUTCOMES = 4;
 
   /**
    * The state of an instance.
@@ -30,6 +34,7 @@ interface CoordinatorMessage {
    * @param runs the latest run of each job, as far as the instance knows
    * @param adopts whether it can run due times that it has not seen
    * @param waiting due times that have not run. The first version ends before these two fields.
+   * @param profile null from an older version, which ends before it
    */
   record Status(
       long startId,
@@ -43,8 +48,49 @@ interface CoordinatorMessage {
       String listedAs,
       List<Run> runs,
       boolean adopts,
-      List<Waiting> waiting)
+      List<Waiting> waiting,
+      @Nullable Profile profile)
       implements CoordinatorMessage {
+
+    /** Creates the status of an older version. */
+    Status(
+        long startId,
+        long start,
+        long uptimeNanos,
+        Role role,
+        boolean released,
+        long question,
+        long answer,
+        long informedNanos,
+        String listedAs,
+        List<Run> runs,
+        boolean adopts,
+        List<Waiting> waiting) {
+      this(
+          startId,
+          start,
+          uptimeNanos,
+          role,
+          released,
+          question,
+          answer,
+          informedNanos,
+          listedAs,
+          runs,
+          adopts,
+          waiting,
+          null);
+    }
+
+    Claim claimOfRole() {
+      return new Claim("", role, released);
+    }
+
+    /** Returns what the sender says about a job, or null if it has not added it. */
+    @Nullable Claim claim(String job) {
+      return profile == null ? null : profile.jobs().get(job);
+    }
+
     @Override
     public void write(DataOutputStream out) throws IOException {
       out.writeByte(STATUS);
@@ -66,13 +112,16 @@ interface CoordinatorMessage {
       for (var time : waiting) {
         time.write(out);
       }
+      if (profile != null) {
+        profile.write(out);
+      }
     }
 
     static Status read(DataInputStream in) throws IOException {
       long startId = in.readLong();
       long start = in.readLong();
       long uptime = in.readLong();
-      int role = in.readUnsignedByte();
+      var role = readRole(in);
       boolean released = in.readBoolean();
       long question = in.readLong();
       long answer = in.readLong();
@@ -88,14 +137,11 @@ interface CoordinatorMessage {
       for (int left = extended ? in.readUnsignedShort() : 0; left > 0; left--) {
         waiting.add(Waiting.read(in));
       }
-      if (role >= Role.values().length) {
-        throw new IOException("unknown role " + role);
-      }
       return new Status(
           startId,
           start,
           uptime,
-          Role.values()[role],
+          role,
           released,
           question,
           answer,
@@ -103,8 +149,120 @@ interface CoordinatorMessage {
           listedAs,
           runs,
           adopts,
-          waiting);
+          waiting,
+          in.available() > 0 ? Profile.read(in) : null);
     }
+  }
+
+  /**
+   * What sets an instance apart from others of its application.
+   *
+   * @param clock its time of day, in milliseconds since 1970
+   * @param jobs the jobs that it has added, by name
+   */
+  record Profile(boolean ready, long clock, Map<String, Claim> jobs) {
+
+    void write(DataOutputStream out) throws IOException {
+      out.writeBoolean(ready);
+      out.writeLong(clock);
+      out.writeShort(jobs.size());
+      for (var job : jobs.entrySet()) {
+        out.writeUTF(job.getKey());
+        out.writeUTF(job.getValue().schedule());
+        out.writeByte(job.getValue().role().ordinal());
+        out.writeBoolean(job.getValue().released());
+      }
+    }
+
+    static Profile read(DataInputStream in) throws IOException {
+      boolean ready = in.readBoolean();
+      long clock = in.readLong();
+      var jobs = new LinkedHashMap<String, Claim>();
+      for (int left = in.readUnsignedShort(); left > 0; left--) {
+        jobs.put(Run.readJob(in), new Claim(in.readUTF(), readRole(in), in.readBoolean()));
+      }
+      return new Profile(ready, clock, jobs);
+    }
+  }
+
+  /** What an instance says about one duty, in the terms in which its status speaks of the role. */
+  record Claim(String schedule, Role role, boolean released) {
+    static final Claim NONE = new Claim("", Role.WAITING, false);
+  }
+
+  /**
+   * How the latest run of a job has ended. Instants are in milliseconds since 1970.
+   *
+   * @param version is higher than that of any earlier run that its instance knew of
+   * @param failure the class of the exception, or empty
+   * @param succeeded when the latest successful run ended, or 0
+   * @param ageNanos the time since the end, which holds whatever the clocks say
+   */
+  record Outcome(
+      String job,
+      long version,
+      String instance,
+      long started,
+      long durationNanos,
+      String failure,
+      long succeeded,
+      long ageNanos) {
+
+    Outcome olderBy(long nanos) {
+      return new Outcome(
+          job, version, instance, started, durationNanos, failure, succeeded, ageNanos + nanos);
+    }
+
+    void write(DataOutputStream out) throws IOException {
+      out.writeUTF(job);
+      out.writeLong(version);
+      out.writeUTF(instance);
+      out.writeLong(started);
+      out.writeLong(durationNanos);
+      out.writeUTF(failure);
+      out.writeLong(succeeded);
+      out.writeLong(ageNanos);
+    }
+
+    static Outcome read(DataInputStream in) throws IOException {
+      return new Outcome(
+          Run.readJob(in),
+          in.readLong(),
+          in.readUTF(),
+          in.readLong(),
+          in.readLong(),
+          in.readUTF(),
+          in.readLong(),
+          in.readLong());
+    }
+  }
+
+  /** Tells of runs that have ended. */
+  record Outcomes(List<Outcome> all) implements CoordinatorMessage {
+    @Override
+    public void write(DataOutputStream out) throws IOException {
+      out.writeByte(OUTCOMES);
+      out.writeShort(all.size());
+      for (var outcome : all) {
+        outcome.write(out);
+      }
+    }
+
+    static Outcomes read(DataInputStream in) throws IOException {
+      var all = new ArrayList<Outcome>();
+      for (int left = in.readUnsignedShort(); left > 0; left--) {
+        all.add(Outcome.read(in));
+      }
+      return new Outcomes(all);
+    }
+  }
+
+  private static Role readRole(DataInputStream in) throws IOException {
+    int role = in.readUnsignedByte();
+    if (role >= Role.values().length) {
+      throw new IOException("unknown role " + role);
+    }
+    return Role.values()[role];
   }
 
   /**
@@ -197,6 +355,7 @@ interface CoordinatorMessage {
         case STATUS -> Optional.of(Status.read(in));
         case RUN -> Optional.of(Run.read(in));
         case ANSWER -> Optional.of(new Answer(Run.read(in), in.readBoolean()));
+        case OUTCOMES -> Optional.of(Outcomes.read(in));
         default -> Optional.empty();
       };
     } catch (IOException e) {

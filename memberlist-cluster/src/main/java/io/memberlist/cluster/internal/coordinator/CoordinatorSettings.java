@@ -2,7 +2,9 @@ package io.memberlist.cluster.internal.coordinator;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of a coordinator, which its builder explains. */
@@ -12,7 +14,9 @@ public record CoordinatorSettings(
     int minMembers,
     Duration handOverTimeout,
     Duration maxLateness,
-    @Nullable BiConsumer<String, Instant> missed) {
+    @Nullable BiConsumer<String, Instant> missed,
+    BooleanSupplier ready,
+    @Nullable InstantSource clock) {
 
   /** A longer time means "never", and sums of such times could overflow in nanoseconds. */
   private static final Duration LONGEST = Duration.ofDays(3650);

@@ -23,7 +23,10 @@ final class DueTime {
 
   long since;
 
-  /** Whether the scheduler left it out while no other instance had the role. It never runs. */
+  /**
+   * Whether the scheduler left it out while no other instance had the duty, or it came while its
+   * job was catching up too slowly. It never runs.
+   */
   boolean leftOut;
 
   /** Whether the application has been asked for the work. */
@@ -40,6 +43,11 @@ final class DueTime {
 
   /** Whether it was waiting while this instance had no majority. It then never runs. */
   boolean cutOff;
+
+  /** Whether the instance that had the job when it came has another schedule for it. */
+  boolean offSchedule;
+
+  boolean warnedOfDelay;
 
   /** Whether it was started after its caller had stopped waiting. */
   boolean late;

@@ -1,12 +1,16 @@
 package io.memberlist.cluster.internal.coordinator;
 
+import static io.memberlist.UntrustedText.escape;
+
 import io.memberlist.channel.Channel;
 import io.memberlist.cluster.Coordinator.Turn;
+import io.memberlist.cluster.internal.coordinator.Candidates.UnheardLoss;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Answer;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Run;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Status;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Waiting;
-import io.memberlist.cluster.internal.standing.QuorumGuard;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -16,10 +20,12 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Runs each due time once. Every instance keeps the due times that it sees until it hears that they
- * were announced. The coordinator announces one, waits until that is confirmed, and then starts it.
+ * Runs each due time of one duty once. Every instance keeps the due times that it sees until it
+ * hears that they were announced. The holder of the duty announces one, waits until that is
+ * confirmed, and then starts it.
  */
 final class DueTimes {
 
@@ -31,7 +37,9 @@ final class DueTimes {
 
   private final CoordinatorSettings settings;
   private final Channel channel;
-  private final Executor lane;
+  private final Executor inTurn;
+  private final Clocks clocks;
+  private final Line line;
   private final Candidates candidates;
   private final Turns turns;
   private final Skips skips;
@@ -46,6 +54,9 @@ final class DueTimes {
 
   private Phase phase = Phase.STARTING;
 
+  /** The other instance that has the duty or is giving it up. */
+  private @Nullable Peer holder;
+
   /** Whether the role has been handed over since the last update. */
   private boolean handedOver;
 
@@ -55,31 +66,24 @@ final class DueTimes {
   /** The number of runs on this instance whose end the others have not been told of. */
   private int unreported;
 
-  /** Creates an instance whose {@code lane} runs a task in turn, and then an {@link #update}. */
-  DueTimes(
-      CoordinatorSettings settings,
-      Channel channel,
-      Executor lane,
-      Candidates candidates,
-      Turns turns,
-      Skips skips,
-      BlindPeriods blindPeriods,
-      QuorumGuard quorum) {
-    this.lane = lane;
-    this.settings = settings;
-    this.channel = channel;
-    this.candidates = candidates;
+  DueTimes(Shared shared, Line line, Turns turns) {
+    this.settings = shared.settings();
+    this.channel = shared.channel();
+    this.inTurn = shared.inTurn();
+    this.clocks = shared.clocks();
+    this.line = line;
+    this.candidates = shared.candidates();
     this.turns = turns;
-    this.skips = skips;
-    this.blindPeriods = blindPeriods;
-    this.history = new RunHistory(channel);
+    this.skips = shared.skips();
+    this.blindPeriods = shared.blindPeriods();
+    this.history = shared.history();
     this.adoptedRuns = new AdoptedRuns(channel, settings.missed());
-    this.runsToPassOn =
-        new RunsToPassOn(channel, pendingRuns, history, candidates, blindPeriods, quorum);
+    this.runsToPassOn = new RunsToPassOn(shared, line, pendingRuns);
   }
 
   /** Takes a due time that the application has reported, with or without its work. */
   void add(DueTime time) {
+    clocks.reported(time.due);
     adoptedRuns.seen(time);
     var known = pendingRuns.find(time.job, time.due);
     if (known != null) {
@@ -97,15 +101,19 @@ final class DueTimes {
     if (time.later != null
         && makingUp.containsKey(time.job)
         && makingUp.merge(time.job, 1, Integer::sum) > 1) {
-      // The job is slower than its schedule, so it would never catch up.
-      drop(pendingRuns.of(time.job), each -> true, "the job takes longer than its period");
+      // The job is slower than its schedule. If this one ran late too, it would never catch up.
+      pendingRuns.of(time.job).forEach(each -> each.leftOut = true);
+      time.leftOut = true;
     }
     insert(time);
   }
 
-  /** Takes on a due time that another instance has seen and this one has not. */
-  void adopt(Waiting other) {
-    if (adoptedRuns.accepts(other) && pendingRuns.find(other.job(), other.due()) == null) {
+  /** Takes on a due time that the sender of a status has seen and this instance has not. */
+  void adopt(Waiting other, Status status) {
+    if ((status.claim(other.job()) == null || line.hasSameSchedule(status, other.job()))
+        && !clocks.isEarly(other.due())
+        && adoptedRuns.accepts(other)
+        && pendingRuns.find(other.job(), other.due()) == null) {
       var time = new DueTime(other.job(), other.due());
       time.since = channel.nanoTime() - Math.max(0, other.ageNanos());
       time.overlapped = other.overlapped();
@@ -121,23 +129,35 @@ final class DueTimes {
     pendingRuns.insert(time);
     var queue = pendingRuns.of(time.job);
     if (queue.size() > MOST_PER_JOB) {
+      // A scheduler that is busy still runs the first, and leaves out those after it.
+      var first = queue.removeFirst();
       skip(queue.removeFirst(), MOST_PER_JOB + " later due times are waiting");
+      queue.addFirst(first);
     }
   }
 
   /** Handles the announcement or the end of a run. */
   void received(String sender, Run run) {
-    if (!run.ended()) {
+    if (run.ended()) {
+      history.add(run);
+      return;
+    }
+    var peer = candidates.get(sender);
+    if (peer != null) {
+      clocks.announced(peer, run);
+    }
+    if (peer == null || hasSameDueTimes(peer, run.job())) {
       drop(
           pendingRuns.of(run.job()),
           each -> each.due < run.due(),
-          "the coordinator was paused, busy or starting");
+          "the instance that runs it was paused, busy or starting");
     }
-    var known = history.covering(run.job(), run.due());
-    history.add(run);
-    if (!run.ended()) {
-      candidates.tell(List.of(sender), new Answer(run, known == null || known.equals(run)));
-    }
+    boolean first = history.announced(run, peer != null && clocks.isBehind(peer));
+    candidates.tell(List.of(sender), new Answer(run, first));
+  }
+
+  private boolean hasSameDueTimes(Peer peer, String job) {
+    return line.hasSameSchedule(peer.status, job) && !clocks.differs(peer);
   }
 
   void received(String sender, Answer answer) {
@@ -158,7 +178,7 @@ final class DueTimes {
    * @param longVacant whether there has been no coordinator for unusually long. Until then, a
    *     newcomer expects to find one that has run its due times.
    */
-  void update(Phase current, boolean mayStart, boolean longVacant) {
+  void update(Phase current, boolean mayStart, boolean longVacant, UnheardLoss loss) {
     boolean steppedUp = current == Phase.HERE && phase != Phase.HERE;
     boolean latestOnly =
         switch (current) {
@@ -169,13 +189,19 @@ final class DueTimes {
         };
     boolean starting = phase == Phase.STARTING || current == Phase.STARTING;
     boolean vacant = current != Phase.ELSEWHERE && phase != Phase.ELSEWHERE && phase != Phase.HERE;
+    if (handedOver || current == Phase.HAND_OVER) {
+      pendingRuns.queues().forEach(queue -> remove(queue, time -> time.offSchedule));
+    }
+    if (steppedUp) {
+      pendingRuns.queues().forEach(this::beginNewJob);
+    }
     phase = current;
     handedOver = false;
 
     if (steppedUp) {
       giveUpDoubtful();
     }
-    if (candidates.takeUnheardLoss(starting) && vacant) {
+    if ((starting ? loss.any() : loss.ofHolder()) && vacant) {
       var why = "an instance that may have run it went away before it was heard";
       pendingRuns.queues().forEach(queue -> drop(queue, time -> !history.ranElsewhere(time), why));
     }
@@ -198,13 +224,32 @@ final class DueTimes {
     handedOver = phase != Phase.VACANT && phase != Phase.CUT_OFF;
   }
 
-  void heldElsewhere() {
-    elsewhereAt = channel.now().toEpochMilli();
+  void heldBy(@Nullable Peer other) {
+    holder = other;
+    elsewhereAt = other != null ? clocks.millis() : elsewhereAt;
+  }
+
+  /** A job that a rollout has brought begins with its latest due time. Nobody owed the others. */
+  private void beginNewJob(Deque<DueTime> queue) {
+    if (queue.size() < 2 || history.knows(queue.getFirst().job)) {
+      return;
+    }
+    boolean othersLackIt =
+        line.job() == null ? queue.getFirst().due <= elsewhereAt : candidates.any(line::isLackedBy);
+    if (othersLackIt) {
+      var latest = queue.getLast();
+      Election.LOG.info(
+          "No instance has run {} before, so it begins with the run of {}, without {} earlier ones",
+          escape(latest.job),
+          Instant.ofEpochMilli(latest.due),
+          queue.size() - 1);
+      remove(queue, time -> time != latest);
+    }
   }
 
   private void giveUpDoubtful() {
     for (var run : history.all()) {
-      if (!run.ended() && run.startId() != candidates.startId()) {
+      if (!run.ended() && run.startId() != candidates.startId() && line.covers(run.job())) {
         skips.dueTime(
             run.job(),
             run.due(),
@@ -222,16 +267,20 @@ final class DueTimes {
       queue.removeFirst().releaseCaller();
     }
     // A successor owes what its predecessor has left, however busy its own scheduler was.
-    queue.forEach(time -> time.leftOut &= time.due > elsewhereAt);
-    drop(queue, time -> time.leftOut && phase == Phase.HERE, "the scheduler was paused or busy");
-    var latest = queue.stream().filter(time -> !time.leftOut).reduce((a, b) -> b).orElse(null);
-    if (latest != null && phase == Phase.ELSEWHERE && history.isRunning(latest.job)) {
-      queue.removeIf(time -> now - time.since > settings.latenessNanos());
+    queue.forEach(time -> time.leftOut &= time.due > elsewhereAt || time.later != null);
+    var other = holder;
+    if (other != null && !queue.isEmpty()) {
+      follow(other, queue, now);
     }
+    var latest = queue.stream().filter(time -> !time.leftOut).reduce((a, b) -> b).orElse(null);
     drop(queue, time -> latestOnly && time != latest, NO_COORDINATOR);
     drop(
         queue,
-        time -> now - time.since > settings.latenessNanos() && time.caller.isDone(),
+        time ->
+            isTooLate(time, now)
+                && time.caller.isDone()
+                && phase != Phase.ELSEWHERE
+                && !(phase == Phase.HERE && time.leftOut),
         "no coordinator announced it within the maximum lateness of " + settings.maxLateness());
     queue.forEach(time -> time.cutOff |= phase == Phase.CUT_OFF);
     drop(queue, time -> time.cutOff && phase == Phase.HERE, "too few instances were in reach");
@@ -241,12 +290,59 @@ final class DueTimes {
         "it may have run while this instance was paused or not listed, and no instance that would know has answered");
   }
 
+  /**
+   * Keeps only what this instance would owe if the holder went away. It cannot call a due time
+   * skipped, because the holder's scheduler may merely be late.
+   */
+  private void follow(Peer other, Deque<DueTime> queue, long now) {
+    var latest = queue.getLast();
+    if (phase == Phase.ELSEWHERE && !hasSameDueTimes(other, latest.job)) {
+      latest.offSchedule = !line.hasSameSchedule(other.status, latest.job);
+      remove(queue, time -> time != latest);
+    } else if (history.isRunning(latest.job)) {
+      // A scheduler leaves out what comes during a run. A long hand-over must not pile that up.
+      long kept = phase == Phase.ELSEWHERE ? settings.latenessNanos() : settings.handOverNanos();
+      remove(queue, time -> time.overlapped && now - time.since > kept);
+    } else if (phase == Phase.ELSEWHERE) {
+      warnIfDelayed(queue, other, now);
+    }
+  }
+
+  private void warnIfDelayed(Deque<DueTime> queue, Peer other, long now) {
+    var time =
+        queue.stream()
+            .filter(each -> !each.warnedOfDelay && !each.overlapped)
+            .findFirst()
+            .orElse(null);
+    if (time != null && isTooLate(time, now)) {
+      queue.forEach(each -> each.warnedOfDelay = true);
+      Election.LOG.warn(
+          "{} has not begun the run of {} for {} within {}. Its scheduler is busy and will run it"
+              + " late, or it does not schedule this job",
+          escape(other.name()),
+          escape(time.job),
+          Instant.ofEpochMilli(time.due),
+          settings.maxLateness());
+    }
+  }
+
+  private boolean isTooLate(DueTime time, long now) {
+    return now - time.since > settings.latenessNanos();
+  }
+
   /** Announces and starts the due times of one job, in their order. */
   private void advance(Deque<DueTime> queue) {
     while (!queue.isEmpty() && !makingUp.containsKey(queue.getFirst().job)) {
       var time = queue.getFirst();
       if (time.announced == null && phase != Phase.HERE) {
         return;
+      }
+      if (time.leftOut && time.announced == null) {
+        if (history.isRunning(time.job) && queue.getLast().leftOut) {
+          return; // The others would take the news for the end of that run.
+        }
+        leaveOut(queue.removeFirst());
+        continue;
       }
       var later = time.later;
       if (later == null) {
@@ -265,6 +361,19 @@ final class DueTimes {
         return;
       }
     }
+  }
+
+  /** Tells the others too, or a successor would run what has been reported as skipped. */
+  private void leaveOut(DueTime time) {
+    if (time.later == null) {
+      skip(time, "the scheduler was paused or busy");
+    } else if (!time.overlapped) {
+      skip(time, "the job takes longer than its period");
+    }
+    time.releaseCaller();
+    var run = new Run(time.job, time.due, candidates.startId(), true);
+    history.addOwn(run);
+    candidates.tell(run);
   }
 
   private Run announce(DueTime time) {
@@ -297,7 +406,7 @@ final class DueTimes {
 
   private void start(DueTime time, Run run, Consumer<Turn> later) {
     unreported++;
-    var turn = turns.open(() -> lane.execute(() -> ended(time, run)));
+    var turn = turns.open(() -> inTurn.execute(() -> ended(time, run)));
     if (!time.caller.complete(Optional.of(turn))) {
       time.late = true;
       makingUp.put(time.job, 0);
@@ -321,11 +430,17 @@ final class DueTimes {
   private void drop(Deque<DueTime> queue, Predicate<DueTime> filter, String why) {
     for (var time : queue.stream().filter(filter).toList()) {
       queue.remove(time);
-      if (!time.overlapped || phase != Phase.ELSEWHERE) {
+      if (!time.offSchedule && (!time.overlapped || phase != Phase.ELSEWHERE)) {
         skip(time, why);
       }
       time.releaseCaller();
     }
+  }
+
+  /** Forgets due times that no instance owes. */
+  private static void remove(Deque<DueTime> queue, Predicate<DueTime> filter) {
+    queue.stream().filter(filter).forEach(DueTime::releaseCaller);
+    queue.removeIf(filter);
   }
 
   private void skip(DueTime time, String why) {
@@ -359,9 +474,5 @@ final class DueTimes {
 
   RunsToPassOn runsToPassOn() {
     return runsToPassOn;
-  }
-
-  RunHistory history() {
-    return history;
   }
 }

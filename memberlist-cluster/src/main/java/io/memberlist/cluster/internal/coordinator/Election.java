@@ -1,5 +1,7 @@
 package io.memberlist.cluster.internal.coordinator;
 
+import static io.memberlist.UntrustedText.escape;
+
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.channel.Channel;
@@ -8,13 +10,16 @@ import io.memberlist.channel.Gap;
 import io.memberlist.channel.NodeWatcher;
 import io.memberlist.channel.Refusal;
 import io.memberlist.cluster.Coordinator.Turn;
+import io.memberlist.cluster.Job;
 import io.memberlist.cluster.Roster;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Answer;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Outcomes;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Run;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Status;
 import io.memberlist.cluster.internal.standing.QuorumGuard;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -33,9 +38,6 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
   static final Logger LOG = LoggerFactory.getLogger("io.memberlist.cluster.coordinator");
   static final String CHANNEL = "memberlist.coordinator";
 
-  /** How long an instance puts off its retirement for due times that no successor has seen. */
-  private static final long LAST_RUNS_NANOS = Duration.ofSeconds(1).toNanos();
-
   private final Memberlist node;
   private final Channel channel;
   private final CoordinatorSettings settings;
@@ -43,23 +45,16 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
   private final Consumer<Boolean> listener;
   private final QuorumGuard quorum;
   private final Candidates candidates;
-  private final Skips skips = new Skips();
-  private final Turns turns;
-  private final BlindPeriods blindPeriods;
-  private final DueTimes dueTimes;
-  private final RunsToPassOn runsToPassOn;
+  private final Shared shared;
+  private final Duties duties;
   private final StatusExchange statusExchange;
-  private final Vacancy vacancy;
+  private final JobList jobList;
 
-  /** Null while the node is stopped. */
-  private @Nullable Succession succession;
-
+  private boolean running;
   private @Nullable LegacyRule legacy;
   private boolean retired;
-  private long staysUntil;
   private volatile CompletableFuture<Void> handedOver = new CompletableFuture<>();
   private volatile boolean holding;
-  private volatile @Nullable String named;
 
   private Election(
       Memberlist node,
@@ -74,22 +69,30 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
     this.listener = listener;
     quorum = new QuorumGuard(node, channel, settings.minMembers(), this);
     candidates = new Candidates(node, channel, roster);
-    turns = new Turns(skips, () -> channel.execute(this::decide));
-    blindPeriods = new BlindPeriods(channel, candidates, quorum);
-    dueTimes =
-        new DueTimes(
-            settings, channel, this::inTurn, candidates, turns, skips, blindPeriods, quorum);
-    runsToPassOn = dueTimes.runsToPassOn();
-    statusExchange =
-        new StatusExchange(
-            node,
+    var clocks = new Clocks(channel, settings.clock());
+    shared =
+        new Shared(
+            settings,
             channel,
+            this::inTurn,
+            clocks,
             candidates,
-            dueTimes.history(),
-            blindPeriods,
-            runsToPassOn,
-            settings.missed() != null);
-    vacancy = new Vacancy(settings, candidates);
+            quorum,
+            new BlindPeriods(channel, clocks, candidates, quorum),
+            new RunHistory(clocks),
+            new JobRecords(channel, clocks, this::isAdded),
+            new Skips());
+    duties = new Duties(shared, this::askAll);
+    statusExchange = new StatusExchange(node, shared, duties);
+    jobList = new JobList(duties, shared.records());
+  }
+
+  private boolean isAdded(String job) {
+    return duties.added(job) != null;
+  }
+
+  private void askAll() {
+    statusExchange.askAll();
   }
 
   /** Opens the channel, and takes part in the election whenever the node runs. */
@@ -107,19 +110,66 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
 
   /** Returns whether this instance has the role and may act on it. */
   public boolean isActing() {
-    return holding && quorum.isGood() && node.status() == Memberlist.Status.RUNNING;
+    return holding && mayAct();
+  }
+
+  private boolean mayAct() {
+    return quorum.isGood() && node.status() == Memberlist.Status.RUNNING;
   }
 
   /** Returns the name of the coordinator. */
   public Optional<String> current() {
-    return Optional.ofNullable(named)
+    return Optional.ofNullable(duties.role().named())
         .filter(name -> node.status() == Memberlist.Status.RUNNING)
         .filter(name -> isActing() || !name.equals(candidates.localName()));
   }
 
   /** Returns a turn for a call, unless it is deferred or dropped. */
   public Optional<Turn> call(Object call, Consumer<Turn> later) {
-    return turns.call(call, later, quorum.isGood() && node.status() == Memberlist.Status.RUNNING);
+    return duties.role().turns.call(call, 0, later, mayAct());
+  }
+
+  /** Returns a turn for a periodic job, unless the call is kept for later. */
+  public Optional<Turn> periodic(String job, Duration period, Consumer<Turn> later) {
+    long nanos = Math.max(0, CoordinatorSettings.nanos(period));
+    return duties.of(checked(job)).turns.call(job, nanos, later, mayAct());
+  }
+
+  /** Gets in line for a job, or changes its schedule. */
+  public void addJob(String job, String schedule) {
+    duties.add(checked(job), schedule.substring(0, Math.min(schedule.length(), Run.LONGEST_JOB)));
+    inTurn(() -> {});
+  }
+
+  /** Leaves the line for a job. */
+  public void removeJob(String job) {
+    duties.remove(job);
+    duties.of(job).turns.forget(job);
+    inTurn(() -> {});
+  }
+
+  /** Records a run that has just ended. The others hear of it at the next tick. */
+  public void ran(String job, Duration duration, @Nullable Throwable failure) {
+    shared.records().ran(checked(job), candidates.localName(), duration, failure);
+  }
+
+  /** Runs a job on the calling thread, and records that. */
+  public void run(String job, Runnable work) {
+    long start = channel.nanoTime();
+    Throwable failure = null;
+    try {
+      work.run();
+    } catch (Throwable e) {
+      failure = e;
+      throw e;
+    } finally {
+      ran(job, Duration.ofNanos(Math.max(0, channel.nanoTime() - start)), failure);
+    }
+  }
+
+  /** Returns the jobs that this instance has or has heard of. */
+  public List<Job> jobs() {
+    return jobList.all(current().orElse(null));
   }
 
   /** Gives the turn for a due time to {@code caller} or else to {@code later}, or to neither. */
@@ -127,9 +177,9 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
       String job, Instant due, CompletableFuture<Optional<Turn>> caller, Consumer<Turn> later) {
     var time = new DueTime(checked(job), due.toEpochMilli(), caller, later);
     if (channel.isRunning()) {
-      inTurn(() -> dueTimes.add(time));
+      inTurn(() -> duties.of(job).dueTimes.add(time));
     } else {
-      turns.call(job, later, false);
+      duties.of(job).turns.call(job, 0, later, false);
       time.releaseCaller();
     }
   }
@@ -138,7 +188,7 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
   public void leftOut(String job, Instant due) {
     var time = new DueTime(checked(job), due.toEpochMilli());
     time.leftOut = true;
-    inTurn(() -> dueTimes.add(time));
+    inTurn(() -> duties.of(job).dueTimes.add(time));
   }
 
   private static String checked(String job) {
@@ -154,14 +204,8 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
     var result = new CompletableFuture<Void>();
     inTurn(
         () -> {
-          if (!retired) {
-            long now = channel.nanoTime();
-            boolean stays =
-                succession != null
-                    && legacy == null
-                    && !runsToPassOn.unshared().isEmpty()
-                    && succession.claimBeforeStop(now);
-            staysUntil = stays ? now + LAST_RUNS_NANOS : now;
+          for (var duty : duties.all()) {
+            duty.retire(channel.nanoTime(), running && legacy == null);
           }
           retired = true;
           var unused = handedOver.thenRun(() -> result.complete(null));
@@ -171,17 +215,17 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
 
   /** Returns whether a turn is open. */
   public boolean isBusy() {
-    return !turns.isIdle();
+    return duties.all().stream().anyMatch(duty -> !duty.turns.isIdle());
   }
 
   /** Returns the number of skipped due times and calls. */
   public long skipped() {
-    return skips.count();
+    return shared.skips().count();
   }
 
   /** Returns for how long there has been no coordinator. */
   public Duration vacancy() {
-    return vacancy.length();
+    return duties.role().vacancy.length();
   }
 
   /** Ends this instance's part in the election for good. */
@@ -209,7 +253,7 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
 
   @Override
   public void started() {
-    if (succession != null) {
+    if (running) {
       end();
     }
     var local = node.node(candidates.localName()).orElse(null);
@@ -218,41 +262,36 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
     }
     retired = false;
     handedOver = new CompletableFuture<>();
-    candidates.reset(local);
+    candidates.reset(local, settings.ready().getAsBoolean());
+    shared.clocks().reset();
     statusExchange.reset();
     quorum.started();
-    blindPeriods.reset();
-    long quiet = candidates.sinceLastLoss(local);
-    succession =
-        new Succession(
-            settings, candidates, quorum, statusExchange::askAll, channel.nanoTime(), quiet);
+    shared.blindPeriods().reset();
+    running = true;
+    beginNewDuties();
     membersChanged();
   }
 
   @Override
   public void stopping() {
-    if (succession != null) {
-      boolean released = succession.role().occupies() || succession.released(channel.nanoTime());
-      statusExchange.declareEnd(released);
+    if (running) {
+      statusExchange.tellOutcomes();
+      statusExchange.declareEnd(channel.nanoTime());
       end();
     }
   }
 
   private void end() {
-    succession = null;
+    running = false;
     legacy = null;
-    named = null;
-    turns.enter(Phase.ELSEWHERE);
-    turns.update(0, 0);
-    dueTimes.clear();
-    vacancy.reset();
+    duties.all().forEach(Duty::end);
     hold(false);
     handedOver.complete(null);
   }
 
   @Override
   public void membersChanged() {
-    if (succession != null) {
+    if (running) {
       statusExchange.membersChanged();
       quorum.membersChanged();
       decide();
@@ -261,25 +300,22 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
 
   @Override
   public void received(String sender, byte[] bytes) {
-    var current = succession;
-    if (current == null || quorum.received(sender, bytes)) {
+    if (!running || quorum.received(sender, bytes)) {
       return;
     }
     var message = CoordinatorMessage.decode(bytes).orElse(null);
     if (message instanceof Status status) {
       statusExchange.received(sender, status);
-      status.waiting().forEach(dueTimes::adopt);
-      if (status.released()
-          && !status.role().occupies()
-          && current.releasedBy(sender, channel.nanoTime())) {
-        dueTimes.handedOver();
-      }
+      status.waiting().forEach(time -> duties.of(time.job()).dueTimes.adopt(time, status));
+      beginNewDuties().forEach(duty -> duty.heard(sender, status, channel.nanoTime()));
     } else if (message instanceof Run run) {
-      dueTimes.received(sender, run);
+      duties.of(run.job()).dueTimes.received(sender, run);
     } else if (message instanceof Answer answer) {
-      dueTimes.received(sender, answer);
+      duties.of(answer.run().job()).dueTimes.received(sender, answer);
+    } else if (message instanceof Outcomes outcomes) {
+      outcomes.all().forEach(shared.records()::heard);
     } else {
-      LOG.debug("Ignored a message from {} that this version cannot read", sender);
+      LOG.debug("Ignored a message from {} that this version cannot read", escape(sender));
     }
     decide();
   }
@@ -292,7 +328,7 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
 
   @Override
   public void missed(Gap gap) {
-    var peer = succession == null ? null : candidates.get(gap.sender());
+    var peer = running ? candidates.get(gap.sender()) : null;
     if (peer != null) {
       statusExchange.ask(List.of(peer));
     }
@@ -300,7 +336,7 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
 
   @Override
   public void refused(Node member, Refusal reason, Iterable<byte[]> messages) {
-    if (succession != null) {
+    if (running) {
       statusExchange.refused(member, reason);
       quorum.refused(member);
       decide();
@@ -329,93 +365,93 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
   @Override
   public void tick() {
     decide();
+    if (running) {
+      statusExchange.tellOutcomes();
+    }
   }
 
   private void decide() {
-    var current = succession;
-    if (current == null || !channel.isRunning()) {
+    if (!running || !channel.isRunning()) {
       return;
     }
     long now = channel.nanoTime();
-    boolean available = updateAvailability(now);
-    updateRole(current, now, available);
-    var role = current.role();
-    var phase = current.phase(now, legacy);
-    grantTurns(role, phase, now);
-    finishHandOver(current, now, available);
-    reportVacancy(current, role, phase, now, available);
+    var all = beginNewDuties();
+    observe(now);
+    updateRoles(all, now);
+    grantTurns(all, now);
+    finishHandOvers(all, now);
+    report(all, now);
   }
 
-  /** Returns whether this instance may have the role. A retired one stays to pass on its runs. */
-  private boolean updateAvailability(long now) {
-    if (retired && runsToPassOn.unshared().isEmpty()) {
-      staysUntil = now;
+  /** Returns all duties. Another thread can add a job at any time. */
+  private List<Duty> beginNewDuties() {
+    var all = duties.all();
+    for (var duty : all) {
+      if (!duty.hasBegun()) {
+        long now = channel.nanoTime();
+        duty.begin(
+            now, node.node(candidates.localName()).map(candidates::sinceLastLoss).orElse(0L));
+        if (retired) {
+          duty.retire(now, false);
+        }
+      }
     }
-    boolean stays = !retired || now - staysUntil < 0;
-    return stays && node.status() == Memberlist.Status.RUNNING;
+    return all;
   }
 
-  private void updateRole(Succession current, long now, boolean available) {
-    if (blindPeriods.update(now)) {
+  /** Looks at what concerns all duties: readiness, the clock, pauses and older versions. */
+  private void observe(long now) {
+    candidates.observeReadiness(settings.ready().getAsBoolean(), holding, now);
+    boolean clockWasSet = shared.clocks().takeJump();
+    if (shared.blindPeriods().update(now) || clockWasSet) {
       statusExchange.askAll();
     }
     followLegacy(now);
-    var before = current.holder();
-    current.update(now, available, legacy);
-    if (current.holder() != null && current.holder() != before) {
-      turns.forget();
-    }
-    if (current.holder() != null) {
-      dueTimes.heldElsewhere();
-    }
-    named = current.named();
   }
 
-  private void grantTurns(Role role, Phase phase, long now) {
-    turns.enter(phase); // Whoever hears of the role may ask for a turn at once.
-    hold(role == Role.HOLDING);
-    if (role == Role.HOLDING) {
-      statusExchange.declare(role, false);
+  private void updateRoles(List<Duty> all, long now) {
+    boolean isMember = node.status() == Memberlist.Status.RUNNING;
+    var steppedUp = new ArrayList<Duty>();
+    for (var duty : all) {
+      var before = duty.role();
+      duty.updateRole(now, isMember, legacy);
+      if (duty.role() == Role.HOLDING && before != Role.HOLDING) {
+        steppedUp.add(duty);
+      }
     }
-    turns.update(now, settings.latenessNanos());
-    boolean mayStart = role.occupies() && quorum.isGood();
-    dueTimes.update(phase, mayStart, vacancy.isLong());
+    hold(duties.role().role() == Role.HOLDING);
+    if (!steppedUp.isEmpty()) {
+      statusExchange.declare(now); // The others must know of it before the first announcement.
+      if (!holding) {
+        LOG.info(
+            "{} now runs {}, which the instances ahead of it lack",
+            candidates.localName(),
+            steppedUp);
+      }
+    }
   }
 
-  private void finishHandOver(Succession current, long now, boolean available) {
-    if (current.role() == Role.DRAINING && isDrained(current, now)) {
-      current.release(now, available);
-    }
-    statusExchange.declare(current.role(), current.released(now));
+  private void grantTurns(List<Duty> all, long now) {
+    var loss = candidates.takeUnheardLoss();
+    all.forEach(duty -> duty.grantTurns(now, loss));
+  }
+
+  private void finishHandOvers(List<Duty> all, long now) {
+    boolean anyIsDraining = all.stream().anyMatch(Duty::isDraining);
+    all.forEach(duty -> duty.finishHandOver(now, anyIsDraining));
+    statusExchange.declare(now);
     // An instance that is not listed yet would hear neither of the hand-over nor of the leave.
-    boolean done = current.role() == Role.RETIRED && !candidates.expectsStranger();
+    boolean done =
+        all.stream().allMatch(duty -> duty.role() == Role.RETIRED) && !candidates.expectsStranger();
     // Older versions take over only after the node has left, so waiting would prolong the gap.
     if (retired && (done || legacy != null)) {
       handedOver.complete(null);
     }
   }
 
-  private void reportVacancy(
-      Succession current, Role role, Phase phase, long now, boolean available) {
-    boolean occupied = named != null || !available || role.occupies();
-    vacancy.update(
-        occupied || (current.holder() != null && phase != Phase.CUT_OFF),
-        quorum.hasMajority(),
-        now);
-  }
-
-  private boolean isDrained(Succession current, long now) {
-    if (turns.isIdle() && !dueTimes.isBusy(quorum.isGood())) {
-      return true;
-    }
-    if (current.isOverdue(now)) {
-      LOG.warn(
-          "{} gives up the role although jobs are still running, because the hand-over timeout of"
-              + " {} has passed",
-          candidates.localName(),
-          settings.handOverTimeout());
-    }
-    return current.isOverdue(now);
+  private void report(List<Duty> all, long now) {
+    all.forEach(duty -> duty.reportVacancy(now, duties.role().vacancy.isLong()));
+    jobList.update(candidates);
   }
 
   private void followLegacy(long now) {
@@ -428,7 +464,7 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
     var starts = LegacyRule.starts(candidates, roster.start(local));
     if (legacy == null) {
       long changedAt = now - candidates.sinceLastChange(local, member -> true);
-      legacy = new LegacyRule(settings, starts, changedAt, named);
+      legacy = new LegacyRule(settings, starts, changedAt, duties.role().named());
     }
     legacy.update(starts, now);
   }
@@ -450,12 +486,15 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
   }
 
   private String why() {
-    if (retired || succession == null) {
+    if (retired || !running) {
       return "";
     }
     if (!quorum.hasMajority()) {
       return ": fewer than min-members (" + settings.minMembers() + ") instances answer";
     }
-    return quorum.isConfirmed() ? "" : ": it was paused, and asks the others first";
+    if (!quorum.isConfirmed()) {
+      return ": it was paused, and asks the others first";
+    }
+    return candidates.isReady() ? "" : ": it is not ready, and another instance is";
   }
 }

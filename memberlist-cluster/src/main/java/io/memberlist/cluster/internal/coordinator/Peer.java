@@ -3,7 +3,9 @@ package io.memberlist.cluster.internal.coordinator;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
 import io.memberlist.channel.Refusal;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Claim;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Status;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** What is known about one start of another instance. */
@@ -45,7 +47,22 @@ final class Peer {
   /** Since when the member is known to have been running. */
   long upSince;
 
-  Peer(Node node, long announcedStart, long now) {
+  /** Whether the member's metadata says that it is ready. It counts unless it takes part. */
+  boolean seemsReady;
+
+  final Readiness readiness;
+
+  /** By how many milliseconds the member's clock is ahead of this instance's. */
+  long clockLead;
+
+  /** Whether the latest due time that the member announced had not come on this instance. */
+  boolean announcesEarly;
+
+  boolean warnedOfClock;
+
+  Peer(Node node, long announcedStart, boolean seemsReady, long now) {
+    this.seemsReady = seemsReady;
+    this.readiness = new Readiness(seemsReady);
     this.node = node;
     this.announcedStart = announcedStart;
     this.aliveAt = now;
@@ -92,17 +109,23 @@ final class Peer {
     return status == null ? announcedStart : status.start();
   }
 
-  /** Returns whether the member was running when the due time came, and is not on its way out. */
-  boolean canMakeUpFor(DueTime time) {
-    return isInLine() && role() != Role.DRAINING && upSince - time.since < 0;
+  /**
+   * Returns whether the member is of a version that tells of neither its jobs nor its readiness.
+   */
+  boolean isOlderVersion() {
+    return isLegacy() || (status != null && status.profile() == null && role() != Role.RETIRED);
   }
 
-  /** Returns whether the member takes on due times from before its start, and is staying. */
-  boolean canAdopt() {
-    return status != null && status.adopts() && isInLine() && role() != Role.DRAINING;
+  boolean isReady(boolean ifUnknown) {
+    var profile = status == null ? null : status.profile();
+    if (profile != null) {
+      return profile.ready();
+    }
+    return takesPart() ? ifUnknown : readiness.isReady();
   }
 
-  boolean isInLine() {
-    return start() >= 0 && role() != Role.RETIRED;
+  Map<String, Claim> jobs() {
+    var profile = status == null ? null : status.profile();
+    return profile == null ? Map.of() : profile.jobs();
   }
 }

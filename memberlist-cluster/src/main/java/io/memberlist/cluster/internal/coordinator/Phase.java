@@ -1,6 +1,9 @@
 package io.memberlist.cluster.internal.coordinator;
 
-/** The state of the role as one instance sees it, which decides what becomes of calls. */
+/**
+ * The state of a duty as one instance sees it, which decides what becomes of calls. The coordinator
+ * here is whoever has that duty.
+ */
 enum Phase {
   /** This instance has not yet seen a coordinator. */
   STARTING,

@@ -1,16 +1,16 @@
 package io.memberlist.cluster.internal.coordinator;
 
-/** What an instance says about its part in the election. The ordinal is the value on the wire. */
+/** What an instance says about its part in one duty. The ordinal is the value on the wire. */
 enum Role {
   /** It is in line. */
   WAITING,
-  /** It is first in line and ready, and asks the coordinator to hand over. */
+  /** It is first in line and ready, and asks the holder to hand over. */
   WANTING,
-  /** It is the coordinator. */
+  /** It has the duty. */
   HOLDING,
   /** It has stepped down, but its jobs are still running. */
   DRAINING,
-  /** It is about to stop, and is no longer in line. */
+  /** It is about to stop or has removed the job, and is no longer in line. */
   RETIRED;
 
   boolean occupies() {

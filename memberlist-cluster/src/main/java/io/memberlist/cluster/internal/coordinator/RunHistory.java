@@ -1,8 +1,6 @@
 package io.memberlist.cluster.internal.coordinator;
 
-import io.memberlist.channel.Channel;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Run;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,17 +8,17 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The latest announced run of each job. A due time up to that one never runs again. */
+/**
+ * The latest announced run of each job. A due time up to that one never runs again, unless a clock
+ * that is ahead has put that run in the future.
+ */
 final class RunHistory {
 
   static final int MOST_JOBS = 1000;
 
-  /** A run further in the future comes from a broken clock, and must not block its job. */
-  private static final long HORIZON_MILLIS = Duration.ofDays(1).toMillis();
-
   private static final int MOST_IN_A_SERIES = 64;
 
-  private final Channel channel;
+  private final Clocks clocks;
   private final Map<String, Run> runs = new LinkedHashMap<>();
 
   /** The latest due times of each job that this instance has announced, and no other between. */
@@ -28,8 +26,8 @@ final class RunHistory {
 
   private boolean warned;
 
-  RunHistory(Channel channel) {
-    this.channel = channel;
+  RunHistory(Clocks clocks) {
+    this.clocks = clocks;
   }
 
   /** Returns the latest run of a job if it is for the given due time or a later one. */
@@ -38,7 +36,7 @@ final class RunHistory {
     if (run == null || run.due() < due) {
       return null;
     }
-    return run.due() - Math.max(due, channel.now().toEpochMilli()) > HORIZON_MILLIS ? null : run;
+    return run.due() > due && clocks.isEarly(run.due()) ? null : run;
   }
 
   /** Returns whether another announcement than its own keeps a due time from running. */
@@ -61,7 +59,7 @@ final class RunHistory {
   /** Notes a run that this instance announces. */
   void addOwn(Run run) {
     var own = series.getOrDefault(run.job(), new TreeSet<>());
-    add(run);
+    put(run);
     own.add(run.due());
     if (own.size() > MOST_IN_A_SERIES) {
       own.pollFirst();
@@ -74,12 +72,40 @@ final class RunHistory {
     return run != null && !run.ended();
   }
 
-  /** Notes a run. The first announcement of a due time stands until someone reports its end. */
-  void add(Run run) {
+  boolean knows(String job) {
+    return runs.containsKey(job);
+  }
+
+  /** Notes an announcement, and returns whether it is the first for its due time. */
+  boolean announced(Run run, boolean clockIsBehind) {
     var known = covering(run.job(), run.due());
-    if (known != null && (known.due() > run.due() || known.ended() || !run.ended())) {
-      return;
+    if (known == null || (clockIsBehind && known.due() > run.due())) {
+      put(run);
+      return true;
     }
+    return known.equals(run);
+  }
+
+  /**
+   * Notes the end of a run, or a run in a status. The first announcement of a due time stands until
+   * someone reports its end. A run from the future must not displace one that protects its job.
+   */
+  void add(Run run) {
+    var known = runs.get(run.job());
+    if (known == null || replaces(run, known)) {
+      put(run);
+    }
+  }
+
+  private boolean replaces(Run run, Run known) {
+    if (run.due() == known.due()) {
+      return run.ended() && !known.ended();
+    }
+    boolean early = clocks.isEarly(run.due());
+    return early == clocks.isEarly(known.due()) ? run.due() > known.due() : !early;
+  }
+
+  private void put(Run run) {
     var before = runs.remove(run.job());
     if (before != null && before.startId() != run.startId()) {
       series.remove(run.job());

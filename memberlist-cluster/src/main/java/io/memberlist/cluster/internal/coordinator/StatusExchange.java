@@ -1,12 +1,21 @@
 package io.memberlist.cluster.internal.coordinator;
 
+import static io.memberlist.UntrustedText.escape;
+
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.channel.Channel;
 import io.memberlist.channel.Refusal;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Claim;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Outcomes;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Profile;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Status;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Waiting;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.TreeSet;
+import java.util.function.Function;
 
 /** Keeps the other instances informed of this one's status, and asks for theirs. */
 final class StatusExchange {
@@ -14,57 +23,64 @@ final class StatusExchange {
   private final Memberlist node;
   private final Channel channel;
   private final Candidates candidates;
-  private final RunHistory history;
-  private final BlindPeriods blindPeriods;
-  private final RunsToPassOn runsToPassOn;
-  private final boolean adopts;
+  private final Shared shared;
+  private final Duties duties;
 
-  private Role role = Role.WAITING;
-  private boolean released;
+  /** The readiness that the others were last told of. */
+  private boolean ready;
 
-  StatusExchange(
-      Memberlist node,
-      Channel channel,
-      Candidates candidates,
-      RunHistory history,
-      BlindPeriods blindPeriods,
-      RunsToPassOn runsToPassOn,
-      boolean adopts) {
+  StatusExchange(Memberlist node, Shared shared, Duties duties) {
     this.node = node;
-    this.channel = channel;
-    this.candidates = candidates;
-    this.history = history;
-    this.blindPeriods = blindPeriods;
-    this.runsToPassOn = runsToPassOn;
-    this.adopts = adopts;
+    this.channel = shared.channel();
+    this.candidates = shared.candidates();
+    this.shared = shared;
+    this.duties = duties;
   }
 
   void reset() {
-    role = Role.WAITING;
-    released = false;
+    ready = candidates.isReady();
   }
 
-  /** Tells the others of a change of role. */
-  void declare(Role newRole, boolean nowReleased) {
-    boolean news = newRole != role;
-    // The first in line may have started too late to hear of the hand-over from the predecessor.
-    var first = nowReleased && !released ? candidates.first(Peer::isInLine) : null;
-    role = newRole;
-    released = nowReleased;
-    if (news) {
-      candidates.tell(status());
-      runsToPassOn.toldAll();
-    } else if (first != null && first.takesPart() && candidates.isAhead(first)) {
-      candidates.tell(List.of(first.name()), status());
-    }
+  /** Tells the others of what has changed. */
+  void declare(long now) {
+    declare(duty -> duty.claim(now), false);
   }
 
   /** Says goodbye, with the due times that have come since the retirement. */
-  void declareEnd(boolean nowReleased) {
-    if (role == Role.RETIRED && !runsToPassOn.waiting().isEmpty()) {
-      candidates.tell(status());
+  void declareEnd(long now) {
+    declare(duty -> duty.lastClaim(now), !waiting().isEmpty());
+  }
+
+  private void declare(Function<Duty, Claim> claims, boolean inAnyCase) {
+    boolean news = inAnyCase || ready != candidates.isReady();
+    ready = candidates.isReady();
+    var successors = new TreeSet<String>();
+    for (var duty : duties.all()) {
+      var claim = claims.apply(duty);
+      var before = duty.declare(claim);
+      news |= claim.role() != before.role() || !claim.schedule().equals(before.schedule());
+      // The first in line may have started too late to hear of the hand-over from the predecessor.
+      var first =
+          claim.released() && !before.released() ? duty.line.first(duty.line::includes) : null;
+      if (first != null && first.takesPart() && duty.line.isAhead(first)) {
+        successors.add(first.name());
+      }
     }
-    declare(Role.RETIRED, nowReleased);
+    if (news) {
+      tellOutcomes(); // A successor must know when a periodic job last ran.
+      candidates.tell(status());
+      duties.all().forEach(duty -> duty.dueTimes.runsToPassOn().toldAll());
+    } else if (!successors.isEmpty()) {
+      candidates.tell(List.copyOf(successors), status());
+    }
+  }
+
+  /** Tells the others of the runs that have ended here. */
+  void tellOutcomes() {
+    var outcomes = shared.records().takeUntold();
+    if (!outcomes.isEmpty()) {
+      candidates.tell(new Outcomes(outcomes));
+    }
   }
 
   /** Follows the member list, and greets the instances that are new. */
@@ -88,7 +104,7 @@ final class StatusExchange {
   }
 
   void received(String sender, Status status) {
-    status.runs().forEach(history::add);
+    status.runs().forEach(shared.history()::add);
     if (status.role() == Role.RETIRED) {
       candidates.retired(sender);
     }
@@ -99,6 +115,9 @@ final class StatusExchange {
       if (status.question() != 0 || status.answer() != 0) {
         peer.overlooksLocal = !status.listedAs().equals(addressOf(candidates.localName()));
       }
+      if (status.profile() != null) {
+        shared.clocks().heard(peer, status.profile().clock());
+      }
       correctStart(peer);
       // A question that was sent before the peer could take it will never be answered.
       if (!peer.introduced && !peer.askedBack) {
@@ -106,10 +125,14 @@ final class StatusExchange {
         ask(List.of(peer));
       }
     }
-    blindPeriods.heard(status, fresh);
+    shared.blindPeriods().heard(status, fresh);
     if (status.question() != 0) {
       if (known == null) {
         candidates.askedByStranger(sender);
+      }
+      var outcomes = shared.records().all();
+      if (!outcomes.isEmpty()) {
+        candidates.tell(List.of(sender), new Outcomes(outcomes));
       }
       candidates.tell(
           List.of(sender), status(0, status.question(), known == null ? "" : addressOf(sender)));
@@ -130,7 +153,7 @@ final class StatusExchange {
       Election.LOG.info(
           "{} started after {}, although the clocks say otherwise, and gets in line behind it",
           candidates.localName(),
-          peer.name());
+          escape(peer.name()));
       candidates.tell(status());
     }
   }
@@ -144,18 +167,34 @@ final class StatusExchange {
   }
 
   private Status status(long question, long answer, String listedAs) {
+    var role = duties.role().declared();
+    var jobs = new LinkedHashMap<String, Claim>();
+    for (var duty : duties.all()) {
+      var job = duty.line.job();
+      if (job != null) {
+        jobs.put(job, duty.declared());
+      }
+    }
     return new Status(
         candidates.startId(),
         candidates.start(),
         candidates.uptimeNanos(),
-        role,
-        released,
+        role.role(),
+        role.released(),
         question,
         answer,
-        blindPeriods.informedNanos(),
+        shared.blindPeriods().informedNanos(),
         listedAs,
-        history.all(),
-        adopts,
-        runsToPassOn.waiting());
+        shared.history().all(),
+        shared.settings().missed() != null,
+        waiting(),
+        new Profile(candidates.isReady(), shared.clocks().millis(), jobs));
+  }
+
+  private List<Waiting> waiting() {
+    return duties.all().stream()
+        .flatMap(duty -> duty.dueTimes.runsToPassOn().waiting().stream())
+        .limit(RunsToPassOn.MOST)
+        .toList();
   }
 }

@@ -5,9 +5,9 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides this instance's role. It steps down at once. It steps up only when it is first in line,
- * no other instance occupies the role, and either the predecessor has handed over or the settle
- * time has passed. Instances further back in line never delay that.
+ * Decides this instance's role in one duty. It steps down at once. It steps up only when it is
+ * first in line, no other instance occupies the duty, and either the predecessor has handed over or
+ * the settle time has passed. Instances further back in line never delay that.
  */
 final class Succession {
 
@@ -20,11 +20,12 @@ final class Succession {
   private final CoordinatorSettings settings;
   private final Candidates candidates;
   private final QuorumGuard quorum;
+  private final Line line;
   private final Runnable askAll;
 
   private Role role = Role.WAITING;
   private boolean released;
-  private long drainUntil;
+  private long drainingSince;
 
   /** The other instance that has the role or is giving it up. */
   private @Nullable Peer holder;
@@ -41,19 +42,14 @@ final class Succession {
   private boolean hadMajority;
   private boolean cutOff;
 
-  /** Begins at a start of the node, when nothing has been lost for {@code quietNanos}. */
-  Succession(
-      CoordinatorSettings settings,
-      Candidates candidates,
-      QuorumGuard quorum,
-      Runnable askAll,
-      long now,
-      long quietNanos) {
-    this.settings = settings;
-    this.candidates = candidates;
-    this.quorum = quorum;
+  /** Creates a succession that does not step up before the given time, except in a hand-over. */
+  Succession(Shared shared, Line line, Runnable askAll, long notBefore) {
+    this.settings = shared.settings();
+    this.candidates = shared.candidates();
+    this.quorum = shared.quorum();
+    this.line = line;
     this.askAll = askAll;
-    this.notBefore = now + settings.settleNanos() - quietNanos;
+    this.notBefore = notBefore;
   }
 
   /**
@@ -83,7 +79,7 @@ final class Succession {
         || role != Role.WAITING
         || !isFirst()
         || !quorum.isGood()
-        || !candidates.any(peer -> peer.isInLine() && peer.status != null)) {
+        || !candidates.any(peer -> line.includes(peer) && peer.status != null)) {
       return false;
     }
     notBefore = starting ? now : notBefore;
@@ -111,9 +107,9 @@ final class Succession {
     if (role == Role.HOLDING) {
       if (!fit || (legacy == null ? isChallenged() : !first)) {
         role = Role.DRAINING;
-        drainUntil = now + settings.handOverNanos();
+        drainingSince = now;
       }
-    } else if (isReady(now, first, legacy == null)) {
+    } else if (mayStepUp(now, first, legacy == null)) {
       if (holder == null) {
         role = Role.HOLDING;
         occupied();
@@ -125,9 +121,13 @@ final class Succession {
     }
   }
 
-  /** Returns whether this instance has stepped down and may wait no longer for its jobs. */
+  /** Returns how long ago this instance stepped down. */
+  long drainNanos(long now) {
+    return now - drainingSince;
+  }
+
   boolean isOverdue(long now) {
-    return role == Role.DRAINING && now - drainUntil >= 0;
+    return drainNanos(now) >= settings.handOverNanos();
   }
 
   /** Ends a hand-over by this instance. */
@@ -171,10 +171,10 @@ final class Succession {
     if (legacy != null) {
       var named = legacy.named();
       holder = named == null ? null : candidates.get(named);
-      holder = holder != null && holder.role() == Role.RETIRED ? null : holder;
+      holder = holder != null && line.roleOf(holder) == Role.RETIRED ? null : holder;
     } else {
-      holder = candidates.first(peer -> peer.role() == Role.HOLDING);
-      holder = holder != null ? holder : candidates.first(peer -> peer.role() == Role.DRAINING);
+      holder = line.first(peer -> line.roleOf(peer) == Role.HOLDING);
+      holder = holder != null ? holder : line.first(peer -> line.roleOf(peer) == Role.DRAINING);
       holder = holder != null ? holder : idleFirst(now);
     }
     if (holder != null && holder != before) {
@@ -184,11 +184,13 @@ final class Succession {
 
   /** An instance that has not used the coordinator yet has the role without saying so. */
   private @Nullable Peer idleFirst(long now) {
-    var first = candidates.first(Peer::isInLine);
     boolean settled = now - notBefore >= 0 && quorum.hasMajority() && !role.occupies();
-    return settled && first != null && !first.takesPart() && candidates.isAhead(first)
-        ? first
-        : null;
+    return settled ? idleAhead() : null;
+  }
+
+  private @Nullable Peer idleAhead() {
+    var first = line.first(line::includes);
+    return first != null && !first.takesPart() && line.isAhead(first) ? first : null;
   }
 
   private void postpone(long until) {
@@ -196,19 +198,21 @@ final class Succession {
   }
 
   private boolean isFirst() {
-    return !candidates.any(peer -> peer.isInLine() && candidates.isAhead(peer));
+    return !candidates.any(peer -> line.includes(peer) && line.isAhead(peer));
   }
 
+  /** An idle instance cannot ask for the role, so it gets it when readiness has put it first. */
   private boolean isChallenged() {
-    return candidates.any(
-        peer ->
-            peer.introduced
-                && candidates.isAhead(peer)
-                && (peer.role() == Role.WANTING || peer.role() == Role.HOLDING));
+    return (!candidates.hasOlderVersion() && idleAhead() != null)
+        || candidates.any(
+            peer ->
+                peer.introduced
+                    && line.isAhead(peer)
+                    && (line.roleOf(peer) == Role.WANTING || line.roleOf(peer) == Role.HOLDING));
   }
 
   /** Asks the others shortly before the role is due, for their claims and the latest runs. */
-  private boolean isReady(long now, boolean first, boolean mustSettle) {
+  private boolean mayStepUp(long now, boolean first, boolean mustSettle) {
     long wait = mustSettle ? notBefore - now : 0;
     if (!first || wait > ANSWER_NANOS) {
       asked = false;
@@ -238,7 +242,7 @@ final class Succession {
       return Phase.CUT_OFF;
     }
     if (holder != null) {
-      return holder.role() == Role.DRAINING ? Phase.HAND_OVER : Phase.ELSEWHERE;
+      return line.roleOf(holder) == Role.DRAINING ? Phase.HAND_OVER : Phase.ELSEWHERE;
     }
     if (role == Role.DRAINING || isHandedOver(now)) {
       return Phase.HAND_OVER;
@@ -256,7 +260,7 @@ final class Succession {
     if (role == Role.HOLDING) {
       return candidates.localName();
     }
-    return holder == null || holder.role() == Role.DRAINING || cutOff ? null : holder.name();
+    return holder == null || line.roleOf(holder) == Role.DRAINING || cutOff ? null : holder.name();
   }
 
   @Nullable Peer holder() {

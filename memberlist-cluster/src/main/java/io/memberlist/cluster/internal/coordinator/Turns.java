@@ -2,6 +2,7 @@ package io.memberlist.cluster.internal.coordinator;
 
 import io.memberlist.cluster.Coordinator.Turn;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,57 +12,85 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/** Hands out turns, counts the open ones, and keeps deferred calls. Thread-safe. */
+/**
+ * Hands out the turns of one duty, counts the open ones, and keeps deferred calls. Thread-safe.
+ *
+ * <p>The latest call of a periodic job is kept for as long as another instance has the job. Without
+ * that, an instance that lives for less than a period would never run it.
+ */
 final class Turns {
 
   static final int MOST_DEFERRED = 1000;
 
   private static final class Deferred {
     final Consumer<Turn> later;
+
+    /** Zero unless the call is that of a periodic job. */
+    final long periodNanos;
+
     boolean dated;
     long since;
 
-    Deferred(Consumer<Turn> later) {
+    Deferred(Consumer<Turn> later, long periodNanos) {
       this.later = later;
+      this.periodNanos = periodNanos;
     }
   }
 
+  private final Shared shared;
   private final Skips skips;
+  private final DroppedCalls dropped;
   private final Runnable drained;
   private final Map<Object, Deferred> deferred = new LinkedHashMap<>();
 
   /** The deferred calls that are running, which an equal call must not overlap. */
   private final Set<Object> beingMade = new HashSet<>();
 
+  /** When the kept call of a periodic job was made, until its next call. */
+  private final Map<Object, Long> caughtUp = new HashMap<>();
+
   private Phase phase = Phase.STARTING;
   private int open;
 
   /** Creates an instance that runs {@code drained} when the last turn after a step down closes. */
-  Turns(Skips skips, Runnable drained) {
-    this.skips = skips;
+  Turns(Shared shared, Runnable drained) {
+    this.shared = shared;
+    this.skips = shared.skips();
+    this.dropped = new DroppedCalls(skips);
     this.drained = drained;
   }
 
   /** Grants, defers or drops a call. After a pause, the coordinator lacks its quorum. */
-  Optional<Turn> call(Object call, Consumer<Turn> later, boolean goodStanding) {
+  Optional<Turn> call(Object call, long periodNanos, Consumer<Turn> later, boolean goodStanding) {
+    long now = shared.channel().nanoTime();
+    Phase seen;
     synchronized (this) {
-      if (beingMade.contains(call)) {
+      var caughtUpAt = caughtUp.remove(call);
+      if (beingMade.contains(call) || (caughtUpAt != null && now - caughtUpAt < periodNanos / 2)) {
         return Optional.empty();
       }
       if (phase == Phase.HERE && goodStanding) {
         deferred.remove(call);
         return Optional.of(open(() -> {}));
       }
-      if (!defers() || deferred.containsKey(call)) {
+      boolean hasRoom = deferred.size() < MOST_DEFERRED || deferred.containsKey(call);
+      if (hasRoom && (defers() || periodNanos > 0)) {
+        deferred.putIfAbsent(call, new Deferred(later, periodNanos));
         return Optional.empty();
       }
-      if (deferred.size() < MOST_DEFERRED) {
-        deferred.put(call, new Deferred(later));
-        return Optional.empty();
-      }
+      seen = phase;
     }
-    skips.call(call, MOST_DEFERRED + " calls are already waiting for a coordinator");
+    switch (seen) {
+      case ELSEWHERE, UNANNOUNCED -> dropped.leftToAnother(call.toString(), now);
+      case VACANT, CUT_OFF -> dropped.dropped(call.toString());
+      case STARTING, HAND_OVER, HERE ->
+          skips.call(call, MOST_DEFERRED + " calls are already waiting for a coordinator");
+    }
     return Optional.empty();
+  }
+
+  void holderFailed(Peer holder) {
+    dropped.holderFailed(holder.aliveAt);
   }
 
   private boolean defers() {
@@ -92,33 +121,45 @@ final class Turns {
 
   /** Forgets the deferred calls, because another instance has had the role and made its own. */
   synchronized void forget() {
-    deferred.clear();
+    deferred.values().removeIf(each -> each.periodNanos == 0);
+  }
+
+  /** Forgets the call of a job that has been removed. */
+  synchronized void forget(String job) {
+    deferred.remove(job);
   }
 
   /** Sets the phase that decides what becomes of calls from now on. */
   synchronized void enter(Phase current) {
     phase = current;
+    if (phase == Phase.HERE || phase == Phase.ELSEWHERE) {
+      dropped.vacancyEnded();
+    }
   }
 
   /** Makes or drops the deferred calls, as the phase demands. */
-  void update(long now, long latenessNanos) {
+  void update(long now) {
     var actions = new ArrayList<Runnable>();
     synchronized (this) {
       for (var call : List.copyOf(deferred.keySet())) {
         deferred.computeIfPresent(
-            call, (key, each) -> keeps(key, each, now, latenessNanos, actions) ? each : null);
+            call, (key, each) -> keeps(key, each, now, actions) ? each : null);
       }
     }
     actions.forEach(Runnable::run);
   }
 
-  private boolean keeps(Object call, Deferred each, long now, long limit, List<Runnable> actions) {
+  private boolean keeps(Object call, Deferred each, long now, List<Runnable> actions) {
     each.since = each.dated ? each.since : now;
     each.dated = true;
-    if (phase == Phase.ELSEWHERE || phase == Phase.UNANNOUNCED) {
+    if (each.periodNanos > 0) {
+      if (phase != Phase.HERE || shared.records().ranWithin(call.toString(), each.periodNanos)) {
+        return true;
+      }
+      caughtUp.put(call, now);
+    } else if (phase == Phase.ELSEWHERE || phase == Phase.UNANNOUNCED) {
       return false;
-    }
-    if (!defers() || now - each.since > limit) {
+    } else if (!defers() || now - each.since > shared.settings().latenessNanos()) {
       actions.add(() -> skips.call(call, "there was no coordinator in time"));
       return false;
     }

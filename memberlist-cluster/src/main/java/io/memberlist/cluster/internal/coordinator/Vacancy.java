@@ -1,27 +1,33 @@
 package io.memberlist.cluster.internal.coordinator;
 
-import java.time.Duration;
+import static io.memberlist.UntrustedText.escape;
 
-/** Measures how long there has been no coordinator, and warns when that is unusually long. */
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** Measures how long no instance has had a duty, and warns when that is unusually long. */
 final class Vacancy {
 
   private static final long GRACE_NANOS = Duration.ofSeconds(10).toNanos();
 
   private final CoordinatorSettings settings;
   private final Candidates candidates;
+  private final @Nullable String job;
   private boolean vacant;
   private long since;
   private boolean warned;
   private volatile long lengthNanos;
 
-  Vacancy(CoordinatorSettings settings, Candidates candidates) {
+  Vacancy(CoordinatorSettings settings, Candidates candidates, @Nullable String job) {
+    this.job = job;
     this.settings = settings;
     this.candidates = candidates;
   }
 
-  void update(boolean occupied, boolean majority, long now) {
+  /** Measures anew. It logs nothing if {@code quietly}, because another vacancy is the cause. */
+  void update(boolean occupied, boolean majority, long now, boolean quietly) {
     if (occupied) {
-      if (warned) {
+      if (warned && job == null) {
         Election.LOG.info("There is a coordinator again, after {} s", length().toSeconds());
       }
       reset();
@@ -32,27 +38,36 @@ final class Vacancy {
     lengthNanos = now - since;
     if (!warned && now - since >= settings.settleNanos() + GRACE_NANOS) {
       warned = true;
-      Election.LOG.warn(
-          "There has been no coordinator for {} s, so its jobs do not run: {}",
-          length().toSeconds(),
-          why(majority));
+      if (job == null) {
+        Election.LOG.warn(
+            "There has been no coordinator for {} s, so its jobs do not run: {}",
+            length().toSeconds(),
+            why(majority));
+      } else if (!quietly) {
+        Election.LOG.warn(
+            "No instance has taken the job {} for {} s: {}",
+            job,
+            length().toSeconds(),
+            why(majority));
+      }
     }
   }
 
   private String why(boolean majority) {
     var unheard = candidates.all().stream().filter(Peer::mayHoldUnheard).map(Peer::name).toList();
     if (!unheard.isEmpty()) {
-      return unheard
+      return escape(unheard.toString())
           + " may have the role but have not answered; they may still list "
           + candidates.localName()
           + " at a former address";
     }
+    var others = escape(candidates.counted().toString());
     return majority
-        ? "the first in line among the other instances " + candidates.counted() + " is not ready"
+        ? "the first in line among the other instances " + others + " has not taken over"
         : "fewer than min-members ("
             + settings.minMembers()
             + ") instances are in reach; the others listed are "
-            + candidates.counted();
+            + others;
   }
 
   /** Returns whether the vacancy is long enough for a warning. */

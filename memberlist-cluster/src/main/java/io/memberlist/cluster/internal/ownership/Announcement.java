@@ -51,10 +51,6 @@ record Announcement(
     }
   }
 
-  Announcement withoutShards() {
-    return new Announcement(application, ready, List.of(), roster);
-  }
-
   Announcement withoutRoster() {
     return new Announcement(application, ready, shards, ShardAssignment.EMPTY);
   }

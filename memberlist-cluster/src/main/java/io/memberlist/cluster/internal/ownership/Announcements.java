@@ -123,7 +123,7 @@ final class Announcements {
       return;
     }
     var peer = peers.computeIfAbsent(sender, name -> new Peer());
-    peer.said = announcement.withoutShards();
+    peer.said = announcement;
     peer.heardAt = channel.nanoTime();
     peer.inTouch = true;
     peer.awaited = false;
@@ -221,6 +221,19 @@ final class Announcements {
           }
         });
     return dissent;
+  }
+
+  /** Returns the shards of the other ready instances of an application, by their names. */
+  Map<String, List<ShardSet>> shardsOfReady(String application) {
+    var shards = new TreeMap<String, List<ShardSet>>();
+    peers.forEach(
+        (name, peer) -> {
+          var said = peer.member == null ? null : peer.said;
+          if (said != null && said.ready() && said.application().equals(application)) {
+            shards.put(name, said.shards());
+          }
+        });
+    return shards;
   }
 
   /** Returns the other members whose announcement matches, sorted by name. */

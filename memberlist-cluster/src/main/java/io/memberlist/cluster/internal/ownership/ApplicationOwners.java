@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /** The ready instances of one application as this node knows them, and the shards asked for. */
 final class ApplicationOwners implements Owners {
@@ -25,13 +25,13 @@ final class ApplicationOwners implements Owners {
   }
 
   private final Channel channel;
-  private final Supplier<Share> share;
+  private final Function<ShardSet, Set<Integer>> share;
   private final Runnable shardsAdded;
   private final Map<String, NamedShards> shards = new ConcurrentSkipListMap<>();
   private final CompletableFuture<Void> known = new CompletableFuture<>();
   private volatile View view = View.EMPTY;
 
-  ApplicationOwners(Channel channel, Supplier<Share> share, Runnable shardsAdded) {
+  ApplicationOwners(Channel channel, Function<ShardSet, Set<Integer>> share, Runnable shardsAdded) {
     this.channel = channel;
     this.share = share;
     this.shardsAdded = shardsAdded;
@@ -134,7 +134,7 @@ final class ApplicationOwners implements Owners {
 
     @Override
     public Set<Integer> mine() {
-      return share.get().of(set);
+      return share.apply(set);
     }
 
     @Override

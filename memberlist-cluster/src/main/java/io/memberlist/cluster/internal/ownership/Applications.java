@@ -52,7 +52,7 @@ final class Applications {
     if (found != null) {
       return found;
     }
-    var created = new ApplicationOwners(channel, () -> Share.NOTHING, () -> {});
+    var created = new ApplicationOwners(channel, set -> Set.of(), () -> {});
     found = all.putIfAbsent(name, created);
     channel.execute(
         () -> {

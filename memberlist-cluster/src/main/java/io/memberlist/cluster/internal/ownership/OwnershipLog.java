@@ -1,23 +1,35 @@
 package io.memberlist.cluster.internal.ownership;
 
+import static io.memberlist.UntrustedText.escape;
+
 import io.memberlist.cluster.ManagedOwnership.Status;
+import io.memberlist.cluster.internal.ownership.ShardCounts.Conflict;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** The log lines of an ownership. It remembers what it has said, so that nothing repeats. */
 final class OwnershipLog {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.cluster.ownership");
 
+  /** The first instances of an application lack a majority for a while, which is no fault. */
+  private static final long START_NANOS = Duration.ofSeconds(30).toNanos();
+
   private final Supplier<String> local;
   private final OwnershipSettings settings;
   private final Map<String, Integer> otherCounts = new HashMap<>();
   private Status status = Status.NOT_READY;
+  private long statusSince;
+  private boolean mustWarnOfMajority;
+  private @Nullable Conflict awaited;
   private boolean warnedOfBytes;
 
   OwnershipLog(Supplier<String> local, OwnershipSettings settings) {
@@ -25,13 +37,15 @@ final class OwnershipLog {
     this.settings = settings;
   }
 
-  void status(Status now, int instances) {
+  void status(Status now, int instances, long nanos) {
     var before = status;
     status = now;
     var application = settings.application();
     if (now == before) {
       return;
     }
+    statusSince = nanos;
+    mustWarnOfMajority = now == Status.NO_MAJORITY && before == Status.NOT_READY;
     if (now == Status.OWNING) {
       log.info(
           "{} owns its share of the keys of {}; instances: {}",
@@ -39,12 +53,9 @@ final class OwnershipLog {
           application,
           instances);
     } else if (now == Status.NO_MAJORITY) {
-      log.warn(
-          "{} owns no keys until it is in touch with {} instances of {}, itself included"
-              + " (min-members)",
-          local.get(),
-          settings.minMembers(),
-          application);
+      noMajority(mustWarnOfMajority ? Level.INFO : Level.WARN);
+    } else if (before == Status.OWNING && awaited != null) {
+      log.debug("{} has given up its keys", local.get());
     } else if (before == Status.OWNING && now == Status.TAKING_OVER) {
       log.warn("{} was paused, and owns no keys until the others have confirmed it", local.get());
     } else if (before == Status.OWNING) {
@@ -52,28 +63,63 @@ final class OwnershipLog {
     }
   }
 
+  void tick(long nanos) {
+    if (mustWarnOfMajority && nanos - statusSince >= START_NANOS) {
+      mustWarnOfMajority = false;
+      noMajority(Level.WARN);
+    }
+  }
+
+  private void noMajority(Level level) {
+    log.atLevel(level)
+        .log(
+            "{} owns no keys until it is in touch with {} instances of {}, itself included"
+                + " (min-members)",
+            local.get(),
+            settings.minMembers(),
+            settings.application());
+  }
+
+  /** Notes the conflict for whose end this instance waits, if any. */
+  void waiting(@Nullable Conflict conflict) {
+    if (conflict != null && awaited == null) {
+      log.warn(
+          "The shards \"{}\" have a count of {} on {} and of {} on {}. So that none has two owners,"
+              + " {} waits and owns no keys or shards until no instance with the other count is"
+              + " ready. Finish the rollout, or roll it back",
+          conflict.own().name(),
+          conflict.own().count(),
+          local.get(),
+          conflict.otherCount(),
+          escape(conflict.instance()),
+          local.get());
+    }
+    awaited = conflict;
+  }
+
   void unanswered(String application, List<String> members) {
     log.warn(
         "{} have not said within 5 s whether they own keys of {}; {} goes on without them",
-        members,
+        escape(members.toString()),
         application,
         local.get());
   }
 
+  /** Compares the shards of another application with those that this one looks up in it. */
   void compare(String sender, List<ShardSet> theirs, List<ShardSet> ours) {
     for (var own : ours) {
       for (var other : theirs) {
         if (own.name().equals(other.name())
             && own.count() != other.count()
             && !Integer.valueOf(other.count()).equals(otherCounts.put(own.name(), other.count()))) {
-          log.error(
-              "The shards \"{}\" have a count of {} on {} and of {} on {}, so some have two owners"
-                  + " and some have none. Use one count on all instances",
+          log.warn(
+              "The shards \"{}\" have a count of {} on {} and of {} on {}, which owns some of them, so"
+                  + " they name different owners. Use the owners' count",
               own.name(),
               own.count(),
               local.get(),
               other.count(),
-              sender);
+              escape(sender));
         }
       }
     }
@@ -82,7 +128,10 @@ final class OwnershipLog {
   void unreadable(String sender, IOException cause) {
     if (!warnedOfBytes) {
       warnedOfBytes = true;
-      log.warn("An announcement of {} cannot be read and is ignored: {}", sender, cause.toString());
+      log.warn(
+          "An announcement of {} cannot be read and is ignored: {}",
+          escape(sender),
+          escape(cause.toString()));
     }
   }
 }

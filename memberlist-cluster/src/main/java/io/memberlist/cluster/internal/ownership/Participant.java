@@ -13,6 +13,7 @@ import io.memberlist.cluster.internal.standing.QuorumGuard;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -45,6 +46,7 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
   private final QuorumGuard quorum;
   private final Takeover takeover;
   private final Notifier notifier;
+  private final ShardCounts counts = new ShardCounts();
   private final AtomicLong withdrawals = new AtomicLong();
   private volatile Decision decision = Decision.NONE;
   private volatile boolean closed;
@@ -66,7 +68,7 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
     Supplier<String> local = () -> node.config().name(); // A join replaces a name that is taken.
     log = new OwnershipLog(local, settings);
     peers = new Announcements(node, channel, settings.candidates());
-    own = new ApplicationOwners(channel, this::share, () -> channel.execute(this::shardsAdded));
+    own = new ApplicationOwners(channel, this::shardsOf, () -> channel.execute(this::shardsAdded));
     applications = new Applications(channel, peers, log, application, own, this::refresh);
     announcer = new Announcer(application, peers);
     quorum = new QuorumGuard(node, channel, settings.minMembers(), this);
@@ -91,6 +93,11 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
     boolean good = quorum.isGood();
     var latest = decision;
     return good && isInForce(latest) ? latest.share : Share.NOTHING;
+  }
+
+  private Set<Integer> shardsOf(ShardSet set) {
+    var mine = share().of(set);
+    return counts.mayOwn(set) ? mine : Set.of();
   }
 
   Status status() {
@@ -161,8 +168,10 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
     try {
       var announcement = Announcement.decode(message);
       peers.received(sender, announcement, message[0] == Announcement.ASK);
-      log.compare(
-          sender, announcement.shards(), applications.shardSets(announcement.application()));
+      if (!announcement.application().equals(application)) {
+        log.compare(
+            sender, announcement.shards(), applications.shardSets(announcement.application()));
+      }
       refresh();
     } catch (IOException e) {
       log.unreadable(sender, e);
@@ -217,7 +226,12 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
   private void decide() {
     boolean willing = ready && peers.local() != null;
     boolean before = announced;
-    announced = willing && quorum.hasMajority() && (before || applications.hasHeardFromAll());
+    long now = channel.nanoTime();
+    boolean conflictChanged = counts.update(own.shardSets(), peers.shardsOfReady(application), now);
+    boolean waits = willing && counts.mustWait(before, now);
+    log.waiting(waits ? counts.conflict() : null);
+    announced =
+        willing && !waits && quorum.hasMajority() && (before || applications.hasHeardFromAll());
     var names = own.division().names();
     applications.update(announced ? peers.local() : null);
     var lag = announcer.announce(announced, own, applications.names());
@@ -226,13 +240,14 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
     }
     var division = announced && quorum.isConfirmed() ? own.division() : Division.NOBODY;
     var dissent = peers.dissenting(application, division.roster());
-    var share = takeover.update(division, dissent, channel.nanoTime(), lag);
+    var share = takeover.update(division, dissent, now, lag);
+    counts.owning(share.isEmpty() ? List.of() : own.shardSets());
     var previous = decision.share;
     decision = new Decision(share, statusWith(share, willing), readyAfter);
-    log.status(decision.status, own.division().names().size());
+    log.status(decision.status, own.division().names().size(), now);
     if (!share.hasKeysOf(previous) || !names.equals(own.division().names())) {
       notifier.keysMoved();
-    } else if (!share.equals(previous)) {
+    } else if (conflictChanged || !share.equals(previous)) {
       notifier.shardsMayHaveMoved();
     }
   }
@@ -270,8 +285,12 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
   public void tick() {
     boolean heldBack = announcer.tick();
     // A member that was restarted quickly may differ in nothing but its incarnation.
-    if (heldBack || node.membershipVersion() != membershipVersion || applications.isWaiting()) {
+    if (heldBack
+        || node.membershipVersion() != membershipVersion
+        || applications.isWaiting()
+        || (announced && counts.conflict() != null)) {
       refresh();
     }
+    log.tick(channel.nanoTime());
   }
 }

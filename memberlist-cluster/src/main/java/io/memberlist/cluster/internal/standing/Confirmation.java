@@ -3,6 +3,7 @@ package io.memberlist.cluster.internal.standing;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.memberlist.NodeState;
+import io.memberlist.UntrustedText;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,7 +77,7 @@ final class Confirmation {
           denied
               ? "{} have not listed {} as a member for 10 s; it takes on no work until they do"
               : "{} seem alive but have not answered {} for 10 s; it goes on without them",
-          awaited,
+          UntrustedText.escape(awaited.toString()),
           heartbeat.localName());
     }
     return denied;

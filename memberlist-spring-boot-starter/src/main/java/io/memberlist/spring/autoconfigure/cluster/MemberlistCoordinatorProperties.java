@@ -17,7 +17,7 @@ public class MemberlistCoordinatorProperties implements CheckedProperties {
   /** Minimum number of instances that the coordinator must reach, itself included. */
   private int minMembers = 1;
 
-  /** How long a coordinator that steps down waits for its running jobs before it hands over. */
+  /** How long an instance that stops waits for its running jobs before it hands them over. */
   private Duration handOverTimeout = Duration.ofSeconds(15);
 
   /** How late a missed cron due time or a deferred call may still run. */

@@ -21,21 +21,28 @@ import org.springframework.scheduling.support.CronTrigger;
 import org.springframework.scheduling.support.SimpleTriggerContext;
 
 /**
- * Tells a cron job the instant that it was scheduled for, which Spring keeps to itself. The clock
- * cannot tell: a job starts late if the scheduler is busy or the process was paused.
+ * Tells a guarded method that the scheduler calls it, and for which instant or with what period.
+ * Spring keeps that to itself, and the clock cannot tell: a job starts late if the scheduler is
+ * busy or the process was paused.
  */
 public final class CronScheduler implements TaskScheduler {
 
   /**
-   * A due time of a cron job.
+   * A call by the scheduler.
    *
+   * @param instant the due time of a cron job; null for any other
+   * @param period the delay or rate of such another job; zero if it runs once
    * @param scheduler runs a task where the job itself would run
    * @param leftOut the due times that have come while this one was late, which Spring leaves out
    */
-  record Due(String method, Instant instant, Executor scheduler, List<Instant> leftOut) {}
+  record Due(
+      String method,
+      @Nullable Instant instant,
+      Duration period,
+      Executor scheduler,
+      List<Instant> leftOut) {}
 
-  private record Schedule(
-      String method, Trigger trigger, Executor alike, ScheduledFuture<?> future) {}
+  private record Cron(String method, Trigger trigger, Executor alike, ScheduledFuture<?> future) {}
 
   /** The most due times that are reported after one pause. The log says if there were more. */
   private static final int MOST_LEFT_OUT = 1000;
@@ -45,7 +52,7 @@ public final class CronScheduler implements TaskScheduler {
   private final TaskScheduler scheduler;
   private final Predicate<String> isGuarded;
   private final Consumer<CronScheduler> inUse;
-  private final Queue<Schedule> schedules = new ConcurrentLinkedQueue<>();
+  private final Queue<Cron> schedules = new ConcurrentLinkedQueue<>();
 
   /**
    * Wraps a scheduler. Tasks whose method name does not match are passed on as they are.
@@ -59,7 +66,7 @@ public final class CronScheduler implements TaskScheduler {
     this.isGuarded = isGuarded;
   }
 
-  /** Returns the due time for which this thread calls the method, or null for any other call. */
+  /** Returns why the scheduler calls the method on this thread, or null for any other call. */
   static @Nullable Due take(Method method) {
     var due = RUNNING.get();
     if (due == null || !due.method.equals(method.getName())) {
@@ -71,23 +78,21 @@ public final class CronScheduler implements TaskScheduler {
 
   @Override
   public @Nullable ScheduledFuture<?> schedule(Runnable task, Trigger trigger) {
-    // The task of a scheduled method prints as "Class.method", through all of Spring's wrappers.
-    var description = task.toString();
-    var method = description.substring(description.lastIndexOf('.') + 1);
+    var method = methodOf(task);
     if (!(trigger instanceof CronTrigger) || !isGuarded.test(method)) {
       return scheduler.schedule(task, trigger);
     }
     // A scheduler with virtual threads asks for the next instant before the task has begun.
     var instants = new ConcurrentSkipListSet<Instant>();
-    Executor alike = late -> scheduler.schedule(new Routed(task, late), getClock().instant());
+    Executor alike = alike(task);
     Runnable run =
         () -> {
           var instant = instants.pollFirst();
           if (instant == null) {
             task.run();
           } else {
-            var leftOut = leftOut(description, trigger, instant, instants.higher(instant));
-            run(new Due(method, instant, alike, leftOut), task);
+            var leftOut = leftOut(task.toString(), trigger, instant, instants.higher(instant));
+            run(new Due(method, instant, Duration.ZERO, alike, leftOut), task);
           }
         };
     var future =
@@ -102,10 +107,29 @@ public final class CronScheduler implements TaskScheduler {
             });
     if (future != null) {
       schedules.removeIf(each -> each.future.isCancelled());
-      schedules.add(new Schedule(method, trigger, alike, future));
+      schedules.add(new Cron(method, trigger, alike, future));
       inUse.accept(this);
     }
     return future;
+  }
+
+  /** The task of a scheduled method prints as "Class.method", through all of Spring's wrappers. */
+  private static String methodOf(Runnable task) {
+    var description = task.toString();
+    return description.substring(description.lastIndexOf('.') + 1);
+  }
+
+  private Executor alike(Runnable task) {
+    return late -> scheduler.schedule(new Routed(task, late), getClock().instant());
+  }
+
+  private Runnable periodic(Runnable task, Duration period) {
+    var method = methodOf(task);
+    if (!isGuarded.test(method)) {
+      return task;
+    }
+    var due = new Due(method, null, period, alike(task), List.of());
+    return new Routed(task, () -> run(due, task));
   }
 
   private List<Instant> leftOut(
@@ -137,7 +161,8 @@ public final class CronScheduler implements TaskScheduler {
         .filter(each -> each.method.equals(method) && !each.future.isCancelled())
         .filter(each -> instant.equals(after(each.trigger, instant.minusSeconds(1))))
         .findFirst()
-        .ifPresent(each -> run(new Due(method, instant, each.alike, List.of()), call));
+        .ifPresent(
+            each -> run(new Due(method, instant, Duration.ZERO, each.alike, List.of()), call));
   }
 
   private static void run(Due due, Runnable call) {
@@ -174,26 +199,26 @@ public final class CronScheduler implements TaskScheduler {
 
   @Override
   public ScheduledFuture<?> schedule(Runnable task, Instant start) {
-    return scheduler.schedule(task, start);
+    return scheduler.schedule(periodic(task, Duration.ZERO), start);
   }
 
   @Override
   public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, Instant start, Duration period) {
-    return scheduler.scheduleAtFixedRate(task, start, period);
+    return scheduler.scheduleAtFixedRate(periodic(task, period), start, period);
   }
 
   @Override
   public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, Duration period) {
-    return scheduler.scheduleAtFixedRate(task, period);
+    return scheduler.scheduleAtFixedRate(periodic(task, period), period);
   }
 
   @Override
   public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, Instant start, Duration delay) {
-    return scheduler.scheduleWithFixedDelay(task, start, delay);
+    return scheduler.scheduleWithFixedDelay(periodic(task, delay), start, delay);
   }
 
   @Override
   public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, Duration delay) {
-    return scheduler.scheduleWithFixedDelay(task, delay);
+    return scheduler.scheduleWithFixedDelay(periodic(task, delay), delay);
   }
 }

@@ -1,20 +1,16 @@
 package io.memberlist.spring.internal.jobs;
 
-import io.memberlist.cluster.Coordinator;
 import io.memberlist.cluster.Coordinator.Turn;
 import io.memberlist.spring.internal.jobs.CronScheduler.Due;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -23,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.core.KotlinDetector;
-import org.springframework.core.task.SimpleAsyncTaskExecutor;
 
 /** Lets the guarded methods of one bean run only when the coordinator gives them a turn. */
 public final class JobGuard implements MethodInterceptor {
@@ -39,18 +35,16 @@ public final class JobGuard implements MethodInterceptor {
 
   static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.coordinator");
 
-  private static final Executor NEW_THREAD = new SimpleAsyncTaskExecutor("late-");
-
-  /** The coordinator answers sooner, unless its node has stopped or runs in virtual time. */
-  private static final long ANSWER_SECONDS = 2;
+  /** A guarded method, by the name that the instances know it by. */
+  private record Guarded(String name, boolean scheduled) {}
 
   /**
    * Identifies a deferred call. Its text is logged, and so leaves out the arguments. Its hash is
    * fixed at the call, because an argument may change while the call waits.
    */
-  private record Call(JobGuard bean, Method method, List<Object> arguments, int hash) {
-    Call(JobGuard bean, Method method, List<Object> arguments) {
-      this(bean, method, arguments, Objects.hash(bean, method, arguments));
+  private record Call(JobGuard bean, Method method, String name, List<Object> arguments, int hash) {
+    Call(JobGuard bean, Method method, String name, List<Object> arguments) {
+      this(bean, method, name, arguments, Objects.hash(bean, method, arguments));
     }
 
     @Override
@@ -68,26 +62,20 @@ public final class JobGuard implements MethodInterceptor {
 
     @Override
     public String toString() {
-      return bean.name(method);
+      return name;
     }
   }
 
   private final String beanName;
-  private final Supplier<Optional<Coordinator>> coordinator;
-  private final Supplier<@Nullable Executor> scheduler;
+  private final Class<?> type;
+  private final Supplier<Optional<JobRunner>> runner;
+  private final Map<Method, Guarded> methods = new ConcurrentHashMap<>();
 
-  /**
-   * Creates the guard of a bean.
-   *
-   * @param scheduler looks up the application's scheduler, which runs deferred calls
-   */
-  public JobGuard(
-      String beanName,
-      Supplier<Optional<Coordinator>> coordinator,
-      Supplier<@Nullable Executor> scheduler) {
+  /** Creates the guard of a bean of the given class. */
+  public JobGuard(String beanName, Class<?> type, Supplier<Optional<JobRunner>> runner) {
     this.beanName = beanName;
-    this.coordinator = coordinator;
-    this.scheduler = scheduler;
+    this.type = type;
+    this.runner = runner;
   }
 
   @Override
@@ -100,68 +88,62 @@ public final class JobGuard implements MethodInterceptor {
     if (turn.isEmpty()) {
       return nothing(invocation.getMethod().getReturnType());
     }
+    return run(invocation, turn.get());
+  }
+
+  private @Nullable Object run(MethodInvocation invocation, Turn turn) throws Throwable {
+    long start = System.nanoTime();
+    Throwable failure = null;
     try {
       return invocation.proceed();
+    } catch (Throwable e) {
+      failure = e;
+      throw e;
     } finally {
-      turn.get().close();
+      try (turn) {
+        ended(invocation.getMethod(), start, failure);
+      }
     }
   }
 
   private void runLate(MethodInvocation invocation, Turn turn) {
-    try (turn) {
-      invocation.proceed();
+    try {
+      run(invocation, turn);
     } catch (Throwable e) {
       log.error("{} failed", invocation.getMethod(), e);
     }
   }
 
+  /** Records a run that began at the given {@link System#nanoTime}. */
+  void ended(Method method, long start, @Nullable Throwable failure) {
+    var name = guarded(method).name;
+    runner.get().ifPresent(jobs -> jobs.ended(name, name, start, failure));
+  }
+
   /** Returns a turn to run now. Otherwise, {@code late} may get one on a scheduler's thread. */
   Optional<Turn> ask(ProxyMethodInvocation invocation, Consumer<Turn> late) {
     var method = invocation.getMethod();
+    var guarded = guarded(method);
     var due =
         invocation.getUserAttribute(Due.class.getName()) instanceof Due carried
             ? carried
             : CronScheduler.take(method);
-    // A scheduler with a concurrency limit blocks its caller, which must not be the election.
-    Consumer<Turn> later = turn -> NEW_THREAD.execute(() -> submit(due, () -> late.accept(turn)));
-    var election = coordinator.get().orElse(null);
-    if (election == null) {
-      return Optional.empty();
-    }
-    if (due != null) {
-      var answer = election.due(name(method), due.instant(), later);
-      due.leftOut().forEach(instant -> election.leftOut(name(method), instant));
-      return await(answer);
-    }
+    // A periodic method that calls a guarded one of the same name does not make that one periodic.
+    var own = due != null && (guarded.scheduled || due.instant() != null) ? due : null;
     var arguments = Arrays.asList(invocation.getArguments());
     int continuation = KotlinDetector.isSuspendingFunction(method) ? 1 : 0;
-    return election.call(
-        new Call(this, method, arguments.subList(0, arguments.size() - continuation)), later);
+    var call =
+        new Call(this, method, guarded.name, arguments.subList(0, arguments.size() - continuation));
+    return runner.get().flatMap(jobs -> jobs.ask(guarded.name, own, call, late));
   }
 
-  private String name(Method method) {
-    return CronJobs.name(beanName, method);
-  }
-
-  private void submit(@Nullable Due due, Runnable job) {
-    var executor = due != null ? due.scheduler() : scheduler.get();
-    try {
-      (executor != null ? executor : NEW_THREAD).execute(job);
-    } catch (RejectedExecutionException e) {
-      job.run(); // The application is stopping, but the hand-over waits for this job.
-    }
-  }
-
-  private static Optional<Turn> await(CompletableFuture<Optional<Turn>> answer) {
-    try {
-      return answer.get(ANSWER_SECONDS, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } catch (ExecutionException | TimeoutException e) {
-      log.debug("The coordinator has not answered yet, so the job may run later", e);
-    }
-    answer.complete(Optional.empty());
-    return answer.join();
+  private Guarded guarded(Method invoked) {
+    return methods.computeIfAbsent(
+        invoked,
+        key -> {
+          var method = AopUtils.getMostSpecificMethod(key, type);
+          return new Guarded(ScheduledJobs.name(beanName, method), JobShapes.isScheduled(method));
+        });
   }
 
   /** Returns what a call that does not run returns. */

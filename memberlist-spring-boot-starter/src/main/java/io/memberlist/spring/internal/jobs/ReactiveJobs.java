@@ -28,8 +28,8 @@ final class ReactiveJobs {
         Flux.defer(
             () ->
                 guard
-                    .ask(invocation, turn -> runLate(invocation, turn))
-                    .map(turn -> run(invocation, turn))
+                    .ask(invocation, turn -> runLate(invocation, guard, turn))
+                    .map(turn -> run(invocation, guard, turn))
                     .orElseGet(Flux::empty));
     if (KotlinDetector.isSuspendingFunction(method)) {
       // Spring's proxy turns this publisher into the result of the suspending function.
@@ -51,13 +51,20 @@ final class ReactiveJobs {
     toFlux(result).subscribe(value -> {}, e -> JobGuard.log.error("{} failed", method, e));
   }
 
-  private static void runLate(ProxyMethodInvocation invocation, Turn turn) {
-    run(invocation, turn)
+  private static void runLate(ProxyMethodInvocation invocation, JobGuard guard, Turn turn) {
+    run(invocation, guard, turn)
         .subscribe(value -> {}, e -> JobGuard.log.error("{} failed", invocation.getMethod(), e));
   }
 
-  private static Flux<Object> run(ProxyMethodInvocation invocation, Turn turn) {
-    return Flux.using(() -> turn, unused -> proceed(invocation), Turn::close);
+  private static Flux<Object> run(ProxyMethodInvocation invocation, JobGuard guard, Turn turn) {
+    var method = invocation.getMethod();
+    return Flux.using(
+        System::nanoTime,
+        start ->
+            proceed(invocation)
+                .doOnComplete(() -> guard.ended(method, start, null))
+                .doOnError(failure -> guard.ended(method, start, failure)),
+        start -> turn.close());
   }
 
   private static Flux<Object> proceed(ProxyMethodInvocation invocation) {

@@ -1,5 +1,7 @@
 package io.memberlist.spring.internal.jobs;
 
+import static io.memberlist.UntrustedText.escape;
+
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,43 +31,55 @@ public final class TaggedInstances implements Roster {
 
   private final LongConsumer correction;
   private final BooleanSupplier formerlyBlank;
+  private final BooleanSupplier readinessIsTagged;
+  private volatile @Nullable String otherSpelling;
 
   /**
    * Creates a roster that passes a corrected start of the local node to {@code correction}.
    *
    * @param formerlyBlank whether older versions announce a blank name with the local settings
+   * @param readinessIsTagged whether instances with the local settings announce their readiness
    */
-  public TaggedInstances(LongConsumer correction, BooleanSupplier formerlyBlank) {
+  public TaggedInstances(
+      LongConsumer correction, BooleanSupplier formerlyBlank, BooleanSupplier readinessIsTagged) {
+    this.readinessIsTagged = readinessIsTagged;
     this.formerlyBlank = formerlyBlank;
     this.correction = correction;
   }
 
-  /** Warns if the name of the application joins members that differ, or splits its instances. */
-  public static void warnOfAmbiguousName(Memberlist node) {
+  /**
+   * Warns if the local node names no application, so that members that differ are taken for one.
+   */
+  public static void warnIfUnnamed(Memberlist node) {
     var local = node.node(node.config().name()).orElse(null);
-    if (local == null) {
-      return;
-    }
-    var application = local.tags().get(ServiceTags.APP);
-    if (application == null) {
+    if (local != null && !ApplicationInstances.isNamed(local)) {
       log.warn(
           "This node's metadata has no application name, so all members without one are treated as"
               + " the same application, and the first by name is the coordinator ({}). A Delegate"
               + " bean that supplies metadata can add the name with Tags.encode(nodeTags.all())",
           local.name());
-      return;
     }
-    node.members().stream()
-        .filter(other -> ApplicationInstances.match(application, other) == Match.YES)
-        .filter(other -> !ApplicationInstances.shareCoordinator(local, other))
-        .findFirst()
-        .ifPresent(
-            other ->
-                log.warn(
-                    "The applications '{}' and '{}' have a coordinator each, so their jobs run twice."
-                        + " If they are one, spell spring.application.name alike on all instances",
-                    application,
-                    other.tags().get(ServiceTags.APP)));
+  }
+
+  /** Warns if a member's application differs from the local one only in case. */
+  public void warnOfOtherSpelling(Memberlist node, Node member) {
+    var application =
+        node.node(node.config().name())
+            .map(local -> local.tags().get(ServiceTags.APP))
+            .orElse(null);
+    var other = member.tags().get(ServiceTags.APP);
+    if (application != null
+        && other != null
+        && ApplicationInstances.match(application, member) == Match.YES
+        && !other.equals(application)
+        && !other.equals(otherSpelling)) {
+      otherSpelling = other;
+      log.warn(
+          "The applications '{}' and '{}' have a coordinator each, so their jobs run twice."
+              + " If they are one, spell spring.application.name alike on all instances",
+          application,
+          escape(other));
+    }
   }
 
   @Override
@@ -87,6 +102,11 @@ public final class TaggedInstances implements Roster {
     } catch (NumberFormatException e) {
       return UNKNOWN;
     }
+  }
+
+  @Override
+  public boolean isReady(Node member) {
+    return !"0".equals(member.tags().get(ServiceTags.UP)) || !readinessIsTagged.getAsBoolean();
   }
 
   @Override
@@ -113,7 +133,10 @@ public final class TaggedInstances implements Roster {
         all.stream().filter(each -> each.state() == NodeState.ALIVE && start(each) >= 0).toList();
     return settled && alive.size() >= minMembers
         ? alive.stream()
-            .min(Comparator.comparingLong(this::start).thenComparing(Node::name))
+            .min(
+                Comparator.comparing((Node each) -> !isReady(each))
+                    .thenComparingLong(this::start)
+                    .thenComparing(Node::name))
             .map(Node::name)
         : Optional.empty();
   }

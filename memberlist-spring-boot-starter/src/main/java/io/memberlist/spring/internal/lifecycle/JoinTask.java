@@ -2,6 +2,7 @@ package io.memberlist.spring.internal.lifecycle;
 
 import io.memberlist.Memberlist;
 import io.memberlist.MemberlistException;
+import io.memberlist.Problem;
 import io.memberlist.join.Backoff;
 import io.memberlist.join.JoinFailure;
 import io.memberlist.join.JoinListener;
@@ -16,6 +17,7 @@ import io.memberlist.spring.event.JoinSucceededEvent;
 import io.memberlist.spring.internal.config.Durations;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
@@ -41,6 +43,10 @@ public final class JoinTask implements JoinListener {
 
   private static final long POLL_MILLIS = 10;
 
+  private static final String CONSEQUENCE =
+      "Until it has joined, this instance runs all @RunOnCoordinator jobs itself, unless"
+          + " 'memberlist.coordinator.min-members' is above 1, and owns no keys";
+
   private final CountDownLatch attempted = new CountDownLatch(1);
   private final Memberlist memberlist;
   private final EventQueue events;
@@ -51,6 +57,7 @@ public final class JoinTask implements JoinListener {
   private @Nullable RetryingJoin join;
   private boolean cancelled;
   private volatile @Nullable JoinProblem lastProblem;
+  private volatile @Nullable Instant failingSince;
 
   public JoinTask(
       Memberlist memberlist,
@@ -77,6 +84,7 @@ public final class JoinTask implements JoinListener {
   }
 
   public synchronized void start() {
+    board.reportFrom(this::problems);
     join = builder.listener(this).start();
     if (cancelled) {
       join.close();
@@ -145,8 +153,23 @@ public final class JoinTask implements JoinListener {
     return Objects.requireNonNull(join, "the join has not been started");
   }
 
+  /** The others may have joined this node meanwhile, also after it has given up. */
+  private List<Problem> problems() {
+    var since = failingSince;
+    if (since == null || !isCutOff()) {
+      return List.of();
+    }
+    var text = "This instance could not join any of its seeds; its log has the reasons. ";
+    return List.of(new Problem(Problem.Code.NOT_JOINED, text + CONSEQUENCE + ".", since));
+  }
+
+  private boolean isCutOff() {
+    return memberlist.status() == Memberlist.Status.RUNNING && memberlist.numMembers() <= 1;
+  }
+
   @Override
   public void onJoined(int attempt, int answered) {
+    failingSince = null;
     board.update(status -> status.succeeded(Instant.now()));
     attempted.countDown();
     events.add(origin -> new JoinSucceededEvent(origin, answered, attempt, false));
@@ -161,6 +184,7 @@ public final class JoinTask implements JoinListener {
     var reasons = problem.reasons();
     var now = Instant.now();
     board.update(status -> status.failed(now, reasons, pause == null ? null : now.plus(pause)));
+    failingSince = failure.alone() ? null : Objects.requireNonNullElse(failingSince, now);
     if (failure.alone()) {
       board.foundAlone();
     }
@@ -178,7 +202,11 @@ public final class JoinTask implements JoinListener {
       return;
     }
     log.atLevel(repeated && attempt % WARN_EVERY != 0 ? Level.DEBUG : Level.WARN)
-        .log("Could not join the cluster, attempt {}: {}", attempt, problem.text());
+        .log(
+            "Could not join the cluster, attempt {}: {}{}",
+            attempt,
+            problem.text(),
+            isCutOff() ? ". " + CONSEQUENCE : "");
     if (attempt > maxRetries) {
       log.error("Gave up joining the cluster after {} attempts", attempt);
       events.add(origin -> new JoinAbandonedEvent(origin, attempt));

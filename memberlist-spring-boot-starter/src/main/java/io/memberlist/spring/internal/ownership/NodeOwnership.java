@@ -12,8 +12,13 @@ import io.memberlist.spring.cluster.OwnershipChangedEvent;
 import io.memberlist.spring.discovery.ServiceTags;
 import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.FeatureMeters;
+import io.memberlist.spring.internal.SoleInstance;
+import io.memberlist.spring.internal.config.Durations;
+import io.memberlist.spring.internal.status.FeatureStatus;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.SingletonBeanRegistry;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -23,7 +28,7 @@ import org.springframework.util.ClassUtils;
  * The one ownership of the application's node. The load balancer only looks up owners in it, so the
  * instance takes a share of the keys no earlier than {@link #takePart}.
  */
-public final class NodeOwnership implements AutoCloseable {
+public final class NodeOwnership implements FeatureStatus, AutoCloseable {
 
   public static final String BEAN_NAME = "memberlistNodeOwnership";
 
@@ -31,6 +36,8 @@ public final class NodeOwnership implements AutoCloseable {
   private final ConfigurableApplicationContext context;
   private final String application;
   private final Duration takeoverDelay;
+  private final int minMembers;
+  private final @Nullable SoleInstance sole;
   private final ManagedOwnership ownership;
   private volatile @Nullable Readiness readiness;
   private @Nullable FeatureMeters meters;
@@ -49,7 +56,14 @@ public final class NodeOwnership implements AutoCloseable {
         ApplicationInstances.nameIn(
             context.getEnvironment(),
             context.getBean(MemberlistDiscoveryProperties.class).getServiceId());
-    ownership = builderFor(node).minMembers(minMembers).listener(this::publish).build();
+    this.minMembers = minMembers;
+    sole = node == memberlist ? SoleInstance.in(context.getEnvironment()) : null;
+    ownership =
+        builderFor(node)
+            .takeoverDelay(sole != null ? Duration.ZERO : takeoverDelay)
+            .minMembers(sole != null ? 1 : minMembers)
+            .listener(this::publish)
+            .build();
   }
 
   /** Returns the bean if the application takes a share of the keys, without creating it. */
@@ -82,14 +96,34 @@ public final class NodeOwnership implements AutoCloseable {
 
   /** Makes this instance take a share of the keys whenever it is ready. */
   public synchronized Ownership takePart() {
-    if (readiness == null) {
-      readiness = Readiness.follow(node, ownership, context);
+    var following = readiness;
+    if (following == null) {
+      following = Readiness.follow(node, ownership, context, sole != null);
+      readiness = following;
       if (ClassUtils.isPresent(
           "io.micrometer.core.instrument.MeterRegistry", getClass().getClassLoader())) {
         meters = OwnershipMeters.register(ownership, context);
       }
     }
-    return ownership;
+    return sole == null ? ownership : whileAlone(sole, following);
+  }
+
+  private Ownership whileAlone(SoleInstance instance, Readiness following) {
+    return new SoleOwnership(
+        ownership, node, () -> following.isWilling() && instance.isAlone(node));
+  }
+
+  @Override
+  public Map<String, String> settings() {
+    var settings = new TreeMap<String, String>();
+    if (readiness != null) {
+      settings.put("memberlist.ownership.takeover-delay", Durations.format(takeoverDelay));
+      settings.put("memberlist.ownership.min-members", Integer.toString(minMembers));
+      for (var shards : ownership.allShards()) {
+        settings.put("count of the shards " + shards.name(), Integer.toString(shards.count()));
+      }
+    }
+    return settings;
   }
 
   /** Returns the owners of any application, without making this instance take part. */

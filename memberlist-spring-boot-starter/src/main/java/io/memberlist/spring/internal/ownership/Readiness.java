@@ -43,11 +43,16 @@ final class Readiness implements SmartApplicationListener, NodeWatcher {
   /** The state in the latest event, or null before the first. */
   private @Nullable ReadinessState heard;
 
+  /** Whether the announcement is not waited for, until it has been up once. */
+  private boolean early;
+
   private boolean closing;
   private boolean joined;
   private boolean declared;
 
-  private Readiness(Memberlist node, ManagedOwnership ownership, ApplicationContext context) {
+  private Readiness(
+      Memberlist node, ManagedOwnership ownership, ApplicationContext context, boolean alone) {
+    early = alone;
     this.node = node;
     this.ownership = ownership;
     this.context = context;
@@ -57,14 +62,19 @@ final class Readiness implements SmartApplicationListener, NodeWatcher {
     boolean reported = context.getBeanNamesForType(ApplicationArguments.class).length > 0;
     announcement =
         reported ? context.getBeanProvider(ServiceAnnouncement.class).getIfUnique() : null;
-    initial = reported ? ReadinessState.REFUSING_TRAFFIC : ReadinessState.ACCEPTING_TRAFFIC;
+    initial =
+        reported && !alone ? ReadinessState.REFUSING_TRAFFIC : ReadinessState.ACCEPTING_TRAFFIC;
     availability = context.getBeanProvider(ApplicationAvailability.class).getIfUnique();
     timers = node.channel("memberlist.ownership.readiness", ChannelHandler.NONE);
   }
 
+  /** Begins to follow. An instance that starts {@code alone} is ready until it says otherwise. */
   static Readiness follow(
-      Memberlist node, ManagedOwnership ownership, ConfigurableApplicationContext context) {
-    var readiness = new Readiness(node, ownership, context);
+      Memberlist node,
+      ManagedOwnership ownership,
+      ConfigurableApplicationContext context,
+      boolean alone) {
+    var readiness = new Readiness(node, ownership, context, alone);
     context.addApplicationListener(readiness);
     readiness.timers.watch(readiness);
     return readiness;
@@ -128,11 +138,17 @@ final class Readiness implements SmartApplicationListener, NodeWatcher {
 
   private void poll() {
     timers.schedule(POLL_INTERVAL, this::poll);
-    boolean up = announcement == null || announcement.isUp();
     synchronized (this) {
       joined |= hasJoined();
-      declare(joined && up && isAccepting() && !closing);
+      declare(joined && isWilling());
     }
+  }
+
+  /** Returns whether the instance wants keys, joined or not. */
+  synchronized boolean isWilling() {
+    boolean up = announcement == null || announcement.isUp();
+    early &= !up;
+    return (up || early) && isAccepting() && !closing;
   }
 
   /** While no attempt is due, the application or an operator may have joined the node by hand. */

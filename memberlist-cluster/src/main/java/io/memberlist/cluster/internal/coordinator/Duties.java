@@ -1,0 +1,67 @@
+package io.memberlist.cluster.internal.coordinator;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.jspecify.annotations.Nullable;
+
+/** The duties for which this instance is in line. Thread-safe. */
+final class Duties {
+
+  private final Shared shared;
+  private final Runnable askAll;
+  private final Duty role;
+  private final Map<String, Duty> jobs = new ConcurrentSkipListMap<>();
+  private volatile List<Duty> all;
+
+  Duties(Shared shared, Runnable askAll) {
+    this.shared = shared;
+    this.askAll = askAll;
+    role = new Duty(shared, null, askAll);
+    all = List.of(role);
+  }
+
+  synchronized void add(String job, String schedule) {
+    var duty = jobs.get(job);
+    if (duty == null && jobs.size() >= RunHistory.MOST_JOBS) {
+      throw new IllegalStateException(
+          "%s jobs have been added, so %s cannot be; run it on the coordinator without adding it"
+              .formatted(RunHistory.MOST_JOBS, job));
+    }
+    duty = duty != null ? duty : new Duty(shared, job, askAll);
+    duty.line.schedule(schedule);
+    duty.removed(false);
+    if (jobs.put(job, duty) == null) {
+      var longer = new ArrayList<>(all);
+      longer.add(duty);
+      all = List.copyOf(longer);
+    }
+  }
+
+  /** The duty stays, because it must still be handed over. */
+  void remove(String job) {
+    var duty = jobs.get(job);
+    if (duty != null) {
+      duty.removed(true);
+    }
+  }
+
+  Duty role() {
+    return role;
+  }
+
+  /** Returns the duty that a job is part of. */
+  Duty of(String job) {
+    return jobs.getOrDefault(job, role);
+  }
+
+  @Nullable Duty added(String job) {
+    return jobs.get(job);
+  }
+
+  /** Returns the role, and then the jobs. */
+  List<Duty> all() {
+    return all;
+  }
+}

@@ -1,0 +1,123 @@
+package io.memberlist.cluster.internal.coordinator;
+
+import io.memberlist.channel.Channel;
+import io.memberlist.cluster.Job;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Outcome;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The latest run of each job that has ended on any instance. Thread-safe. */
+final class JobRecords {
+
+  /** An outcome, and when its age was right, on the node's clock. */
+  private record Entry(Outcome outcome, long at) {
+    Outcome asOf(long now) {
+      return outcome.olderBy(Math.max(0, now - at));
+    }
+  }
+
+  private final Channel channel;
+  private final Clocks clocks;
+  private final Predicate<String> isAdded;
+  private final Map<String, Entry> entries = new LinkedHashMap<>();
+  private final Set<String> untold = new LinkedHashSet<>();
+  private boolean warned;
+
+  /** Creates records in which the jobs that match {@code isAdded} are the last to be forgotten. */
+  JobRecords(Channel channel, Clocks clocks, Predicate<String> isAdded) {
+    this.channel = channel;
+    this.clocks = clocks;
+    this.isAdded = isAdded;
+  }
+
+  /** Notes a run that has just ended on this instance. */
+  synchronized void ran(String job, String local, Duration duration, @Nullable Throwable failure) {
+    var known = entries.get(job);
+    long end = clocks.millis();
+    long earlierSuccess = known == null ? 0 : known.outcome.succeeded();
+    var outcome =
+        new Outcome(
+            job,
+            known == null ? end : Math.max(end, known.outcome.version() + 1),
+            local,
+            end - duration.toMillis(),
+            duration.toNanos(),
+            failure == null ? "" : failure.getClass().getName(),
+            failure == null ? end : earlierSuccess,
+            0);
+    untold.add(job);
+    put(outcome);
+  }
+
+  synchronized void heard(Outcome outcome) {
+    var known = entries.get(outcome.job());
+    if (known == null || outcome.version() > known.outcome.version()) {
+      put(outcome);
+    }
+  }
+
+  private void put(Outcome outcome) {
+    entries.remove(outcome.job());
+    entries.put(outcome.job(), new Entry(outcome, channel.nanoTime()));
+    if (entries.size() <= RunHistory.MOST_JOBS) {
+      return;
+    }
+    var oldest =
+        entries.keySet().stream().filter(isAdded.negate()).findFirst().orElse(outcome.job());
+    entries.remove(oldest);
+    untold.remove(oldest);
+    if (!warned) {
+      warned = true;
+      Election.LOG.warn(
+          "Only {} jobs keep a record of their last run; use fewer job names",
+          RunHistory.MOST_JOBS);
+    }
+  }
+
+  /** Returns the runs on this instance that the others have not been told of. */
+  synchronized List<Outcome> takeUntold() {
+    long now = channel.nanoTime();
+    var result = untold.stream().map(entries::get).filter(Objects::nonNull).toList();
+    untold.clear();
+    return result.stream().map(entry -> entry.asOf(now)).toList();
+  }
+
+  synchronized List<Outcome> all() {
+    long now = channel.nanoTime();
+    return entries.values().stream().map(entry -> entry.asOf(now)).toList();
+  }
+
+  synchronized List<String> names() {
+    return List.copyOf(entries.keySet());
+  }
+
+  /** Returns whether a run of the job is known to have ended within the given time. */
+  synchronized boolean ranWithin(String job, long nanos) {
+    var entry = entries.get(job);
+    return entry != null && entry.asOf(channel.nanoTime()).ageNanos() < nanos;
+  }
+
+  synchronized Job describe(String job, @Nullable String schedule, @Nullable String instance) {
+    var entry = entries.get(job);
+    if (entry == null) {
+      return new Job(job, schedule, instance, null, null);
+    }
+    var last = entry.outcome;
+    var run =
+        new Job.Run(
+            last.instance(),
+            Instant.ofEpochMilli(last.started()),
+            Duration.ofNanos(last.durationNanos()),
+            last.failure().isEmpty() ? null : last.failure());
+    var success = last.succeeded() == 0 ? null : Instant.ofEpochMilli(last.succeeded());
+    return new Job(job, schedule, instance, run, success);
+  }
+}

@@ -1,0 +1,115 @@
+package io.memberlist.spring.internal.jobs;
+
+import io.memberlist.cluster.Coordinator;
+import io.memberlist.cluster.Job;
+import io.memberlist.spring.internal.FeatureMeters;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.Timer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** The meters of jobs. Their tag is not "job", which Prometheus uses for the scraped target. */
+final class JobMeters {
+
+  private static final String NAME = "job.name";
+
+  private record Series(String job, boolean success) {}
+
+  private final Coordinator election;
+  private final Map<String, Schedule> schedules = new ConcurrentHashMap<>();
+  private final Map<String, Gauge> gauges = new HashMap<>();
+  private final Map<Series, Timer> timers = new HashMap<>();
+  private @Nullable MeterRegistry registry;
+  private Tags tags = Tags.empty();
+
+  private JobMeters(Coordinator election) {
+    this.election = election;
+  }
+
+  static JobMeters register(Coordinator election, ConfigurableApplicationContext context) {
+    var meters = new JobMeters(election);
+    FeatureMeters.register(context, meters::bind);
+    return meters;
+  }
+
+  /** Meters come and go with the jobs, so this class removes them itself. */
+  private synchronized List<Meter> bind(MeterRegistry found, Tags common) {
+    registry = found;
+    tags = common;
+    schedules.forEach(this::add);
+    return List.of();
+  }
+
+  /** The timers exist from the start, since a rate misses the first value of a series. */
+  synchronized void add(String job, Schedule schedule) {
+    schedules.put(job, schedule);
+    var bound = registry;
+    if (bound != null) {
+      timer(bound, new Series(job, true));
+      timer(bound, new Series(job, false));
+      gauges.put(
+          job,
+          Gauge.builder("memberlist.job.overdue", () -> overdueSeconds(job))
+              .description("For how long a successful run of the job on any instance is overdue")
+              .baseUnit("seconds")
+              .tags(tags.and(NAME, job))
+              .register(bound));
+    }
+  }
+
+  synchronized void remove(String job) {
+    schedules.remove(job);
+    var gauge = gauges.remove(job);
+    if (registry != null && gauge != null) {
+      registry.remove(gauge);
+    }
+  }
+
+  synchronized void ran(String job, Duration duration, boolean success) {
+    if (registry != null) {
+      timer(registry, new Series(job, success)).record(duration);
+    }
+  }
+
+  private Timer timer(MeterRegistry bound, Series series) {
+    return timers.computeIfAbsent(
+        series,
+        key ->
+            Timer.builder("memberlist.job.runs")
+                .description("Runs of a job on this instance")
+                .tags(tags.and(NAME, key.job, "outcome", key.success ? "success" : "failure"))
+                .register(bound));
+  }
+
+  /** A run may take as long as the last one did before it counts as overdue. */
+  private double overdueSeconds(String name) {
+    var schedule = schedules.get(name);
+    if (schedule == null) {
+      return 0;
+    }
+    var job = election.jobs().stream().filter(each -> each.name().equals(name)).findAny();
+    var usual = job.map(Job::lastRun).map(Job.Run::duration).orElse(Duration.ZERO);
+    return schedule
+        .next(job.map(Job::lastSuccess).orElse(null))
+        .map(due -> Math.max(0, Duration.between(due.plus(usual), Instant.now()).toSeconds()))
+        .orElse(0L);
+  }
+
+  synchronized void close() {
+    var bound = registry;
+    registry = null;
+    if (bound != null) {
+      gauges.values().forEach(bound::remove);
+      timers.values().forEach(bound::remove);
+    }
+  }
+}
