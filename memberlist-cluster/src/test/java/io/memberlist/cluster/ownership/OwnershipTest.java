@@ -18,6 +18,7 @@ import io.memberlist.cluster.ManagedOwnership.Status;
 import io.memberlist.cluster.Owners;
 import io.memberlist.cluster.Ownership;
 import io.memberlist.cluster.OwnershipChange;
+import io.memberlist.cluster.Shards;
 import io.memberlist.test.VirtualCluster;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,6 +27,8 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 class OwnershipTest {
@@ -217,26 +220,70 @@ class OwnershipTest {
         .withMessageContaining("minMembers is 0");
   }
 
-  @Test
-  void twoCountsOnTwoInstancesAreAnErrorInBothLogs() {
+  private List<String> warningsDuring(Runnable steps) {
     var lines = new ListAppender<ILoggingEvent>();
     var log = (Logger) LoggerFactory.getLogger("io.memberlist.cluster.ownership");
     lines.start();
     log.addAppender(lines);
-    ready(1, "shop").shards("outbox", 16);
-    var second = ready(2, "shop");
-    settle();
-
-    second.shards("outbox", 32);
-    settle();
-
+    steps.run();
     log.detachAppender(lines);
-    assertThat(lines.list)
-        .filteredOn(line -> line.getLevel() == Level.ERROR)
+    return lines.list.stream()
+        .filter(line -> line.getLevel().isGreaterOrEqual(Level.WARN))
         .map(ILoggingEvent::getFormattedMessage)
-        .satisfiesExactlyInAnyOrder(
-            line -> assertThat(line).contains("16 on node-1 and of 32 on node-2"),
-            line -> assertThat(line).contains("32 on node-2 and of 16 on node-1"));
+        .toList();
+  }
+
+  private void settleWithOneCountInUse(Shards one, Shards other) {
+    for (int step = 0; step < 400; step++) {
+      assertThat(one.mine().isEmpty() || other.mine().isEmpty()).isTrue();
+      cluster.advance(ofMillis(10));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"32, true", "32, false", "8, true", "8, false"})
+  void anInstanceWithANewCountWaitsUntilTheOldOneIsOutOfUse(int count, boolean asksAfterItIsReady) {
+    var old = ready(1, "shop");
+    var before = old.shards("outbox", 16);
+    settle();
+    var next = ready(2, "shop");
+    if (asksAfterItIsReady) {
+      settle();
+    }
+    var after = next.shards("outbox", count);
+
+    assertThat(warningsDuring(() -> settleWithOneCountInUse(before, after)))
+        .singleElement()
+        .asString()
+        .contains(count + " on node-2 and of 16 on node-1", "node-2 waits");
+    assertThat(before.mine()).hasSize(16);
+
+    old.setReady(false);
+    settleWithOneCountInUse(before, after);
+    old.setReady(true);
+    settleWithOneCountInUse(before, after);
+    assertThat(after.mine()).hasSize(count);
+  }
+
+  @Test
+  void ofTwoCountsThatStartTogetherOneIsUsed() {
+    var lower = ready(1, "shop").shards("outbox", 16);
+    var higher = ready(2, "shop").shards("outbox", 32);
+
+    settleWithOneCountInUse(lower, higher);
+
+    assertThat(lower.mine().size() + higher.mine().size()).isIn(16, 32);
+  }
+
+  @Test
+  void tooFewInstancesAreNoWarningUnlessThatLasts() {
+    Ownership.builder(node(1), "shop").minMembers(2).build().setReady(true);
+
+    assertThat(warningsDuring(() -> cluster.advance(ofSeconds(20)))).isEmpty();
+    assertThat(warningsDuring(() -> cluster.advance(ofSeconds(20))))
+        .singleElement()
+        .asString()
+        .contains("min-members");
   }
 
   @Test

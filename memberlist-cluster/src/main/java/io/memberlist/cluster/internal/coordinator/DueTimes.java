@@ -146,7 +146,9 @@ final class DueTimes {
     if (peer != null) {
       clocks.announced(peer, run);
     }
-    if (peer == null || hasSameDueTimes(peer, run.job())) {
+    boolean isNew =
+        !history.knows(run.job()) && candidates.any(line::isLackedBy) && line.job() != null;
+    if (!isNew && (peer == null || hasSameDueTimes(peer, run.job()))) {
       drop(
           pendingRuns.of(run.job()),
           each -> each.due < run.due(),

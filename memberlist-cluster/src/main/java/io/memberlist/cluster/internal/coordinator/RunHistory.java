@@ -60,6 +60,7 @@ final class RunHistory {
   void addOwn(Run run) {
     var own = series.getOrDefault(run.job(), new TreeSet<>());
     put(run);
+    own.tailSet(run.due()).clear(); // Those are from before the clock was set back.
     own.add(run.due());
     if (own.size() > MOST_IN_A_SERIES) {
       own.pollFirst();

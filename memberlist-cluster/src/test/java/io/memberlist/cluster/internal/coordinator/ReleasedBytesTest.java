@@ -3,11 +3,16 @@ package io.memberlist.cluster.internal.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Answer;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Claim;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Outcome;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Outcomes;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Profile;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Run;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Status;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Waiting;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -46,6 +51,24 @@ class ReleasedBytesTest {
         new Status(1, 2, 3, Role.WANTING, false, 4, 5, 6, "", List.of(), true, List.of()),
         "01000000000000000100000000000000020000000000000003010000000000000000040000000000"
             + "000005000000000000000600000000010000");
+  }
+
+  @Test
+  void aProfileFollowsTheReleasedStatus() {
+    var profile = new Profile(true, 7, Map.of("a", new Claim("b", Role.HOLDING, false)));
+    assertReleased(
+        new Status(1, 2, 3, Role.WANTING, false, 4, 5, 6, "", List.of(), true, List.of(), profile),
+        "01000000000000000100000000000000020000000000000003010000000000000000040000000000"
+            + "000005000000000000000600000000010000"
+            + "01000000000000000700010001610001620200");
+  }
+
+  @Test
+  void outcomes() {
+    assertReleased(
+        new Outcomes(List.of(new Outcome("a", 1, "b", 2, 3, "c", 4, 5))),
+        "040001000161000000000000000100016200000000000000020000000000000003000163"
+            + "00000000000000040000000000000005");
   }
 
   @Test
