@@ -193,6 +193,7 @@ interface CoordinatorMessage {
   /**
    * How the latest run of a job has ended. Instants are in milliseconds since 1970.
    *
+   * @param schedule what the job was added with, or empty
    * @param version is higher than that of any earlier run that its instance knew of
    * @param failure the class of the exception, or empty
    * @param succeeded when the latest successful run ended, or 0
@@ -200,6 +201,7 @@ interface CoordinatorMessage {
    */
   record Outcome(
       String job,
+      String schedule,
       long version,
       String instance,
       long started,
@@ -210,11 +212,20 @@ interface CoordinatorMessage {
 
     Outcome olderBy(long nanos) {
       return new Outcome(
-          job, version, instance, started, durationNanos, failure, succeeded, ageNanos + nanos);
+          job,
+          schedule,
+          version,
+          instance,
+          started,
+          durationNanos,
+          failure,
+          succeeded,
+          ageNanos + nanos);
     }
 
     void write(DataOutputStream out) throws IOException {
       out.writeUTF(job);
+      out.writeUTF(schedule);
       out.writeLong(version);
       out.writeUTF(instance);
       out.writeLong(started);
@@ -227,6 +238,7 @@ interface CoordinatorMessage {
     static Outcome read(DataInputStream in) throws IOException {
       return new Outcome(
           Run.readJob(in),
+          in.readUTF(),
           in.readLong(),
           in.readUTF(),
           in.readLong(),

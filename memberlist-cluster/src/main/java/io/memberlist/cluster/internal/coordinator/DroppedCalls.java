@@ -24,6 +24,8 @@ final class DroppedCalls {
 
   private final Set<String> warned = new HashSet<>();
 
+  private boolean warnedOfIdle;
+
   DroppedCalls(Skips skips) {
     this.skips = skips;
   }
@@ -33,6 +35,18 @@ final class DroppedCalls {
     leftToOthers.put(call, now);
     if (leftToOthers.size() > MOST_NAMES) {
       leftToOthers.remove(leftToOthers.keySet().iterator().next());
+    }
+  }
+
+  /** Warns, once, that the coordinator cannot make the call because it has no guarded work. */
+  synchronized void leftToIdle(String call) {
+    if (!warnedOfIdle) {
+      warnedOfIdle = true;
+      Election.LOG.warn(
+          "A call of {} runs nowhere: it is left to the coordinator, which has no guarded work at"
+              + " all. Only scheduled jobs move to the instances that have them. Give instances that"
+              + " differ in other guarded work different application names",
+          call);
     }
   }
 

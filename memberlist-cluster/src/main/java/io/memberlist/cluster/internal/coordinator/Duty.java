@@ -61,7 +61,7 @@ final class Duty {
     begun = false;
     named = null;
     phase = Phase.STARTING;
-    turns.enter(Phase.ELSEWHERE);
+    turns.enter(Phase.ELSEWHERE, false);
     turns.update(0);
     dueTimes.clear();
     vacancy.reset();
@@ -113,7 +113,8 @@ final class Duty {
     named = succession.named();
     var previous = phase;
     phase = succession.phase(now, legacy);
-    turns.enter(phase); // Whoever hears of the role may ask for a turn at once.
+    // Whoever hears of the role may ask for a turn at once.
+    turns.enter(phase, holder != null && !holder.takesPart());
     if (previous == Phase.ELSEWHERE && phase == Phase.VACANT && before != null) {
       turns.holderFailed(before);
     }

@@ -80,15 +80,11 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
             quorum,
             new BlindPeriods(channel, clocks, candidates, quorum),
             new RunHistory(clocks),
-            new JobRecords(channel, clocks, this::isAdded),
+            new JobRecords(channel, clocks),
             new Skips());
     duties = new Duties(shared, this::askAll);
     statusExchange = new StatusExchange(node, shared, duties);
     jobList = new JobList(duties, shared.records());
-  }
-
-  private boolean isAdded(String job) {
-    return duties.added(job) != null;
   }
 
   private void askAll() {
@@ -150,7 +146,14 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
 
   /** Records a run that has just ended. The others hear of it at the next tick. */
   public void ran(String job, Duration duration, @Nullable Throwable failure) {
-    shared.records().ran(checked(job), candidates.localName(), duration, failure);
+    shared
+        .records()
+        .ran(
+            checked(job),
+            duties.of(job).line.schedule(),
+            candidates.localName(),
+            duration,
+            failure);
   }
 
   /** Runs a job on the calling thread, and records that. */

@@ -50,6 +50,7 @@ final class JobList {
       }
       schedule = schedule == null && claim != null ? claim.schedule() : schedule;
     }
+    schedule = schedule != null ? schedule : records.scheduleOf(job);
     var instance = own != null ? own.named() : schedule == null ? coordinator : null;
     return records.describe(job, schedule, instance);
   }

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The latest run of each job that has ended on any instance. Thread-safe. */
@@ -26,26 +25,25 @@ final class JobRecords {
 
   private final Channel channel;
   private final Clocks clocks;
-  private final Predicate<String> isAdded;
   private final Map<String, Entry> entries = new LinkedHashMap<>();
   private final Set<String> untold = new LinkedHashSet<>();
   private boolean warned;
 
-  /** Creates records in which the jobs that match {@code isAdded} are the last to be forgotten. */
-  JobRecords(Channel channel, Clocks clocks, Predicate<String> isAdded) {
+  JobRecords(Channel channel, Clocks clocks) {
     this.channel = channel;
     this.clocks = clocks;
-    this.isAdded = isAdded;
   }
 
   /** Notes a run that has just ended on this instance. */
-  synchronized void ran(String job, String local, Duration duration, @Nullable Throwable failure) {
+  synchronized void ran(
+      String job, String schedule, String local, Duration duration, @Nullable Throwable failure) {
     var known = entries.get(job);
     long end = clocks.millis();
     long earlierSuccess = known == null ? 0 : known.outcome.succeeded();
     var outcome =
         new Outcome(
             job,
+            schedule,
             known == null ? end : Math.max(end, known.outcome.version() + 1),
             local,
             end - duration.toMillis(),
@@ -70,8 +68,14 @@ final class JobRecords {
     if (entries.size() <= RunHistory.MOST_JOBS) {
       return;
     }
+    // Names that are chosen at run time must not displace the application's fixed jobs.
     var oldest =
-        entries.keySet().stream().filter(isAdded.negate()).findFirst().orElse(outcome.job());
+        entries.values().stream()
+            .map(Entry::outcome)
+            .filter(each -> each.schedule().isEmpty())
+            .findFirst()
+            .orElse(outcome)
+            .job();
     entries.remove(oldest);
     untold.remove(oldest);
     if (!warned) {
@@ -103,6 +107,12 @@ final class JobRecords {
   synchronized boolean ranWithin(String job, long nanos) {
     var entry = entries.get(job);
     return entry != null && entry.asOf(channel.nanoTime()).ageNanos() < nanos;
+  }
+
+  /** Returns the schedule that the job had at its last run, or null if it had none. */
+  synchronized @Nullable String scheduleOf(String job) {
+    var entry = entries.get(job);
+    return entry == null || entry.outcome.schedule().isEmpty() ? null : entry.outcome.schedule();
   }
 
   synchronized Job describe(String job, @Nullable String schedule, @Nullable String instance) {

@@ -50,6 +50,7 @@ final class Turns {
   private final Map<Object, Long> caughtUp = new HashMap<>();
 
   private Phase phase = Phase.STARTING;
+  private boolean holderIsIdle;
   private int open;
 
   /** Creates an instance that runs {@code drained} when the last turn after a step down closes. */
@@ -64,6 +65,7 @@ final class Turns {
   Optional<Turn> call(Object call, long periodNanos, Consumer<Turn> later, boolean goodStanding) {
     long now = shared.channel().nanoTime();
     Phase seen;
+    boolean idleHolder;
     synchronized (this) {
       var caughtUpAt = caughtUp.remove(call);
       if (beingMade.contains(call) || (caughtUpAt != null && now - caughtUpAt < periodNanos / 2)) {
@@ -79,6 +81,10 @@ final class Turns {
         return Optional.empty();
       }
       seen = phase;
+      idleHolder = holderIsIdle;
+    }
+    if (seen == Phase.ELSEWHERE && idleHolder) {
+      dropped.leftToIdle(call.toString());
     }
     switch (seen) {
       case ELSEWHERE, UNANNOUNCED -> dropped.leftToAnother(call.toString(), now);
@@ -130,7 +136,8 @@ final class Turns {
   }
 
   /** Sets the phase that decides what becomes of calls from now on. */
-  synchronized void enter(Phase current) {
+  synchronized void enter(Phase current, boolean idleHolder) {
+    holderIsIdle = idleHolder;
     phase = current;
     if (phase == Phase.HERE || phase == Phase.ELSEWHERE) {
       dropped.vacancyEnded();

@@ -1,0 +1,352 @@
+package io.memberlist.spring.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.awaitility.Awaitility.await;
+
+import io.memberlist.Memberlist;
+import io.memberlist.Problem;
+import io.memberlist.cluster.Job;
+import io.memberlist.cluster.Ownership;
+import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.autoconfigure.cluster.MemberlistCoordinatorAutoConfiguration;
+import io.memberlist.spring.autoconfigure.cluster.MemberlistOwnershipAutoConfiguration;
+import io.memberlist.spring.internal.status.FeatureStatus;
+import io.memberlist.spring.internal.status.JobStatus;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.availability.ApplicationAvailabilityBean;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+
+/** Which instance of a Spring application runs a job, and what it tells of that. */
+@ExtendWith(OutputCaptureExtension.class)
+class JobPlacementTest {
+
+  private static final Duration LONG = Duration.ofSeconds(30);
+
+  private final List<String> ran = new CopyOnWriteArrayList<>();
+
+  @EnableScheduling
+  static class Scheduling {}
+
+  class Mail {
+    private final String instance;
+
+    Mail(String instance) {
+      this.instance = instance;
+    }
+
+    @Scheduled(cron = "${mail:* * * * * *}")
+    @RunOnCoordinator(name = "mail")
+    public void send() {
+      ran.add(instance);
+    }
+  }
+
+  private ApplicationContextRunner instance(String name, String... properties) {
+    return new ApplicationContextRunner()
+        .withConfiguration(
+            AutoConfigurations.of(
+                MemberlistAutoConfiguration.class,
+                MemberlistCoordinatorAutoConfiguration.class,
+                MemberlistOwnershipAutoConfiguration.class))
+        .withPropertyValues(
+            "memberlist.name=" + name,
+            "memberlist.bind-addr=127.0.0.1",
+            "memberlist.bind-port=0",
+            "memberlist.leave.propagation-delay=0",
+            "memberlist.coordinator.settle-time=0")
+        .withPropertyValues(properties)
+        .withBean(Scheduling.class)
+        .withBean(SimpleMeterRegistry.class)
+        .withBean(ApplicationAvailabilityBean.class);
+  }
+
+  private ApplicationContextRunner withMail(String name, String... properties) {
+    return instance(name, properties).withBean("sender", Mail.class, () -> new Mail(name));
+  }
+
+  private static String[] joining(ApplicationContext other) {
+    return new String[] {
+      "memberlist.join.seeds=" + other.getBean(Memberlist.class).localNode().addressText(),
+      "memberlist.join.fail-fast=true"
+    };
+  }
+
+  private static MemberlistCoordinator coordinator(ApplicationContext context) {
+    return context.getBean(MemberlistCoordinator.class);
+  }
+
+  private static List<JobStatus> jobs(ConfigurableApplicationContext context) {
+    return FeatureStatus.ofAll(context.getBeanFactory()).stream()
+        .flatMap(each -> each.jobs().stream())
+        .toList();
+  }
+
+  private static long runs(ApplicationContext context, String job, String outcome) {
+    return context
+        .getBean(MeterRegistry.class)
+        .get("memberlist.job.runs")
+        .tags("job.name", job, "outcome", outcome)
+        .timer()
+        .count();
+  }
+
+  private void awaitRunOn(String instance) {
+    ran.clear();
+    await().atMost(LONG).until(() -> ran.contains(instance));
+  }
+
+  @Tag("long")
+  @Test
+  void aJobRunsWhereItIsScheduledAndAllKnowItsLastRun() {
+    withMail("web", "mail=-")
+        .run(
+            web ->
+                withMail("worker", joining(web))
+                    .run(
+                        worker -> {
+                          await()
+                              .atMost(LONG)
+                              .until(
+                                  () -> jobs(web).stream().anyMatch(job -> job.lastRun() != null));
+                          await().atMost(LONG).until(() -> runs(worker, "mail", "success") > 0);
+
+                          assertThat(ran).containsOnly("worker");
+                          assertThat(jobs(web))
+                              .singleElement()
+                              .returns("mail", JobStatus::name)
+                              .returns("cron * * * * * *", JobStatus::schedule)
+                              .returns("worker", job -> job.lastRun().instance());
+                          await().atMost(LONG).until(coordinator(web)::isCoordinator);
+                        }));
+  }
+
+  @Tag("long")
+  @Test
+  void aJobLeavesAnInstanceThatIsNotReadyOrHasLostItsBean() {
+    withMail("blue")
+        .run(
+            blue ->
+                withMail("green", joining(blue))
+                    .run(
+                        green -> {
+                          AvailabilityChangeEvent.publish(blue, ReadinessState.REFUSING_TRAFFIC);
+                          await()
+                              .atMost(LONG)
+                              .until(
+                                  () -> coordinator(blue).current().equals(Optional.of("green")));
+                          awaitRunOn("green");
+
+                          ((BeanDefinitionRegistry) green.getBeanFactory())
+                              .removeBeanDefinition("sender");
+                          awaitRunOn("blue");
+                        }));
+  }
+
+  class Daily {
+    @Scheduled(fixedDelay = 1, timeUnit = TimeUnit.DAYS)
+    @RunOnCoordinator
+    public void run() {
+      ran.add("daily");
+    }
+
+    @Scheduled(fixedDelay = 1, timeUnit = TimeUnit.DAYS, initialDelay = 0)
+    public void unguarded() {
+      ran.add("started");
+    }
+  }
+
+  @Tag("long")
+  @Test
+  void aPeriodicCallBesideAnotherRunnerIsMadeWhenThatStops() {
+    instance("old")
+        .run(
+            old -> {
+              var election = coordinator(old).election().orElseThrow();
+              election.addJob("daily.run", "fixedDelay PT24H");
+              instance("new", joining(old))
+                  .withPropertyValues("memberlist.coordinator.settle-time=1h")
+                  .withBean("daily", Daily.class, Daily::new)
+                  .run(
+                      next -> {
+                        await()
+                            .atMost(LONG)
+                            .until(
+                                () ->
+                                    ran.contains("started")
+                                        && "old".equals(jobs(next).get(0).instance()));
+                        assertThat(ran).doesNotContain("daily");
+
+                        old.getSourceApplicationContext().close();
+
+                        await().atMost(LONG).until(() -> ran.contains("daily"));
+                      });
+            });
+  }
+
+  @Test
+  void aJobThatIsNamedAtRunTimeRunsOnceAndSharesItsTag() {
+    var due = Instant.now();
+    instance("a")
+        .run(
+            context -> {
+              var coordinator = coordinator(context);
+              await().atMost(LONG).until(coordinator::isCoordinator);
+              for (var tenant : List.of("acme", "acme", "globex")) {
+                coordinator.runOnce("export " + tenant, due, () -> ran.add(tenant));
+              }
+
+              await()
+                  .atMost(LONG)
+                  .ignoreExceptions()
+                  .until(() -> runs(context, "other", "success") == 2);
+              assertThat(ran).containsExactlyInAnyOrder("acme", "globex");
+              assertThat(coordinator.jobs())
+                  .map(Job::name)
+                  .containsExactly("export acme", "export globex");
+            });
+  }
+
+  static class Failing {
+    @Scheduled(cron = "* * * * * *")
+    @RunOnCoordinator
+    public void run() {
+      throw new IllegalStateException("secret");
+    }
+  }
+
+  @Tag("long")
+  @Test
+  void aJobThatKeepsFailingIsCountedAndOverdue() {
+    instance("a", "memberlist.standalone=true")
+        .withBean("failing", Failing.class)
+        .run(
+            context -> {
+              assertThatIllegalStateException().isThrownBy(context.getBean(Failing.class)::run);
+
+              assertThat(runs(context, "failing.run", "failure")).isPositive();
+              assertThat(runs(context, "failing.run", "success")).isZero();
+              assertThat(jobs(context).get(0).lastRun().exceptionType())
+                  .isEqualTo("java.lang.IllegalStateException");
+              var overdue =
+                  context.getBean(MeterRegistry.class).get("memberlist.job.overdue").gauge();
+              await().atMost(LONG).until(() -> overdue.value() > 0);
+            });
+  }
+
+  @Test
+  void twoJobsOfOneNameFailTheStart() {
+    withMail("a")
+        .withBean("copy", Mail.class, () -> new Mail("copy"))
+        .run(
+            context ->
+                assertThat(context)
+                    .getFailure()
+                    .rootCause()
+                    .hasMessageContainingAll("sender.send()", "copy.send()", "'mail'"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"memberlist.standalone=true", "memberlist.test.alone=true"})
+  void anInstanceThatStartsAloneRunsWhatIsCalledAndOwnsAllKeys(String alone) {
+    withMail(
+            "a",
+            alone,
+            "mail=0 0 0 1 1 *",
+            "memberlist.coordinator.settle-time=1h",
+            "memberlist.coordinator.min-members=2")
+        .run(
+            context -> {
+              context.getBean(Mail.class).send();
+              var ownership = context.getBean(Ownership.class);
+
+              assertThat(ran).containsExactly("a");
+              assertThat(coordinator(context).isCoordinator()).isTrue();
+              assertThat(ownership.isMine("acme")).isTrue();
+              assertThat(ownership.shards("outbox", 16).mine()).hasSize(16);
+
+              AvailabilityChangeEvent.publish(
+                  context.getSourceApplicationContext(), ReadinessState.REFUSING_TRAFFIC);
+              assertThat(ownership.isMine("acme")).isFalse();
+            });
+  }
+
+  @Tag("long")
+  @Test
+  void itSharesTheKeysWithAnInstanceThatJoinsIt() {
+    instance("a", "memberlist.test.alone=true")
+        .run(
+            a -> {
+              var first = a.getBean(Ownership.class).shards("outbox", 16);
+              instance("b", joining(a))
+                  .run(
+                      b -> {
+                        var second = b.getBean(Ownership.class).shards("outbox", 16);
+                        await().atMost(LONG).until(() -> second.mine().size() == 8);
+                        assertThat(first.mine()).doesNotContainAnyElementsOf(second.mine());
+                      });
+            });
+  }
+
+  @Test
+  void anInstanceThatCannotJoinSaysWhatFollows(CapturedOutput output) {
+    instance("other", "memberlist.label=other")
+        .run(
+            other ->
+                instance("a", joining(other)[0])
+                    .run(
+                        context -> {
+                          await()
+                              .atMost(LONG)
+                              .until(() -> output.toString().contains("and owns no keys"));
+
+                          assertThat(FeatureStatus.problemsOfAll(context.getBeanFactory()))
+                              .singleElement()
+                              .returns(Problem.Code.NOT_JOINED, Problem::code)
+                              .extracting(Problem::text)
+                              .asString()
+                              .contains("runs all @RunOnCoordinator jobs itself", "owns no keys");
+                        }));
+  }
+
+  @Test
+  void namesThatDifferOnlyInCaseAreWarnedOf(CapturedOutput output) {
+    withMail("a", "spring.application.name=Shop")
+        .run(
+            a ->
+                instance("b", joining(a))
+                    .withPropertyValues("spring.application.name=shop")
+                    .run(
+                        b ->
+                            await()
+                                .atMost(LONG)
+                                .until(
+                                    () ->
+                                        output
+                                            .toString()
+                                            .contains(
+                                                "'Shop' and 'shop' have a coordinator each"))));
+  }
+}
