@@ -146,8 +146,7 @@ final class DueTimes {
     if (peer != null) {
       clocks.announced(peer, run);
     }
-    boolean isNew =
-        !history.knows(run.job()) && candidates.any(line::isLackedBy) && line.job() != null;
+    boolean isNew = !history.knows(run.job()) && line.isLackedByAny();
     if (!isNew && (peer == null || hasSameDueTimes(peer, run.job()))) {
       drop(
           pendingRuns.of(run.job()),
@@ -237,7 +236,7 @@ final class DueTimes {
       return;
     }
     boolean othersLackIt =
-        line.job() == null ? queue.getFirst().due <= elsewhereAt : candidates.any(line::isLackedBy);
+        line.job() == null ? queue.getFirst().due <= elsewhereAt : line.isLackedByAny();
     if (othersLackIt) {
       var latest = queue.getLast();
       Election.LOG.info(

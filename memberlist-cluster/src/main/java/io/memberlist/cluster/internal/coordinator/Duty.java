@@ -1,5 +1,7 @@
 package io.memberlist.cluster.internal.coordinator;
 
+import static io.memberlist.UntrustedText.escape;
+
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Claim;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Status;
 import java.time.Duration;
@@ -26,6 +28,7 @@ final class Duty {
   private boolean available;
   private Phase phase = Phase.STARTING;
   private boolean warnedOfWait;
+  private boolean warnedOfOlderVersion;
   private volatile boolean removed;
   private volatile @Nullable String named;
 
@@ -175,6 +178,16 @@ final class Duty {
     boolean heldElsewhere = succession.holder() != null && phase != Phase.CUT_OFF;
     boolean occupied = named != null || !available || role().occupies() || heldElsewhere;
     vacancy.update(occupied, shared.quorum().hasMajority(), now, quietly);
+    var holder = succession.holder();
+    var job = line.job();
+    if (job != null && holder != null && holder.lacks(job) && !warnedOfOlderVersion) {
+      warnedOfOlderVersion = true;
+      Election.LOG.warn(
+          "The job {} runs nowhere: the coordinator {} lacks it, and jobs stay with the coordinator"
+              + " while an instance of an older version is present. Finish the upgrade",
+          job,
+          escape(holder.name()));
+    }
   }
 
   /** Returns what the others are to be told now. */

@@ -426,10 +426,7 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
     if (!steppedUp.isEmpty()) {
       statusExchange.declare(now); // The others must know of it before the first announcement.
       if (!holding) {
-        LOG.info(
-            "{} now runs {}, which the instances ahead of it lack",
-            candidates.localName(),
-            steppedUp);
+        LOG.info("{} now runs {} without being the coordinator", candidates.localName(), steppedUp);
       }
     }
   }

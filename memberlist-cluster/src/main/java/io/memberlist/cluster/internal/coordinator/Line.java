@@ -56,9 +56,10 @@ final class Line {
     return claim == null ? Role.RETIRED : claim.role();
   }
 
-  /** Returns whether the peer has said that it lacks the job, or has no jobs at all. */
-  boolean isLackedBy(Peer peer) {
-    return !peer.takesPart() || (peer.status != null && claimIn(peer.status) == null);
+  /** Returns whether this is the line for a job that some instance lacks. */
+  boolean isLackedByAny() {
+    var name = job;
+    return name != null && candidates.any(peer -> peer.lacks(name));
   }
 
   boolean includes(Peer peer) {

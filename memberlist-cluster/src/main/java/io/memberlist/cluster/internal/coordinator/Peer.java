@@ -124,6 +124,13 @@ final class Peer {
     return takesPart() ? ifUnknown : readiness.isReady();
   }
 
+  /** Returns whether the member has said that it lacks a job, or has no guarded work at all. */
+  boolean lacks(String job) {
+    return refusal != null
+        ? !isLegacy()
+        : status != null && status.profile() != null && status.claim(job) == null;
+  }
+
   Map<String, Claim> jobs() {
     var profile = status == null ? null : status.profile();
     return profile == null ? Map.of() : profile.jobs();
