@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -53,6 +54,7 @@ public final class UiHub {
   private final FrameRing ring = new FrameRing();
   private long seq;
   private int ticks;
+  private volatile @Nullable OverviewFeed overview;
 
   /** The threads that exist while a page is open. */
   private record Threads(ScheduledExecutorService ticker, ExecutorService writers) {}
@@ -79,6 +81,20 @@ public final class UiHub {
     this.join = join;
     this.clock = clock;
     this.maxClients = maxClients;
+  }
+
+  /** Adds the view of all instances to the pages. They are asked only while a page is open. */
+  public void show(OverviewSource source) {
+    overview = new OverviewFeed(source, clock);
+  }
+
+  /** Returns the owner of a key as one JSON object, for {@code GET owner}. */
+  public CompletableFuture<String> ownerJson(String key) {
+    var feed = overview;
+    return feed == null
+        ? CompletableFuture.completedFuture(
+            OverviewFeed.notice("There is no view of all instances."))
+        : feed.ownerJson(key);
   }
 
   /**
@@ -199,6 +215,10 @@ public final class UiHub {
     if (!shards.isEmpty()) {
       pageState.fields().put("shards", ShardTable.json(shards));
     }
+    var instances = overview;
+    if (instances != null) {
+      pageState.fields().put("overview", instances.json());
+    }
     shared.forEach(
         (name, value) -> pageState.fields().put(name, new JsonWriter().any(value).toString()));
     return pageState;
@@ -297,6 +317,9 @@ public final class UiHub {
     var feed = feed(view, now);
     var nodes = view.memberlist().allNodes();
     feed.recordConfirmations(view, nodes, now);
+    if (view.observing()) {
+      feed.recordMoves(views.shards(view));
+    }
     var pageState = readState(view, nodes, feed.jsonCache(), shared);
     sendAll(name, current, "log", feed.log(name, now), now);
     for (var incident : feed.changedIncidents()) {

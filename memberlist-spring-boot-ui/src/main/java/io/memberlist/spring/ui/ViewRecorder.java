@@ -26,7 +26,8 @@ public final class ViewRecorder implements EventDelegate, ConflictDelegate {
   private static final int MAX_ENTRIES = 100;
 
   /** These kinds come in bursts, which must not evict more important entries. */
-  private static final Set<String> ROUTINE = Set.of("joined", "updated", "reaped", "event");
+  private static final Set<String> ROUTINE =
+      Set.of("joined", "updated", "reaped", "event", "shards");
 
   private final Clock clock;
   private final Deque<LogEntry> entries = new ArrayDeque<>();

@@ -4,6 +4,7 @@ import io.memberlist.Config;
 import io.memberlist.JoinProgress;
 import io.memberlist.Memberlist;
 import io.memberlist.spring.ui.ClusterViews;
+import io.memberlist.spring.ui.OverviewSource;
 import io.memberlist.spring.ui.PageHead;
 import io.memberlist.spring.ui.Recorders;
 import io.memberlist.spring.ui.ShardTable;
@@ -72,15 +73,19 @@ public final class MemberlistUiAutoConfiguration {
       Supplier<JoinProgress> join,
       MemberlistUiProperties properties,
       ObjectProvider<Clock> clock,
+      ObjectProvider<OverviewSource> overview,
       Environment environment) {
     var application = environment.getProperty("spring.application.name", "application");
-    return new UiHub(
-        views,
-        recorders,
-        new PageHead(application, properties.isTraffic()),
-        join,
-        clock.getIfUnique(Clock::systemUTC),
-        UiPaths.maxClients(properties));
+    var hub =
+        new UiHub(
+            views,
+            recorders,
+            new PageHead(application, properties.isTraffic()),
+            join,
+            clock.getIfUnique(Clock::systemUTC),
+            UiPaths.maxClients(properties));
+    overview.ifUnique(hub::show);
+    return hub;
   }
 
   @Bean

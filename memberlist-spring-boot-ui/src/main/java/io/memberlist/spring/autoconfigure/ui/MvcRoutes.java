@@ -35,6 +35,7 @@ final class MvcRoutes {
             .GET(base + "/", request -> page())
             .GET(base + "/events", this::events)
             .GET(base + "/state", this::state)
+            .GET(base + "/owner", this::owner)
             .add(RouterFunctions.resources(base + "/**", UiPaths.ASSETS))
             .after((request, response) -> secured(request, response))
             .build();
@@ -46,7 +47,7 @@ final class MvcRoutes {
   /** Live data is never cached. Assets are revalidated, because they change with the jar. */
   private ServerResponse secured(ServerRequest request, ServerResponse response) {
     var path = request.path();
-    boolean live = path.endsWith("/events") || path.endsWith("/state");
+    boolean live = path.endsWith("/events") || path.endsWith("/state") || path.endsWith("/owner");
     return new SecuredResponse(response, live ? "no-store" : "no-cache");
   }
 
@@ -64,6 +65,12 @@ final class MvcRoutes {
     return ServerResponse.ok()
         .contentType(MediaType.APPLICATION_JSON)
         .body(hub.stateJson(request.param("view").orElse(null)).getBytes(UTF_8));
+  }
+
+  private ServerResponse owner(ServerRequest request) {
+    return ServerResponse.ok()
+        .contentType(MediaType.APPLICATION_JSON)
+        .body(hub.ownerJson(request.param("key").orElse("")).join().getBytes(UTF_8));
   }
 
   private ServerResponse events(ServerRequest request) {

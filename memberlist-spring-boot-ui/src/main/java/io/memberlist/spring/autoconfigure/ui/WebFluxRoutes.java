@@ -63,6 +63,7 @@ final class WebFluxRoutes {
                         .bodyValue(UiPaths.INDEX))
             .GET(base + "/events", this::events)
             .GET(base + "/state", this::state)
+            .GET(base + "/owner", this::owner)
             .add(
                 RouterFunctions.resources(
                     base + "/**",
@@ -90,6 +91,16 @@ final class WebFluxRoutes {
         .contentType(MediaType.APPLICATION_JSON)
         .cacheControl(CacheControl.noStore())
         .bodyValue(hub.stateJson(request.queryParam("view").orElse(null)).getBytes(UTF_8));
+  }
+
+  private Mono<ServerResponse> owner(ServerRequest request) {
+    return Mono.fromFuture(hub.ownerJson(request.queryParam("key").orElse("")))
+        .flatMap(
+            json ->
+                secured(ServerResponse.ok())
+                    .contentType(MediaType.APPLICATION_JSON)
+                    .cacheControl(CacheControl.noStore())
+                    .bodyValue(json.getBytes(UTF_8)));
   }
 
   private Mono<ServerResponse> events(ServerRequest request) {

@@ -6,6 +6,7 @@ import { Stream, emptyState } from './stream.js';
 import { Traffic } from './traffic.js';
 import { distinct } from './names.js';
 import { title } from './words.js';
+import { application } from './view/application.js';
 import { bar, header } from './view/header.js';
 import { current, verdict } from './view/verdict.js';
 import { detail } from './view/detail.js';
@@ -34,7 +35,7 @@ const ui = {
   singleKeys: localStorage.getItem('memberlist.keys') !== 'off', sampled: false, seen: true, said: { at: -SAID_MS, words: '' }, plan: null,
   selected: null, detailAt: 'table', filter: '', kind: '', rows: ROWS, sort: { column: null, down: false },
   narrow: matchMedia('(max-width: 640px)').matches, held: false, order: null, defect: null, focus: null, extras: [],
-  menu: null, hover: null, story: null, replay: null, actors: [], shards: null,
+  menu: null, hover: null, story: null, replay: null, actors: [], shards: null, expanded: new Set(), owner: null,
 
   /** What was done to a member, where that is known: others may not know yet. */
   truth() { return undefined; },
@@ -150,6 +151,8 @@ const ui = {
   detailKey(event) { if (event.key === 'Escape') ui.close(); },
   setFilter(text) { ui.filter = text; ui.order = null; ui.rows = ROWS; changed(); },
   setShards(name) { ui.shards = name; changed(); },
+  expand(id) { ui.expanded.add(id); changed(); },
+  setOwner(answer) { ui.owner = answer; changed(); },
   setKind(kind) { ui.kind = kind; changed(); },
   sortBy(column) {
     if (ui.sort.column === column && ui.sort.down) ui.sort = { column: null, down: false };
@@ -291,6 +294,7 @@ function draw() {
   render(story(state, ui), place('story'));
   place('matrix').hidden = !showsMatrix(state);
   render(place('matrix').hidden ? nothing : matrix(state), place('matrix'));
+  render(application(state, ui), place('application'));
   render(members(state, ui), place('members'));
   ui.extras.forEach((extra) => extra(state, ui));
   charts.draw(state);

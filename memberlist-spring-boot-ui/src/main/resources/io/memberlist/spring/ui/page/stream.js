@@ -27,7 +27,7 @@ function setClock(state, t) {
 }
 
 function takeFields(state, data) {
-  const names = ['view', 'status', 'healthScore', 'broadcasts', 'rumour', 'expected', 'keys', 'join', 'groups', 'matrix', 'detection', 'missing', 'restless', 'spread', 'spreads', 'shards', 'arrival'];
+  const names = ['view', 'status', 'healthScore', 'broadcasts', 'rumour', 'expected', 'keys', 'join', 'groups', 'matrix', 'detection', 'missing', 'restless', 'spread', 'spreads', 'shards', 'arrival', 'overview', 'work'];
   if (data.status && data.status !== 'RUNNING' && state.status === 'RUNNING') state.stopped = data.t;
   for (const name of names) {
     if (name in data) state[name] = data[name];
@@ -72,7 +72,7 @@ function takeLog(state, entries) {
 
 /** There may be many of these at once, which push nothing else out. */
 function routine(e) {
-  return ['joined', 'updated', 'reaped', 'event'].includes(e.k);
+  return ['joined', 'updated', 'reaped', 'event', 'shards'].includes(e.k);
 }
 
 function takeSeries(state, series) {

@@ -155,7 +155,7 @@ function alone(state, now) {
  * The sentence, its reason, its tone, and a key that changes when it should be announced. The worst comes first:
  * a cut network, then many or fresh losses, a doubt, somebody who comes and goes, and losses of long ago.
  */
-export function verdict(state, now) {
+function membership(state, now) {
   const members = [...state.everyone.values()];
   const n = counts(members);
   const here = n.ALIVE + n.SUSPECT;
@@ -196,12 +196,96 @@ export function verdict(state, now) {
   return { tone: 'alive', text: `${plural(here, 'member')}, all healthy`, reason: 'Every member answers.', key: `healthy ${here}` };
 }
 
+/** "1 job failed, 2 instances behind": the kinds of problems that the instances report, with their counts. */
+function problemKinds(problems) {
+  const kinds = { JOB_FAILED: ['job', 'failed'], FALLING_BEHIND: ['instance', 'behind'], NO_REPORT: ['instance', 'without a report'] };
+  const parts = Object.entries(kinds).map(([code, [what, how]]) => [problems.filter((p) => p.code === code).length, what, how]);
+  const others = problems.filter((p) => !Object.hasOwn(kinds, p.code)).length;
+  return [...parts.filter(([n]) => n).map(([n, what, how]) => `${plural(n, what)} ${how}`), ...(others ? [plural(others, 'warning')] : [])].join(', ');
+}
+
+/** What differs among the instances or is not known of them, which is shown but is no problem. */
+function remarks(view) {
+  const unasked = view.instances.filter((one) => ['TOO_OLD', 'REFUSED'].includes(one.answer)).length;
+  return [
+    differ(view.instances, 'version') || differ(view.instances, 'library') ? 'Versions differ.' : '',
+    view.settings.length ? `${plural(view.settings.length, 'setting')} ${view.settings.length === 1 ? 'differs' : 'differ'}.` : '',
+    unasked ? `${plural(unasked, 'instance')} cannot be asked.` : '',
+    view.notice ? 'Jobs and events are known of this instance only.' : '',
+  ].filter(Boolean).join(' ');
+}
+
+/** The headline: trouble with members comes first, then what the instances report. It is green only if there is neither. */
+export function verdict(state, now) {
+  const members = membership(state, now);
+  const view = state.overview;
+  if (!view || members.key === 'stopped' || members.key === 'left') return members;
+  if (!view.instances) {
+    const here = plural([...state.everyone.values()].filter((m) => m.s === 'ALIVE').length, 'member');
+    return members.tone === 'alive' ? { tone: 'info', text: here, reason: view.notice ?? 'Asking the instances about their jobs and events…', key: 'asking' } : members;
+  }
+  const troubled = members.tone === 'dead' || members.tone === 'suspect';
+  // the trouble with members already explains a missing report
+  const problems = view.problems.filter((p) => !troubled || !['NO_REPORT', 'NOT_JOINED'].includes(p.code));
+  if (!problems.length) {
+    const more = members.tone === 'alive' && remarks(view);
+    return more ? { ...members, reason: `${members.reason} ${more}`, more: true } : members;
+  }
+  const counted = `${plural(problems.length, 'problem')}: ${problemKinds(problems)}`;
+  if (troubled) return { ...members, reason: `${members.reason} Also ${counted}.`, more: true };
+  const told = problems.slice(0, 2).map((p) => `${p.text.replace(/\.$/, '')}.`);
+  return {
+    tone: problems.some((p) => p.code === 'JOB_FAILED') ? 'dead' : 'suspect', text: counted, reason: [...told, remarks(view)].join(' '), key: counted, more: true,
+  };
+}
+
+function differ(instances, field) {
+  return new Set(instances.filter((one) => one.answer === 'ANSWERED').map((one) => one[field])).size > 1;
+}
+
+/** Which versions run, in a line. */
+export function versions(instances) {
+  const answered = instances.filter((one) => one.answer === 'ANSWERED');
+  const where = (field) => [...new Set(answered.map((one) => one[field]))]
+    .map((version) => `${version ?? 'unknown'} on ${list(answered.filter((one) => one[field] === version).map((one) => one.name))}`).join('; ');
+  const old = instances.filter((one) => one.answer === 'TOO_OLD').map((one) => one.name);
+  return [
+    differ(answered, 'version') ? `Application versions differ: ${where('version')}.` : '',
+    differ(answered, 'library') ? `Memberlist versions differ: ${where('library')}.` : '',
+    old.length ? `An older Memberlist runs on ${list(old)}.` : '',
+    answered.some((one) => one.version) ? '' : 'The application’s version needs Spring Boot’s build information.',
+  ].filter(Boolean).join(' ') || (answered.length > 1 ? 'All that answered run the same version.' : '');
+}
+
+const WITHOUT_REPORT = {
+  SILENT: ['suspect', 'No answer', 'It has not answered in time.'],
+  TOO_OLD: ['info', 'Too old to answer', 'Its version of Memberlist cannot be asked.'],
+  REFUSED: ['info', 'Refuses to answer', 'It has neither a key nor memberlist.trusted-network.'],
+  UNREADABLE: ['suspect', 'Unreadable answer', 'Its log may say why.'],
+};
+
+/** An instance in the view of all: tone, word, and an explanation if it needs one. */
+export function instanceState(one) {
+  if (one.answer !== 'ANSWERED') return WITHOUT_REPORT[one.answer];
+  const note = one.truncated ? 'Its report is too large, so some jobs or caches are left out.' : '';
+  if (one.events?.behind || one.problems.some((p) => p.code === 'FALLING_BEHIND')) return ['suspect', 'Behind', note];
+  return one.problems.length ? ['suspect', 'Has problems', note] : ['alive', 'OK', note];
+}
+
+/** An ISO time as the reader's own, with its age. */
+export function ago(time, now) {
+  const t = Date.parse(time);
+  return `${since(t, now)}:${pad(new Date(t).getSeconds())} (${age(now - t)} ago)`;
+}
+
 /** What the tab shows: the mark of its icon, and its title. */
 export function title(state) {
   const n = counts([...state.everyone.values()]);
   const app = state.hello?.application ?? '';
   if (n.DEAD) return ['dead', `✕ ${n.DEAD} missing – ${app}`];
   if (n.SUSPECT) return ['suspect', `⚠ ${n.SUSPECT} suspected – ${app}`];
+  const problems = state.overview?.problems?.length;
+  if (problems) return ['suspect', `⚠ ${plural(problems, 'problem')} – ${app}`];
   return ['alive', `${plural(n.ALIVE, 'member')} – ${app}`];
 }
 
@@ -268,14 +352,14 @@ const KINDS = {
   updated: ['info', 'changed its tags'], suspected: ['suspect', 'is suspected'], refuted: ['alive', 'answered after all'],
   conflict: ['dead', 'has a name conflict'], reaped: ['info', 'was removed from the list'], started: ['alive', 'started'],
   stopped: ['info', 'stopped'], 'join-failed': ['suspect', 'could not join'], 'joined-cluster': ['alive', 'joined a cluster'],
-  event: ['info', 'event'], key: ['info', 'key'], control: ['info', 'command'], restarted: ['info', 'The application was restarted'],
+  shards: ['info', 'shards'], job: ['info', 'job'], event: ['info', 'event'], key: ['info', 'key'], control: ['info', 'command'], restarted: ['info', 'The application was restarted'],
 };
 
 /** What the choice of the time line offers. */
 export const KIND_NAMES = {
   joined: 'joined', left: 'left', failed: 'missing', updated: 'tags', suspected: 'suspected', refuted: 'answered after all', conflict: 'name conflicts',
   reaped: 'removed from the list', started: 'started', stopped: 'stopped', 'join-failed': 'failed to join', 'joined-cluster': 'joined a cluster', event: 'events',
-  key: 'keys', control: 'your commands', restarted: 'restarts',
+  shards: 'moved shards', job: 'the job', key: 'keys', control: 'your commands', restarted: 'restarts',
 };
 
 /** An entry of the time line: tone, subject, sentence. */

@@ -1,4 +1,4 @@
-import { html } from '../lib/lit-html/lit-html.js';
+import { html, nothing } from '../lib/lit-html/lit-html.js';
 import { icon, safe } from '../icons.js';
 import { now } from '../stream.js';
 import { seconds, verdict as judge } from '../words.js';
@@ -34,5 +34,5 @@ export function verdict(state, ui) {
   }
   const v = current(state);
   return html`${icon(v.tone)}<div><h2 id="verdict-text">${linked(v.text, state, ui)}</h2>
-    <p class="soft">${linked(v.reason, state, ui)}</p></div>`;
+    <p class="soft">${linked(v.reason, state, ui)}${v.more ? html` <a href="#application">Details</a>` : nothing}</p></div>`;
 }
