@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -23,7 +24,8 @@ import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
  * MemberlistEndpointWebExtension} exposes it over HTTP, {@link MemberlistEndpointJmxExtension} over
  * JMX.
  *
- * <p>Read operations use a snapshot and never block.
+ * <p>Read operations use a snapshot and never block, except those that ask other instances, which
+ * take at most two seconds.
  */
 @Endpoint(id = "memberlist", defaultAccess = Access.READ_ONLY)
 public class MemberlistEndpoint {
@@ -35,6 +37,7 @@ public class MemberlistEndpoint {
   private final ClusterKeyOperations clusterKeys;
   private final NodeOperations node;
   private final EventHistory events;
+  private final OverviewOperations overview;
 
   MemberlistEndpoint(
       Memberlist memberlist,
@@ -43,7 +46,8 @@ public class MemberlistEndpoint {
       NodeOperations node,
       KeyOperations keys,
       ClusterKeyOperations clusterKeys,
-      EventHistory events) {
+      EventHistory events,
+      OverviewOperations overview) {
     this.memberlist = memberlist;
     this.cluster = cluster;
     this.config = config;
@@ -51,6 +55,7 @@ public class MemberlistEndpoint {
     this.keys = keys;
     this.clusterKeys = clusterKeys;
     this.events = events;
+    this.overview = overview;
   }
 
   /** Returns an overview of the node and the cluster. */
@@ -60,8 +65,8 @@ public class MemberlistEndpoint {
   }
 
   /**
-   * Returns the {@code members}, {@code keys}, {@code config}, {@code events} or {@code prometheus}
-   * section.
+   * Returns the {@code members}, {@code keys}, {@code config}, {@code events}, {@code prometheus},
+   * {@code instances} or {@code advice} section.
    *
    * @param state states of the members to show, separated by commas; null for all
    */
@@ -72,6 +77,8 @@ public class MemberlistEndpoint {
       case "config" -> config.describe();
       case "events" -> new Events(events.recent());
       case "prometheus" -> PrometheusTargets.of(memberlist, Instant.now());
+      case "instances" -> overview.instances();
+      case "advice" -> overview.advice();
       default -> throw unknown(section);
     };
   }
@@ -86,6 +93,11 @@ public class MemberlistEndpoint {
         .node(wanted)
         .map(member -> MemberDescriptor.detailed(member, memberlist))
         .orElseThrow(() -> EndpointException.notFound("There is no member '" + wanted + "'."));
+  }
+
+  /** Returns the owner of a key and of its shards. */
+  public Map<String, Object> owner(String... key) {
+    return overview.owner(join(key));
   }
 
   /**

@@ -13,6 +13,7 @@ import io.memberlist.spring.autoconfigure.MemberlistShutdownLifecycle;
 import io.memberlist.spring.autoconfigure.NodeTags;
 import io.memberlist.spring.autoconfigure.Seeds;
 import io.memberlist.spring.cluster.MemberlistCoordinator;
+import io.memberlist.spring.internal.overview.Overview;
 import io.memberlist.spring.internal.ownership.NodeOwnership;
 import io.memberlist.spring.internal.status.FeatureStatus;
 import java.util.LinkedHashMap;
@@ -106,6 +107,7 @@ public final class MemberlistEndpointAutoConfiguration {
         ObjectProvider<KeyRotation> rotation,
         ObjectProvider<MemberlistCoordinator> coordinator,
         ConfigurableListableBeanFactory beans,
+        ObjectProvider<Overview> overview,
         EventHistory events) {
       return new MemberlistEndpoint(
           memberlist,
@@ -122,7 +124,8 @@ public final class MemberlistEndpointAutoConfiguration {
           new NodeOperations(memberlist, seeds::forJoin, lifecycle, shutdown, tags.getIfUnique()),
           new KeyOperations(memberlist, ring -> keyringFile.ifAvailable(file -> file.update(ring))),
           new ClusterKeyOperations(memberlist, board, rotation.getIfUnique()),
-          events);
+          events,
+          new OverviewOperations(overview));
     }
 
     @Bean

@@ -28,10 +28,10 @@ public class MemberlistEndpointJmxExtension {
     return delegate.section(section, state);
   }
 
-  /** Delegates to {@link MemberlistEndpoint#entry}. */
+  /** Delegates to {@link MemberlistEndpoint#entry}, or for {@code owners} to its {@code owner}. */
   @ReadOperation
   public Object entry(String section, String name) {
-    return delegate.entry(section, name);
+    return section.equals("owners") ? delegate.owner(name) : delegate.entry(section, name);
   }
 
   /** Delegates to {@link MemberlistEndpoint#operate}. */

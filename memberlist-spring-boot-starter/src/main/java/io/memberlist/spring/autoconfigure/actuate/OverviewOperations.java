@@ -1,0 +1,66 @@
+package io.memberlist.spring.autoconfigure.actuate;
+
+import io.memberlist.spring.internal.overview.Overview;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import org.springframework.beans.factory.ObjectProvider;
+
+/** The operations that ask all instances of the application. */
+final class OverviewOperations {
+
+  /** The view ends by itself, unless the node fails meanwhile or its virtual time stands still. */
+  private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
+
+  private final ObjectProvider<Overview> overview;
+
+  OverviewOperations(ObjectProvider<Overview> overview) {
+    this.overview = overview;
+  }
+
+  Map<String, Object> instances() {
+    return await(Overview::instances);
+  }
+
+  Map<String, Object> owner(String key) {
+    try {
+      return await(view -> view.owner(key));
+    } catch (IllegalArgumentException e) {
+      throw EndpointException.badRequest(String.valueOf(e.getMessage()), "key");
+    }
+  }
+
+  Map<String, Object> advice() {
+    return Map.of("advice", view().advice());
+  }
+
+  private Overview view() {
+    return overview.getIfUnique(
+        () -> {
+          throw EndpointException.notFound("MemberlistOverviewAutoConfiguration is excluded.");
+        });
+  }
+
+  private Map<String, Object> await(
+      Function<Overview, CompletableFuture<Map<String, Object>>> question) {
+    try {
+      return question.apply(view()).get(LONGEST_WAIT.toSeconds(), TimeUnit.SECONDS);
+    } catch (RejectedExecutionException e) {
+      throw EndpointException.of(
+          EndpointException.UNAVAILABLE, String.valueOf(e.getMessage()), null);
+    } catch (TimeoutException e) {
+      throw EndpointException.of(
+          EndpointException.GATEWAY_TIMEOUT, "This instance's node does not respond.", null);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw EndpointException.of(EndpointException.UNAVAILABLE, "The wait was interrupted.", null);
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("Could not merge the reports of the instances", e.getCause());
+    }
+  }
+}

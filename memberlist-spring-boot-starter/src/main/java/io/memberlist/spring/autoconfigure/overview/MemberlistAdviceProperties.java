@@ -1,0 +1,96 @@
+package io.memberlist.spring.autoconfigure.overview;
+
+import org.springframework.boot.context.properties.ConfigurationProperties;
+
+/** Properties {@code memberlist.advice.*}: what the application still does per instance. */
+@ConfigurationProperties("memberlist.advice")
+public class MemberlistAdviceProperties {
+
+  /** Whether to say what the application still does per instance, once there is a second one. */
+  private boolean enabled = true;
+
+  /** Whether the advice names HTTP sessions in memory. */
+  private boolean sessions = true;
+
+  /** Whether the advice names SockJS. */
+  private boolean sockjs = true;
+
+  /** Whether the advice names scheduled methods that run on every instance. */
+  private boolean scheduled = true;
+
+  /** Whether the advice names local caches that are not shared. */
+  private boolean caches = true;
+
+  /** Whether the advice names a simple STOMP broker without the relay. */
+  private boolean broker = true;
+
+  /** Whether the advice names a missing key. */
+  private boolean encryption = true;
+
+  /** Whether the advice names a missing application name. */
+  private boolean applicationName = true;
+
+  public boolean isEnabled() {
+    return enabled;
+  }
+
+  public void setEnabled(boolean enabled) {
+    this.enabled = enabled;
+  }
+
+  public boolean isSessions() {
+    return sessions;
+  }
+
+  public void setSessions(boolean sessions) {
+    this.sessions = sessions;
+  }
+
+  public boolean isSockjs() {
+    return sockjs;
+  }
+
+  public void setSockjs(boolean sockjs) {
+    this.sockjs = sockjs;
+  }
+
+  public boolean isScheduled() {
+    return scheduled;
+  }
+
+  public void setScheduled(boolean scheduled) {
+    this.scheduled = scheduled;
+  }
+
+  public boolean isCaches() {
+    return caches;
+  }
+
+  public void setCaches(boolean caches) {
+    this.caches = caches;
+  }
+
+  public boolean isBroker() {
+    return broker;
+  }
+
+  public void setBroker(boolean broker) {
+    this.broker = broker;
+  }
+
+  public boolean isEncryption() {
+    return encryption;
+  }
+
+  public void setEncryption(boolean encryption) {
+    this.encryption = encryption;
+  }
+
+  public boolean isApplicationName() {
+    return applicationName;
+  }
+
+  public void setApplicationName(boolean applicationName) {
+    this.applicationName = applicationName;
+  }
+}

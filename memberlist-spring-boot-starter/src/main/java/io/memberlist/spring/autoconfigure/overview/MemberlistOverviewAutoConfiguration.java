@@ -1,0 +1,73 @@
+package io.memberlist.spring.autoconfigure.overview;
+
+import io.memberlist.Memberlist;
+import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.internal.overview.Overview;
+import io.memberlist.spring.internal.ownership.NodeOwnership;
+import io.memberlist.spring.ui.OverviewSource;
+import jakarta.servlet.http.HttpSessionEvent;
+import jakarta.servlet.http.HttpSessionListener;
+import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+
+/** Auto-configuration for the view of all instances, and for the advice at the second instance. */
+@AutoConfiguration(after = MemberlistAutoConfiguration.class)
+@ConditionalOnBean(MemberlistAutoConfiguration.class)
+@ConditionalOnSingleCandidate(Memberlist.class)
+@RegisterReflectionForBinding(MemberlistAdviceProperties.class)
+public final class MemberlistOverviewAutoConfiguration {
+
+  MemberlistOverviewAutoConfiguration() {}
+
+  /** The bean is never lazy, because it answers the other instances. */
+  @Bean
+  @Lazy(false)
+  Overview memberlistOverview(Memberlist memberlist, ConfigurableApplicationContext context) {
+    // A look must not make the instance take a share of the keys, so the ownership is not injected.
+    return new Overview(
+        memberlist,
+        context,
+        () -> NodeOwnership.ifTakingPart(context.getBeanFactory()).map(NodeOwnership::ownership));
+  }
+
+  @Lazy
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(OverviewSource.class)
+  static class LivePage {
+
+    @Bean
+    OverviewSource memberlistUiOverview(Overview overview) {
+      return new OverviewSource(overview::instances, overview::owner);
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+  static class Sessions {
+
+    /** The web server creates its listeners before other beans, so this one depends on none. */
+    @Bean
+    static HttpSessionListener memberlistSessionListener(ObjectProvider<Overview> overview) {
+      return new HttpSessionListener() {
+        private volatile boolean told;
+
+        @Override
+        public void sessionCreated(HttpSessionEvent event) {
+          if (!told) {
+            told = true;
+            overview.ifAvailable(Overview::servletSessionCreated);
+          }
+        }
+      };
+    }
+  }
+}

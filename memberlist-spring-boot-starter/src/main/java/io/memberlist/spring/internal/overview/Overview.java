@@ -1,0 +1,209 @@
+package io.memberlist.spring.internal.overview;
+
+import io.memberlist.Config;
+import io.memberlist.Memberlist;
+import io.memberlist.Node;
+import io.memberlist.cluster.ManagedOwnership;
+import io.memberlist.spring.autoconfigure.InvalidMemberlistPropertyException;
+import io.memberlist.spring.discovery.ServiceTags;
+import io.memberlist.spring.internal.ApplicationInstances;
+import io.memberlist.spring.internal.advice.Advice;
+import io.memberlist.spring.internal.config.KeyRequirement;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.Environment;
+
+/**
+ * The view of all instances of this application, for the endpoint and the live page. Its answers
+ * are JSON objects in the form of maps. No method blocks.
+ */
+public final class Overview implements AutoCloseable {
+
+  private static final int MAX_KEY_LENGTH = 1000;
+
+  private final Memberlist node;
+  private final Environment environment;
+  private final Supplier<Optional<ManagedOwnership>> ownership;
+  private final Advice advice;
+  private final LocalReport local;
+  private final @Nullable ReportChannel channel;
+
+  /** The question that is under way, whose answer all who look meanwhile share. */
+  private @Nullable CompletableFuture<Map<String, Object>> current;
+
+  /**
+   * Opens the channel on which this instance answers.
+   *
+   * @param ownership empty unless this instance takes a share of the keys
+   */
+  public Overview(
+      Memberlist memberlist,
+      ConfigurableApplicationContext context,
+      Supplier<Optional<ManagedOwnership>> ownership) {
+    // A mock has no configuration and no channels; a node that never starts stands in for it.
+    node =
+        memberlist.config() == null ? Memberlist.of(Config.lan().name("mock").build()) : memberlist;
+    environment = context.getEnvironment();
+    this.ownership = ownership;
+    advice = new Advice(node, context);
+    local = new LocalReport(node, context, ownership);
+    channel = openChannel();
+  }
+
+  private @Nullable ReportChannel openChannel() {
+    try {
+      return ReportChannel.open(node, new Answers());
+    } catch (UnsupportedOperationException | IllegalStateException e) {
+      return null; // The application's own node has no channels, or serves another context too.
+    }
+  }
+
+  /**
+   * Asks all instances, and completes within two seconds.
+   *
+   * @throws RejectedExecutionException if too many questions are open
+   */
+  public synchronized CompletableFuture<Map<String, Object>> instances() {
+    if (current == null || current.isDone() || node.status() == Memberlist.Status.STOPPED) {
+      var notice = whyAlone();
+      current = ask(notice == null, "").thenApply(merged -> describe(merged, notice));
+    }
+    return current.copy();
+  }
+
+  private Map<String, Object> describe(MergedReports merged, @Nullable String notice) {
+    return Fields.of("application", application())
+        .and("local", node.config().name())
+        .and("notice", notice)
+        .and("problems", merged.problems())
+        .and("instances", merged.instances())
+        .and("jobs", merged.jobs())
+        .and("caches", merged.caches())
+        .and("settings", merged.settings())
+        .and("ownership", merged.usesOwnership())
+        .and("advice", advice())
+        .toMap();
+  }
+
+  /**
+   * Looks up the owner of a key and of its shards. An instance that does not use ownership asks the
+   * others.
+   *
+   * @throws IllegalArgumentException if the key is empty or too long
+   * @throws RejectedExecutionException if too many questions are open
+   */
+  public CompletableFuture<Map<String, Object>> owner(String key) {
+    if (key.isEmpty() || key.length() > MAX_KEY_LENGTH) {
+      throw new IllegalArgumentException(
+          "The key has %d characters, but must have 1 to %d."
+              .formatted(key.length(), MAX_KEY_LENGTH));
+    }
+    boolean others = ownership.get().isEmpty() && whyAlone() == null;
+    return ask(others, key).thenApply(merged -> merged.owners(key));
+  }
+
+  /** Returns what this application still does per instance; empty until there is a second one. */
+  public List<Map<String, Object>> advice() {
+    return advice.items().stream()
+        .map(
+            item ->
+                Fields.of("id", item.id())
+                    .and("text", item.text())
+                    .and("remedy", item.remedy())
+                    .and("property", item.property())
+                    .toMap())
+        .toList();
+  }
+
+  /** Tells the advice that the servlet container has created an HTTP session. */
+  public void servletSessionCreated() {
+    advice.servletSessionCreated();
+  }
+
+  private CompletableFuture<MergedReports> ask(boolean askOthers, String key) {
+    var others = askOthers ? otherInstances().map(Node::name).toList() : List.<String>of();
+    var asked =
+        channel == null || others.isEmpty()
+            ? CompletableFuture.completedFuture(Map.<String, Reply>of())
+            : channel.ask(others, key);
+    var own = Reply.of(local.bytes(key));
+    return asked.thenApply(
+        replies -> {
+          var all = new HashMap<>(replies);
+          all.put(node.config().name(), own);
+          return new MergedReports(all);
+        });
+  }
+
+  /** Returns why the others cannot be asked, or null if they can. */
+  private @Nullable String whyAlone() {
+    if (channel == null || node.status() == Memberlist.Status.STOPPED) {
+      var reason = channel == null ? "has no channel for asking" : "is not running";
+      return "Only this instance is shown, because its node " + reason + ".";
+    }
+    var distrust = distrust();
+    return distrust == null ? null : "Only this instance is shown. Otherwise " + distrust + ".";
+  }
+
+  /** Keys can change while the node runs, so this is asked for each question. */
+  private @Nullable String distrust() {
+    try {
+      KeyRequirement.check(node, environment, "read the jobs and settings of all instances");
+      return null;
+    } catch (InvalidMemberlistPropertyException e) {
+      return e.getViolations().get(0).reason();
+    }
+  }
+
+  private String application() {
+    return node.node(node.config().name())
+        .map(self -> self.tags().get(ServiceTags.APP))
+        .orElseGet(() -> ApplicationInstances.nameIn(environment));
+  }
+
+  private Stream<Node> otherInstances() {
+    var self = node.node(node.config().name()).orElse(null);
+    if (self == null) {
+      return Stream.empty();
+    }
+    var application = application();
+    return node.members().stream()
+        .filter(member -> !member.name().equals(self.name()))
+        .filter(
+            member ->
+                ApplicationInstances.match(application, member) == ApplicationInstances.Match.YES
+                    || ApplicationInstances.shareCoordinator(self, member));
+  }
+
+  @Override
+  public void close() {
+    if (channel != null) {
+      channel.close();
+    }
+  }
+
+  private final class Answers implements ReportChannel.Local {
+
+    private boolean sawSecondInstance;
+
+    @Override
+    public byte @Nullable [] answer(String key) {
+      return distrust() == null ? local.bytes(key) : null;
+    }
+
+    @Override
+    public void membersChanged() {
+      if (!sawSecondInstance && node.numMembers() > 1 && otherInstances().findAny().isPresent()) {
+        sawSecondInstance = true;
+        advice.secondInstanceAppeared();
+      }
+    }
+  }
+}

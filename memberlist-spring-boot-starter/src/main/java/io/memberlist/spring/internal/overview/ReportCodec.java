@@ -1,0 +1,216 @@
+package io.memberlist.spring.internal.overview;
+
+import io.memberlist.UntrustedText;
+import io.memberlist.spring.internal.overview.InstanceReport.Owner;
+import io.memberlist.spring.internal.overview.InstanceReport.Trouble;
+import io.memberlist.spring.internal.status.CacheStatus;
+import io.memberlist.spring.internal.status.EventBacklog;
+import io.memberlist.spring.internal.status.JobStatus;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts a report to bytes and back. Later versions may append fields, which a reader ignores.
+ * Both directions escape and shorten every text.
+ */
+final class ReportCodec {
+
+  static final int MAX_BYTES = 64 * 1024;
+
+  private static final int ENTRIES_OF_A_LARGE_REPORT = 512;
+
+  private interface Writer<T> {
+    void write(DataOutputStream out, T value) throws IOException;
+  }
+
+  private interface Reader<T> {
+    T read(DataInputStream in) throws IOException;
+  }
+
+  private ReportCodec() {}
+
+  /** Returns at most {@link #MAX_BYTES}, leaving out the last entries of each list if need be. */
+  static byte[] encode(InstanceReport report) {
+    var bytes = write(report);
+    for (int entries = ENTRIES_OF_A_LARGE_REPORT; bytes.length > MAX_BYTES; entries /= 2) {
+      bytes = write(report.limitedTo(entries));
+    }
+    return bytes;
+  }
+
+  /** Returns whether {@link #encode} has left entries out of these bytes. */
+  static boolean isTruncated(byte[] encoded) {
+    return encoded[encoded.length - 1] != 0;
+  }
+
+  /** Returns the report, or null if the bytes are none. */
+  static @Nullable InstanceReport decode(byte[] bytes) {
+    if (bytes.length > MAX_BYTES) {
+      return null;
+    }
+    try (var in = new DataInputStream(new ByteArrayInputStream(bytes))) {
+      return new InstanceReport(
+          optional(in, ReportCodec::text),
+          text(in),
+          optional(in, from -> new EventBacklog(from.readLong(), duration(from))),
+          list(in, from -> new Trouble(text(from), text(from), instant(from))),
+          list(in, ReportCodec::job),
+          list(in, from -> new CacheStatus(text(from), list(from, ReportCodec::clear))),
+          settings(in),
+          list(in, ReportCodec::owner),
+          in.readBoolean());
+    } catch (IOException e) {
+      return null;
+    }
+  }
+
+  private static byte[] write(InstanceReport report) {
+    var bytes = new ByteArrayOutputStream();
+    try (var out = new DataOutputStream(bytes)) {
+      optional(out, report.version(), ReportCodec::text);
+      text(out, report.library());
+      optional(out, report.events(), ReportCodec::backlog);
+      list(out, report.problems(), ReportCodec::trouble);
+      list(out, report.jobs(), ReportCodec::job);
+      list(out, report.caches(), ReportCodec::cache);
+      list(out, report.settings().entrySet(), ReportCodec::setting);
+      list(out, report.owners(), ReportCodec::owner);
+      out.writeBoolean(report.truncated());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return bytes.toByteArray();
+  }
+
+  private static void backlog(DataOutputStream out, EventBacklog backlog) throws IOException {
+    out.writeLong(backlog.waiting());
+    out.writeLong(backlog.oldest().toMillis());
+  }
+
+  private static void trouble(DataOutputStream out, Trouble trouble) throws IOException {
+    text(out, trouble.code());
+    text(out, trouble.text());
+    out.writeLong(trouble.since().toEpochMilli());
+  }
+
+  private static void job(DataOutputStream out, JobStatus job) throws IOException {
+    text(out, job.name());
+    optional(out, job.schedule(), ReportCodec::text);
+    optional(out, job.instance(), ReportCodec::text);
+    optional(out, job.lastRun(), ReportCodec::run);
+  }
+
+  private static JobStatus job(DataInputStream in) throws IOException {
+    return new JobStatus(
+        text(in),
+        optional(in, ReportCodec::text),
+        optional(in, ReportCodec::text),
+        optional(in, ReportCodec::run));
+  }
+
+  private static void run(DataOutputStream out, JobStatus.Run run) throws IOException {
+    text(out, run.instance());
+    out.writeLong(run.started().toEpochMilli());
+    out.writeLong(run.duration().toMillis());
+    optional(out, run.exceptionType(), ReportCodec::text);
+  }
+
+  private static JobStatus.Run run(DataInputStream in) throws IOException {
+    return new JobStatus.Run(text(in), instant(in), duration(in), optional(in, ReportCodec::text));
+  }
+
+  private static void cache(DataOutputStream out, CacheStatus cache) throws IOException {
+    text(out, cache.name());
+    list(out, cache.clears(), ReportCodec::clear);
+  }
+
+  private static void clear(DataOutputStream out, CacheStatus.Clear clear) throws IOException {
+    out.writeLong(clear.time().toEpochMilli());
+    text(out, clear.cause());
+    text(out, clear.reason());
+  }
+
+  private static CacheStatus.Clear clear(DataInputStream in) throws IOException {
+    return new CacheStatus.Clear(instant(in), text(in), text(in));
+  }
+
+  private static void setting(DataOutputStream out, Map.Entry<String, String> setting)
+      throws IOException {
+    text(out, setting.getKey());
+    text(out, setting.getValue());
+  }
+
+  private static Map<String, String> settings(DataInputStream in) throws IOException {
+    var settings = new TreeMap<String, String>();
+    list(in, from -> Map.entry(text(from), text(from)))
+        .forEach(setting -> settings.put(setting.getKey(), setting.getValue()));
+    return settings;
+  }
+
+  private static void owner(DataOutputStream out, Owner owner) throws IOException {
+    optional(out, owner.shards(), ReportCodec::text);
+    out.writeInt(owner.shard());
+    optional(out, owner.instance(), ReportCodec::text);
+  }
+
+  private static Owner owner(DataInputStream in) throws IOException {
+    return new Owner(
+        optional(in, ReportCodec::text), in.readInt(), optional(in, ReportCodec::text));
+  }
+
+  private static void text(DataOutputStream out, String text) throws IOException {
+    out.writeUTF(UntrustedText.escape(text));
+  }
+
+  private static String text(DataInputStream in) throws IOException {
+    return UntrustedText.escape(in.readUTF());
+  }
+
+  private static Instant instant(DataInputStream in) throws IOException {
+    return Instant.ofEpochMilli(in.readLong());
+  }
+
+  private static Duration duration(DataInputStream in) throws IOException {
+    return Duration.ofMillis(Math.max(0, in.readLong()));
+  }
+
+  private static <T> void optional(DataOutputStream out, @Nullable T value, Writer<T> writer)
+      throws IOException {
+    out.writeBoolean(value != null);
+    if (value != null) {
+      writer.write(out, value);
+    }
+  }
+
+  private static <T> @Nullable T optional(DataInputStream in, Reader<T> reader) throws IOException {
+    return in.readBoolean() ? reader.read(in) : null;
+  }
+
+  private static <T> void list(DataOutputStream out, Collection<T> values, Writer<T> writer)
+      throws IOException {
+    out.writeInt(values.size());
+    for (var value : values) {
+      writer.write(out, value);
+    }
+  }
+
+  private static <T> List<T> list(DataInputStream in, Reader<T> reader) throws IOException {
+    var values = new ArrayList<T>();
+    for (int left = in.readInt(); left > 0; left--) {
+      values.add(reader.read(in));
+    }
+    return values;
+  }
+}

@@ -1,0 +1,266 @@
+package io.memberlist.spring.internal.overview;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.memberlist.Problem;
+import io.memberlist.cluster.ManagedOwnership;
+import io.memberlist.cluster.Ownership;
+import io.memberlist.spring.internal.status.CacheStatus;
+import io.memberlist.spring.internal.status.EventBacklog;
+import io.memberlist.spring.internal.status.FeatureStatus;
+import io.memberlist.spring.internal.status.JobStatus;
+import io.memberlist.test.VirtualCluster;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.info.BuildProperties;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.context.support.GenericApplicationContext;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The view of all instances, in virtual time. */
+class OverviewTest {
+
+  private static final String TRUSTED = "memberlist.trusted-network=true";
+  private static final Instant NIGHT = Instant.parse("2026-03-01T02:00:00Z");
+  private static final Duration TWO_SECONDS = Duration.ofSeconds(2);
+
+  private final Map<String, ManagedOwnership> ownerships = new HashMap<>();
+  private VirtualCluster cluster;
+
+  /** A feature whose state a test sets. */
+  static final class Feature implements FeatureStatus {
+    List<JobStatus> jobs = List.of();
+    List<CacheStatus> caches = List.of();
+    List<Problem> problems = List.of();
+    EventBacklog backlog = new EventBacklog(0, Duration.ZERO);
+    int looks;
+
+    @Override
+    public List<JobStatus> jobs() {
+      looks++;
+      return jobs;
+    }
+
+    @Override
+    public List<CacheStatus> sharedCaches() {
+      return caches;
+    }
+
+    @Override
+    public List<Problem> problems() {
+      return problems;
+    }
+
+    @Override
+    public Optional<EventBacklog> eventBacklog() {
+      return Optional.of(backlog);
+    }
+  }
+
+  private void start(int nodes) {
+    cluster = VirtualCluster.of(63).nodes(nodes).joined();
+  }
+
+  @AfterEach
+  void stop() {
+    cluster.close();
+  }
+
+  private String name(int node) {
+    return cluster.nodes().get(node).name();
+  }
+
+  private Overview open(int node, FeatureStatus feature, String... properties) {
+    var context = new GenericApplicationContext();
+    TestPropertyValues.of(properties).and("memberlist.advice.enabled=false").applyTo(context);
+    context.getBeanFactory().registerSingleton("feature", feature);
+    var build = new Properties();
+    build.put("version", context.getEnvironment().getProperty("version", "1.4.0"));
+    context.getBeanFactory().registerSingleton("build", new BuildProperties(build));
+    context.refresh();
+    return new Overview(
+        cluster.nodes().get(node).memberlist(),
+        context,
+        () -> Optional.ofNullable(ownerships.get(name(node))));
+  }
+
+  private JsonNode await(CompletableFuture<Map<String, Object>> answer) {
+    cluster.awaitUntil(answer::isDone, TWO_SECONDS);
+    return new JsonMapper().valueToTree(answer.join());
+  }
+
+  private static List<String> all(JsonNode list, String field) {
+    return list.valueStream().map(each -> each.path(field).asString("")).toList();
+  }
+
+  private JobStatus job(int holder, int ranOn, Instant started, String exception) {
+    var run = new JobStatus.Run(name(ranOn), started, Duration.ofMillis(4200), exception);
+    return new JobStatus("Billing.run", "cron 0 0 2 * * *", name(holder), run);
+  }
+
+  @Test
+  void oneInstanceShowsTheFaultsOfAll() {
+    start(3);
+    var first = new Feature();
+    var second = new Feature();
+    var third = new Feature();
+    first.jobs = List.of(job(2, 0, NIGHT.minus(Duration.ofDays(1)), null));
+    second.jobs = List.of(job(1, 1, NIGHT, "java.sql.SQLException"));
+    second.backlog = new EventBacklog(2750, Duration.ofSeconds(48));
+    second.problems = List.of(new Problem(Problem.Code.FALLING_BEHIND, "Events wait", NIGHT));
+    third.caches =
+        List.of(new CacheStatus("prices", List.of(new CacheStatus.Clear(NIGHT, "dropped", "why"))));
+    var overview = open(0, first, TRUSTED, "memberlist.cache-eviction.caches=a,b");
+    open(1, second, TRUSTED, "memberlist.cache-eviction.caches=b,a", "memberlist.secret-key=hush");
+    open(
+        2,
+        third,
+        TRUSTED,
+        "memberlist.cache-eviction.caches=a,b",
+        "version=1.3.2",
+        "memberlist.coordinator.min-members=2",
+        "memberlist.coordinator.settle-time=5000ms");
+
+    var view = await(overview.instances());
+
+    assertThat(all(view.get("problems"), "text"))
+        .containsExactly(
+            "Job Billing.run failed on %s with java.sql.SQLException".formatted(name(1)),
+            name(1) + " is 2,750 events behind, the oldest for 48 s");
+    assertThat(view.get("jobs").toString().replace('"', '\''))
+        .isEqualTo(
+            "[{'name':'Billing.run','schedule':'cron 0 0 2 * * *','instance':'%s','lastRun':{'instance':'%1$s','started':'2026-03-01T02:00:00.000Z','durationMillis':4200,'outcome':'FAILURE','exception':'java.sql.SQLException'}}]"
+                .formatted(name(1)));
+    assertThat(all(view.get("instances"), "version")).containsExactly("1.4.0", "1.4.0", "1.3.2");
+    assertThat(all(view.at("/caches/0/clears"), "instance")).containsExactly(name(2));
+    assertThat(all(view.get("settings"), "name"))
+        .containsExactly("memberlist.coordinator.min-members");
+    assertThat(all(view.at("/settings/0/values"), "value")).containsExactly("1", "2");
+    assertThat(view.toString()).doesNotContain("hush");
+  }
+
+  @Test
+  void anInstanceWithoutAReportIsShownWithTheReason() {
+    start(5);
+    var overview = open(0, new Feature(), TRUSTED);
+    open(1, new Feature(), TRUSTED);
+    open(3, new Feature());
+    var broken = new Feature();
+    broken.jobs = null;
+    open(4, broken, TRUSTED);
+    cluster.nodes().get(1).pause(Duration.ofSeconds(3));
+
+    var view = await(overview.instances());
+
+    assertThat(all(view.get("instances"), "answer"))
+        .containsExactly("ANSWERED", "SILENT", "TOO_OLD", "REFUSED", "UNREADABLE");
+    assertThat(all(view.get("problems"), "instance")).containsExactly(name(1), name(4));
+  }
+
+  @Test
+  void withoutAKeyOnlyThisInstanceIsShown() {
+    start(2);
+    var other = new Feature();
+    open(1, other, TRUSTED);
+
+    var view = await(open(0, new Feature()).instances());
+
+    assertThat(all(view.get("instances"), "name")).containsExactly(name(0));
+    assertThat(view.get("notice").asString())
+        .contains("memberlist.secret-key", "memberlist.trusted-network");
+    assertThat(other.looks).isZero();
+  }
+
+  @Test
+  void nobodyIsAskedUntilSomebodyLooksAndThenOnceForAllWhoDo() {
+    start(2);
+    var overview = open(0, new Feature(), TRUSTED);
+    var other = new Feature();
+    open(1, other, TRUSTED);
+    cluster.advance(Duration.ofMinutes(1));
+    assertThat(other.looks).isZero();
+
+    var first = overview.instances();
+    await(overview.instances());
+    await(first);
+    cluster.advance(Duration.ofMinutes(1));
+
+    assertThat(other.looks).isOne();
+  }
+
+  @Test
+  void anInstanceWithoutOwnershipLooksAKeyUpAtTheOthers() {
+    start(3);
+    var web = open(0, new Feature(), TRUSTED);
+    assertThat(await(web.owner("tenant-17")).has("notice")).isTrue();
+    for (int node : List.of(1, 2)) {
+      var ownership = Ownership.builder(cluster.nodes().get(node).memberlist(), "shop").build();
+      ownership.shards("mail", 8);
+      ownership.setReady(true);
+      ownerships.put(name(node), ownership);
+      open(node, new Feature(), TRUSTED);
+    }
+    cluster.advance(Duration.ofSeconds(10));
+
+    var answer = await(web.owner("tenant-17"));
+
+    assertThat(ownerships.get(answer.get("owner").asString()).isMine("tenant-17")).isTrue();
+    var mail = ownerships.get(answer.at("/shards/0/owner").asString()).shards("mail", 8);
+    assertThat(answer.at("/shards/0/shard").asInt()).isEqualTo(mail.shardOf("tenant-17"));
+    assertThat(mail.mine()).contains(mail.shardOf("tenant-17"));
+  }
+
+  @Test
+  void reportsAndOpenQuestionsAreBounded() {
+    start(2);
+    var overview = open(0, new Feature(), TRUSTED);
+    var large = new Feature();
+    large.jobs = new ArrayList<>();
+    for (int i = 0; i < 3000; i++) {
+      large.jobs.add(new JobStatus("A job with a long name, number " + i, null, null, null));
+    }
+    large.jobs.add(job(1, 1, NIGHT, "Broken\nline"));
+    large.problems = List.of(new Problem(Problem.Code.ENDED, "Error: a payload", NIGHT));
+    open(1, large, TRUSTED);
+
+    var view = await(overview.instances());
+
+    assertThat(view.at("/instances/1/truncated").asBoolean()).isTrue();
+    assertThat(view.at("/problems/0/text").asString()).endsWith("with Broken\\u000aline");
+    assertThat(view.toString()).doesNotContain("a payload");
+    for (int i = 0; i < ReportChannel.MAX_OPEN; i++) {
+      assertThat(overview.owner("key " + i)).isNotDone();
+    }
+    assertThatThrownBy(() -> overview.owner("key")).isInstanceOf(RejectedExecutionException.class);
+    cluster.advance(TWO_SECONDS);
+    assertThat(await(overview.owner("key")).get("key").asString()).isEqualTo("key");
+  }
+
+  @Test
+  @Tag("long")
+  void aHundredInstancesAnswerInTime() {
+    start(100);
+    var feature = new Feature();
+    feature.caches =
+        IntStream.range(0, 200).mapToObj(i -> new CacheStatus("cache " + i, List.of())).toList();
+    var all = IntStream.range(0, 100).mapToObj(node -> open(node, feature, TRUSTED)).toList();
+
+    var view = await(all.get(0).instances());
+
+    assertThat(all(view.get("instances"), "answer")).hasSize(100).containsOnly("ANSWERED");
+  }
+}

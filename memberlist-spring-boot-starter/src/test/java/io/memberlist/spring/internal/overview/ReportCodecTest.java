@@ -1,0 +1,57 @@
+package io.memberlist.spring.internal.overview;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.memberlist.spring.internal.status.CacheStatus;
+import io.memberlist.spring.internal.status.EventBacklog;
+import io.memberlist.spring.internal.status.JobStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ReportCodecTest {
+
+  private static final Instant TIME = Instant.ofEpochMilli(1000);
+
+  private static final InstanceReport REPORT =
+      new InstanceReport(
+          "2",
+          "1",
+          new EventBacklog(3, Duration.ofMillis(4)),
+          List.of(new InstanceReport.Trouble("C", "t", TIME)),
+          List.of(
+              new JobStatus(
+                  "j", "s", "a", new JobStatus.Run("b", TIME, Duration.ofMillis(5), "E"))),
+          List.of(new CacheStatus("c", List.of(new CacheStatus.Clear(TIME, "d", "r")))),
+          Map.of("k", "v"),
+          List.of(new InstanceReport.Owner("m", 7, "a")),
+          false);
+
+  private static final String BYTES =
+      "010001320001310100000000000000030000000000000004"
+          + "0000000100014300017400000000000003e8"
+          + "0000000100016a0100017301000161"
+          + "0100016200000000000003e8000000000000000501000145"
+          + "000000010001630000000100000000000003e8000164000172"
+          + "0000000100016b000176"
+          + "000000010100016d0000000701000161"
+          + "00";
+
+  @Test
+  void theFormatStaysAndMayBeExtended() {
+    assertThat(HexFormat.of().formatHex(ReportCodec.encode(REPORT))).isEqualTo(BYTES);
+    assertThat(ReportCodec.decode(HexFormat.of().parseHex(BYTES + "0102"))).isEqualTo(REPORT);
+  }
+
+  @Test
+  void aReportThatIsCutOffIsNone() {
+    var bytes = HexFormat.of().parseHex(BYTES);
+    for (int length = 0; length < bytes.length; length++) {
+      assertThat(ReportCodec.decode(Arrays.copyOf(bytes, length))).as("%d bytes", length).isNull();
+    }
+  }
+}
