@@ -45,7 +45,10 @@ public class MemberlistEndpointWebExtension {
     return switch (path.length) {
       case 0 -> respond(delegate::memberlist); // the path has a trailing slash
       case 1 -> section(path[0], state);
-      default -> entry(path[0], rest(path));
+      default ->
+          path[0].equals("owners")
+              ? respond(() -> delegate.owner(rest(path)))
+              : entry(path[0], rest(path));
     };
   }
 
