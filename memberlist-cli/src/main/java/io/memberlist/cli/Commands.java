@@ -4,6 +4,7 @@ import io.memberlist.cli.agent.AgentCommand;
 import io.memberlist.cli.cluster.ClusterCommand;
 import io.memberlist.cli.decode.DecodeCommand;
 import io.memberlist.cli.simulate.SimulateCommand;
+import io.memberlist.cli.table.InstancesCommand;
 import io.memberlist.cli.table.MembersCommand;
 import io.memberlist.cli.table.WatchCommand;
 import java.util.List;
@@ -24,6 +25,7 @@ final class Commands {
           "agent",
           "members",
           "watch",
+          "instances",
           "keygen",
           "decode",
           "cluster",
@@ -45,6 +47,7 @@ final class Commands {
       case "agent" -> new AgentCommand(stdio);
       case "members" -> new MembersCommand(stdio);
       case "watch" -> new WatchCommand(stdio);
+      case "instances" -> new InstancesCommand(stdio);
       case "keygen" -> new KeygenCommand(stdio);
       case "decode" -> new DecodeCommand(stdio);
       case "cluster" -> new ClusterCommand(stdio);

@@ -1,28 +1,26 @@
 package io.memberlist.cli.agent;
 
 import io.memberlist.Node;
-import java.util.HexFormat;
+import io.memberlist.UntrustedText;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Names and addresses for people's eyes: what came from the network cannot control the terminal.
  */
 public final class AgentText {
 
+  private static final Pattern PIECE = Pattern.compile("(?s).{1,100}");
+
   private AgentText() {}
 
   /** The text with control characters escaped. */
   public static String plain(String text) {
-    var plain = new StringBuilder(text.length());
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      if (Character.isISOControl(c) || Character.getType(c) == Character.FORMAT) {
-        plain.append("\\u").append(HexFormat.of().toHexDigits(c));
-      } else {
-        plain.append(c);
-      }
-    }
-    return plain.toString();
+    // The escaping shortens long text, which a decoded packet must not lose.
+    return PIECE
+        .matcher(text)
+        .replaceAll(piece -> Matcher.quoteReplacement(UntrustedText.escape(piece.group())));
   }
 
   /** {@code host:port}, IPv6 in brackets. */

@@ -19,6 +19,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -72,18 +73,43 @@ final class ActuatorSource implements Source {
 
   @Override
   public List<Node> read() throws IOException {
+    return parse(find(""), ActuatorSource::nodes);
+  }
+
+  /**
+   * Reads a part of the endpoint that released versions lack.
+   *
+   * @param field one that every such answer has
+   */
+  Map<String, @Nullable Object> section(String path, String field) throws IOException {
+    var answer = find("/" + path);
+    if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND
+        && find("").status() == HttpURLConnection.HTTP_OK) {
+      throw unreadable(answer.from(), "this instance is too old for that; ask a newer one", null);
+    }
+    return parse(
+        answer,
+        body -> {
+          if (!body.containsKey(field)) {
+            throw new IllegalArgumentException("no " + field);
+          }
+          return body;
+        });
+  }
+
+  private Answer find(String below) throws IOException {
     var path = String.valueOf(base.getPath());
     if (path.endsWith(ENDPOINT)) {
-      return nodes(answer(base));
+      return answer(URI.create(base + below));
     }
-    var usual = URI.create(base + (path.endsWith(ACTUATOR) ? ENDPOINT : ACTUATOR + ENDPOINT));
-    var answer = answer(usual);
+    var usual = base + (path.endsWith(ACTUATOR) ? ENDPOINT : ACTUATOR + ENDPOINT);
+    var answer = answer(URI.create(usual + below));
     if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
       // the path of the actuator may be another one, or none on a port of its own
-      var other = answer(URI.create(base + ENDPOINT));
-      return nodes(other.status() == HttpURLConnection.HTTP_OK ? other : answer);
+      var other = answer(URI.create(base + ENDPOINT + below));
+      return other.status() == HttpURLConnection.HTTP_OK ? other : answer;
     }
-    return nodes(answer);
+    return answer;
   }
 
   private Answer answer(URI uri) throws IOException {
@@ -104,13 +130,14 @@ final class ActuatorSource implements Source {
     }
   }
 
-  private List<Node> nodes(Answer answer) throws IOException {
+  private <T> T parse(Answer answer, Function<Map<String, @Nullable Object>, T> reader)
+      throws IOException {
     if (answer.status() != HttpURLConnection.HTTP_OK) {
       var reason = "it answered " + answer.status() + remedy(answer.status());
       throw unreadable(answer.from(), reason, null);
     }
     try {
-      return nodes(Json.parse(answer.body()));
+      return reader.apply(Json.parse(answer.body()));
     } catch (IllegalArgumentException e) {
       var hint = signedIn ? "" : "; do you need to sign in (--user, --token)?";
       throw unreadable(answer.from(), "the response is not from the memberlist endpoint" + hint, e);

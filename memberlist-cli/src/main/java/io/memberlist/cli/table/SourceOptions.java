@@ -51,10 +51,14 @@ final class SourceOptions {
     }
   }
 
-  private Source source() throws IOException {
+  static void checkTimeout(Duration timeout) {
     if (timeout.toMillis() < 1) {
       throw new IllegalArgumentException("--timeout is too short: expected a value such as 10s");
     }
+  }
+
+  private Source source() throws IOException {
+    checkTimeout(timeout);
     if (url != null && join == null) {
       return new ActuatorSource(url, signIn, timeout);
     }

@@ -22,7 +22,12 @@ final class TableText {
     var lines = new ArrayList<List<String>>();
     lines.add(HEAD);
     nodes.forEach(node -> lines.add(cells(node)));
-    var widths = new int[HEAD.size()];
+    return aligned(lines, colour);
+  }
+
+  /** Aligns lines of equally many cells. Only the states of members have a colour. */
+  static String aligned(List<List<String>> lines, boolean colour) {
+    var widths = new int[lines.get(0).size()];
     for (var line : lines) {
       for (int i = 0; i < widths.length; i++) {
         widths[i] = Math.max(widths[i], line.get(i).length());

@@ -1,0 +1,167 @@
+package io.memberlist.cli.table;
+
+import io.memberlist.UntrustedText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The view of all instances as text. A field that is absent is shown as a dash. */
+final class InstancesText {
+
+  private static final String ABSENT = "-";
+
+  private final List<String> blocks = new ArrayList<>();
+
+  private InstancesText() {}
+
+  static String of(Map<?, ?> view) {
+    var text = new InstancesText();
+    text.summary(view);
+    text.table(
+        List.of("INSTANCE", "STATE", "APPLICATION", "MEMBERLIST", "EVENTS WAITING", "OLDEST"),
+        list(view, "instances").map(InstancesText::instance));
+    text.table(
+        List.of("JOB", "SCHEDULE", "NOW ON", "LAST RUN", "RAN ON", "TOOK", "OUTCOME"),
+        list(view, "jobs").map(InstancesText::job));
+    text.table(
+        List.of("CACHE", "CLEARED", "ON", "CAUSE", "REASON"),
+        list(view, "caches").flatMap(InstancesText::clears));
+    text.table(
+        List.of("SETTING THAT DIFFERS", "VALUE", "ON"),
+        list(view, "settings").flatMap(InstancesText::values));
+    text.lines(
+        "Still per instance:",
+        list(view, "advice").map(item -> text(item, "text") + " " + text(item, "remedy")).toList());
+    return String.join(System.lineSeparator().repeat(2), text.blocks);
+  }
+
+  static String owner(Map<?, ?> answer) {
+    if (answer.containsKey("notice")) {
+      return text(answer, "notice");
+    }
+    var rows = new ArrayList<List<String>>();
+    rows.add(List.of("KEY", "SHARDS", "SHARD", "OWNER"));
+    var key = text(answer, "key");
+    rows.add(List.of(key, ABSENT, ABSENT, text(answer, "owner")));
+    list(answer, "shards")
+        .forEach(
+            each ->
+                rows.add(
+                    List.of(key, text(each, "name"), text(each, "shard"), text(each, "owner"))));
+    return TableText.aligned(rows, false);
+  }
+
+  private void summary(Map<?, ?> view) {
+    var problems = list(view, "problems").map(problem -> text(problem, "text")).toList();
+    if (problems.isEmpty()) {
+      blocks.add("No problems.");
+    }
+    lines(problems.size() == 1 ? "1 problem:" : problems.size() + " problems:", problems);
+    if (view.containsKey("notice")) {
+      blocks.add(text(view, "notice"));
+    }
+  }
+
+  private void lines(String head, List<String> lines) {
+    if (!lines.isEmpty()) {
+      var start = System.lineSeparator() + "  - ";
+      blocks.add(head + start + String.join(start, lines));
+    }
+  }
+
+  private void table(List<String> head, Stream<List<String>> rows) {
+    var all = Stream.concat(Stream.of(head), rows).toList();
+    if (all.size() > 1) {
+      blocks.add(TableText.aligned(all, false));
+    }
+  }
+
+  private static List<String> instance(Map<?, ?> instance) {
+    var events = object(instance, "events");
+    return List.of(
+        text(instance, "name"),
+        state(instance),
+        text(instance, "version"),
+        text(instance, "library"),
+        text(events, "waiting"),
+        seconds(events, "oldestMillis"));
+  }
+
+  private static String state(Map<?, ?> instance) {
+    if (Boolean.TRUE.equals(object(instance, "events").get("behind"))) {
+      return "behind";
+    }
+    if (list(instance, "problems").findAny().isPresent()) {
+      return "has problems";
+    }
+    return switch (text(instance, "answer")) {
+      case "ANSWERED" -> instance.containsKey("truncated") ? "ok, report shortened" : "ok";
+      case "SILENT" -> "no answer";
+      case "TOO_OLD" -> "too old to answer";
+      case "REFUSED" -> "refuses without a key";
+      default -> "unreadable answer";
+    };
+  }
+
+  private static List<String> job(Map<?, ?> job) {
+    var run = object(job, "lastRun");
+    var outcome = text(run, "outcome").toLowerCase(Locale.ROOT);
+    return List.of(
+        text(job, "name"),
+        text(job, "schedule"),
+        text(job, "instance"),
+        text(run, "started"),
+        text(run, "instance"),
+        seconds(run, "durationMillis"),
+        run.containsKey("exception") ? outcome + ": " + text(run, "exception") : outcome);
+  }
+
+  private static Stream<List<String>> clears(Map<?, ?> cache) {
+    var clears = list(cache, "clears").toList();
+    return (clears.isEmpty() ? Stream.<Map<?, ?>>of(Map.of()) : clears.stream())
+        .map(
+            clear ->
+                List.of(
+                    text(cache, "name"),
+                    text(clear, "time"),
+                    text(clear, "instance"),
+                    text(clear, "cause"),
+                    text(clear, "reason")));
+  }
+
+  private static Stream<List<String>> values(Map<?, ?> setting) {
+    return list(setting, "values")
+        .map(
+            value ->
+                List.of(text(setting, "name"), text(value, "value"), text(value, "instances")));
+  }
+
+  private static String seconds(Map<?, ?> fields, String name) {
+    return fields.get(name) instanceof Number millis
+        ? String.format(Locale.ROOT, "%.1fs", millis.doubleValue() / 1000)
+        : ABSENT;
+  }
+
+  private static String text(Map<?, ?> fields, String name) {
+    var value = fields.get(name);
+    if (value instanceof List<?> list) {
+      return list.stream()
+          .map(each -> UntrustedText.escape(String.valueOf(each)))
+          .collect(Collectors.joining(", "));
+    }
+    return value == null ? ABSENT : UntrustedText.escape(value.toString());
+  }
+
+  private static Map<?, ?> object(Map<?, ?> fields, String name) {
+    return fields.get(name) instanceof Map<?, ?> object ? object : Map.of();
+  }
+
+  private static Stream<Map<?, ?>> list(Map<?, ?> fields, String name) {
+    return fields.get(name) instanceof List<?> list
+        ? list.stream().filter(Map.class::isInstance).map(each -> (Map<?, ?>) each)
+        : Stream.empty();
+  }
+}

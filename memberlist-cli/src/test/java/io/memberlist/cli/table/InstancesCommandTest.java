@@ -1,0 +1,66 @@
+package io.memberlist.cli.table;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.memberlist.cli.Cli;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+class InstancesCommandTest {
+
+  private static final String VIEW =
+      """
+      {"application":"shop","local":"a",
+       "problems":[{"code":"JOB_FAILED","instance":"b","text":"Job Billing.run failed on b"}],
+       "instances":[
+        {"name":"a","answer":"ANSWERED","version":"1.4.0","library":"1.0.0","problems":[],
+         "events":{"waiting":2750,"oldestMillis":48000,"behind":true}},
+        {"name":"b\\u001b","answer":"TOO_OLD"}],
+       "jobs":[{"name":"Billing.run","schedule":"cron 0 0 2 * * *","instance":"a","lastRun":
+        {"instance":"b","started":"2026-03-01T02:00:00.000Z","durationMillis":4200,
+         "outcome":"FAILURE","exception":"java.sql.SQLException"}}],
+       "caches":[{"name":"prices","clears":[
+        {"instance":"a","time":"2026-03-01T03:00:00.000Z","cause":"sender_failed","reason":"c failed"}]}],
+       "settings":[{"name":"shards of mail","values":[
+        {"value":"8","instances":["a","c"]},{"instances":["d"]}]}],
+       "advice":[{"id":"sockjs","text":"SockJS gets 404.","remedy":"Use sticky sessions."}]}
+      """;
+
+  @Test
+  void theViewIsPrintedAsTables() throws IOException {
+    try (var actuator = new StubActuator(VIEW)) {
+      var result = Cli.run("instances", "--url", actuator.url());
+
+      assertThat(actuator.paths()).containsExactly("/actuator/memberlist/instances");
+      assertThat(result.out().lines().map(line -> line.replaceAll("(?<=\\S)  +", " | ")))
+          .containsSubsequence(
+              "1 problem:",
+              "  - Job Billing.run failed on b",
+              "a | behind | 1.4.0 | 1.0.0 | 2750 | 48.0s",
+              "b\\u001b | too old to answer | - | - | - | -",
+              "Billing.run | cron 0 0 2 * * * | a | 2026-03-01T02:00:00.000Z | b | 4.2s | failure: java.sql.SQLException",
+              "prices | 2026-03-01T03:00:00.000Z | a | sender_failed | c failed",
+              "shards of mail | 8 | a, c",
+              "shards of mail | - | d",
+              "  - SockJS gets 404. Use sticky sessions.");
+    }
+  }
+
+  @Test
+  void aKeyIsLookedUp() throws IOException {
+    var answer = "{\"key\":\"eu/t 17\",\"owner\":\"b\",\"shards\":[]}";
+    try (var actuator = new StubActuator(answer)) {
+      var result = Cli.run("instances", "--url", actuator.url(), "--owner", "eu/t 17", "--json");
+
+      assertThat(actuator.paths()).containsExactly("/actuator/memberlist/owners/eu/t 17");
+      assertThat(result.out().strip()).isEqualTo(answer);
+    }
+  }
+
+  @Test
+  void anInstanceWithoutTheViewIsCalledTooOld() throws IOException {
+    try (var actuator = new StubActuator("404", "404", StubActuator.answer())) {
+      assertThat(Cli.run("instances", "--url", actuator.url()).err()).contains("too old");
+    }
+  }
+}
