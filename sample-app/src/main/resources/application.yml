@@ -21,6 +21,7 @@ logging.level:
   io.memberlist.state: warn
   io.memberlist.channel: warn
   io.memberlist.cluster.ownership: warn
+  io.memberlist.cluster.coordinator: warn
   # Spring would print the state of the chat's broker, and its statistics every half hour
   org.springframework.messaging.simp.broker: warn
   org.springframework.web.SimpLogging: warn

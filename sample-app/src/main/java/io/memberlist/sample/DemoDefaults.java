@@ -33,6 +33,8 @@ final class DemoDefaults implements EnvironmentPostProcessor {
     defaults.put("sample.demo-nodes", nodes);
     if (nodes > 0) {
       defaults.put("server.address", LOOPBACK);
+      defaults.put("memberlist.cache-eviction.enabled", true);
+      defaults.put("memberlist.cache-eviction.caches", PriceList.CACHE);
     }
     if (nodes > 0 || !alone && seeds.get().stream().allMatch(DemoDefaults::isLocal)) {
       defaults.put("memberlist.bind-addr", LOOPBACK);

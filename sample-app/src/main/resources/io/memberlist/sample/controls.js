@@ -1,11 +1,12 @@
 /** The commands of the demo: loaded by the page if there are demo nodes. */
 import { html, nothing, render } from '../lib/lit-html/lit-html.js';
 import { fitted } from '../names.js';
+import { clock } from '../words.js';
 
 /** What to do, what it shows, why it is so, the command, and when it is done. */
 const TOUR = [
-  ['Kill a member', 'and see the others take its shards.', 'Kill', 'kill',
-    'Nobody is notified. A ping goes unanswered, others try as well, and only then is the member suspected. If it does not speak up in time, it counts as missing, and its shards go to the others.',
+  ['Kill a member', 'and see the others take its job and shards.', 'Kill', 'kill',
+    'Nobody is notified. A ping goes unanswered, others try as well, and only then is the member suspected. If it does not speak up in time, it counts as missing, and its job and shards go to the others.',
     (s) => s.stories.some((x) => did(x, 'killed') && has(x, 'everybody-knows'))],
   ['Pause one for 3 seconds', 'and see it stay in the cluster.', 'Pause', 'pause',
     'The suspicion reaches the suspect, too. It tells everybody that it is alive, so a short pause does not get it removed.',
@@ -23,6 +24,10 @@ const TOUR = [
 
 const EVENT_LENGTH = 14;
 const KEYS = { add: 'Add a key', use: 'Use the new key', remove: 'Remove the old key' };
+
+function euros(cents) {
+  return `€${(cents / 100).toFixed(2)}`;
+}
 
 function has(story, kind) {
   return story.steps.some((s) => s.k === kind);
@@ -88,6 +93,7 @@ export function start({ state, ui, changed, base }) {
     heal: () => { demo.cut = null; call('DELETE', '/cut'); },
     key: () => call('POST', '/keys', { step: demo.keys }),
     event: () => call('POST', '/events', { node: state.hello.self, text }),
+    price: (name = state.hello.self) => node(name, 'price'),
     send: (name) => call('POST', '/events', { node: name, text }),
     kill: (name) => node(name, 'kill', undefined, 'killed'),
     leave: (name) => node(name, 'leave'),
@@ -112,7 +118,7 @@ export function start({ state, ui, changed, base }) {
     const item = (id, label) => ({ id, label, why: lost(), run: () => commands[id](name) });
     const living = [
       item('kill', 'Kill'), item('pause', 'Pause 3 s'), status(name) === 'slow' ? item('resume', 'Back to full speed') : item('slow', 'Slow down'),
-      item('leave', 'Leave'), item('send', 'Send an event'),
+      item('leave', 'Leave'), item('send', 'Send an event'), item('price', 'Raise the price'),
     ];
     return [...(runs(name) ? living : [item('start', 'Start again')]), ...look];
   }
@@ -127,7 +133,7 @@ export function start({ state, ui, changed, base }) {
     const send = button('event', 'Send an event');
     return html`<span role="status" class="soft">${message}</span><div class="toolbar" role="group" aria-label="Commands">
       ${button('add', 'Add a member')}${demo.cut ? button('heal', 'Heal the network') : button('cut', 'Cut the network')}
-      ${ui.narrow ? nothing : send}
+      ${ui.narrow ? nothing : [button('price', 'Raise the price'), send]}
       <details class="more-commands"><summary>More</summary><div>${button('key', KEYS[demo.keys] ?? 'Change the key', noKey)}
         ${button('tags', 'Change a tag')}
         <label for="event-text">Event text</label>
@@ -157,10 +163,31 @@ export function start({ state, ui, changed, base }) {
       <details class="soft"><summary>How it works</summary>${why}</details>`;
   }
 
+  /** The job and the price: two things that would break at the second instance. */
+  function work() {
+    const { prices, holders, runs } = state.work;
+    return html`<section id="demo-job" class="card half" aria-labelledby="demo-job-head">
+        <div class="head"><h2 id="demo-job-head">A job that runs once</h2><span class="soft">It is due every 2 s on all demo members. Kill the one that has it.</span></div>
+        <p>${holders.length ? html`It is on <b>${holders.join(' and ')}</b>.` : 'Nobody has it just now.'}</p>
+        <table><thead><tr><th scope="col">Run</th><th scope="col">Due</th><th scope="col">Ran on</th></tr></thead>
+          <tbody>${runs.map((run) => html`<tr><td>${run.number}</td><td><time>${clock(run.t)}</time></td><td>${run.n}</td></tr>`)}</tbody></table></section>
+      <section id="demo-price" class="card half" aria-labelledby="demo-price-head">
+        <div class="head"><h2 id="demo-price-head">A cache that stays fresh</h2><span class="soft">Each member reads the price from its own cache, four times a second.</span></div>
+        <table><thead><tr><th scope="col">Member</th><th scope="col">Price</th><th scope="col">Database reads</th><th scope="col">Change</th></tr></thead>
+          <tbody>${prices.map((one) => html`<tr data-name=${one.n}><td>${one.n}</td><td class="price">${euros(one.cents)}</td><td>${one.reads}</td>
+            <td><button type="button" aria-label="Raise the price on ${one.n}" @click=${() => commands.price(one.n)}>Raise</button></td></tr>`)}</tbody></table></section>`;
+  }
+
+  const workPlace = Object.assign(document.createElement('div'), { id: 'work' });
+  document.getElementById('application').before(workPlace);
+
   ui.truth = (name) => (status(name) === 'running' ? undefined : status(name));
   ui.remark = (name) => {
     const { from, text: said, known } = state.arrival ?? {};
-    return known?.includes(name) ? `${name === from ? 'sent' : 'got'} “${fitted(said, EVENT_LENGTH)}”` : undefined;
+    if (known?.includes(name)) return `${name === from ? 'sent' : 'got'} “${fitted(said, EVENT_LENGTH)}”`;
+    const price = state.work?.prices.find((one) => one.n === name);
+    if (!price || ui.plan.crowded) return undefined;
+    return `${euros(price.cents)}${state.work.holders.includes(name) ? ' · has the job' : ''}`;
   };
   ui.cut = () => demo.cut;
   ui.actors.push(actions);
@@ -168,6 +195,7 @@ export function start({ state, ui, changed, base }) {
     if (demo.cut && (state.groups?.length ?? 1) > 1) seen.cut = true;
     if (state.members.get(seen.slowed)?.h >= 1) seen.doubted = true;
     render(toolbar(), document.getElementById('controls'));
+    render(state.work ? work() : nothing, workPlace);
     const place = document.getElementById('tour');
     place.hidden = at === Infinity;
     render(place.hidden ? nothing : tour(), place);

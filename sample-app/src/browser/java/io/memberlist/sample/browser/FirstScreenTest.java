@@ -92,6 +92,7 @@ class FirstScreenTest {
             "Slow down",
             "Leave",
             "Send an event",
+            "Raise the price",
             "Look from here",
             "Details");
     var member = browser.all(".node[data-name=demo-3] .disc").get(0).getRect();
@@ -128,7 +129,8 @@ class FirstScreenTest {
 
     assertThat(browser.script(FILLED)).isEqualTo(List.of("Kill demo-1"));
     assertThat(browser.text("#controls").lines())
-        .containsExactly("Add a member", "Cut the network", "Send an event", "More");
+        .containsExactly(
+            "Add a member", "Cut the network", "Raise the price", "Send an event", "More");
     assertThat(browser.all(".figure").stream().map(figure -> figure.getRect().y).distinct())
         .as("rows of figures")
         .hasSize(1);

@@ -39,6 +39,7 @@ final class DemoCommands implements DisposableBean {
 
   private final DemoNodes nodes;
   private final DemoKeys keys;
+  private final DemoWork work;
   private final Recorders recorders;
   private final ClusterEventPublisher publisher;
   private final ExecutorService worker = Executors.newSingleThreadExecutor(DemoCommands::thread);
@@ -47,9 +48,14 @@ final class DemoCommands implements DisposableBean {
   private final Deque<Long> lately = new ArrayDeque<>();
 
   DemoCommands(
-      DemoNodes nodes, DemoKeys keys, Recorders recorders, ClusterEventPublisher publisher) {
+      DemoNodes nodes,
+      DemoKeys keys,
+      DemoWork work,
+      Recorders recorders,
+      ClusterEventPublisher publisher) {
     this.nodes = nodes;
     this.keys = keys;
+    this.work = work;
     this.recorders = recorders;
     this.publisher = publisher;
   }
@@ -197,6 +203,15 @@ final class DemoCommands implements DisposableBean {
     say(null, "sent an event from " + (node == null ? own : node.name()));
     var note = new Note(text);
     return node == null ? publisher.publish(note) : node.publish(note);
+  }
+
+  /** Raises the price on a node, which may be the application's own. */
+  void raisePrice(String name) {
+    var node = name.equals(nodes.own().config().name()) ? null : running(name);
+    if (node == null) {
+      limit();
+    }
+    run("raised the price on " + name, null, () -> work.raisePrice(node));
   }
 
   /** One step of changing the key of the cluster. */

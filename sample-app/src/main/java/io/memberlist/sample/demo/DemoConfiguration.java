@@ -2,6 +2,7 @@ package io.memberlist.sample.demo;
 
 import io.memberlist.Memberlist;
 import io.memberlist.cluster.Ownership;
+import io.memberlist.sample.PriceList;
 import io.memberlist.sample.SampleProperties;
 import io.memberlist.spring.cluster.ClusterEventCodec;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
@@ -13,6 +14,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
 /** The demo nodes and their controls; absent with {@code sample.demo-nodes=0}. */
@@ -42,13 +44,25 @@ class DemoConfiguration {
       Recorders recorders,
       DemoNetwork network,
       DemoEvents events,
-      Environment environment) {
+      DemoPrices.Database database,
+      ConfigurableEnvironment environment) {
     var application =
         environment.getProperty(
             "memberlist.discovery.service-id",
             environment.getRequiredProperty("spring.application.name"));
     return new DemoNodes(
-        properties.demoNodes(), application, memberlist, recorders, network, events);
+        properties.demoNodes(),
+        application,
+        memberlist,
+        recorders,
+        network,
+        events,
+        (node, nodeEvents) -> DemoPrices.contextOf(node, nodeEvents, database, environment));
+  }
+
+  @Bean
+  DemoWork demoWork(DemoNodes nodes, PriceList prices, Recorders recorders) {
+    return new DemoWork(nodes, prices, recorders);
   }
 
   @Bean
@@ -71,14 +85,18 @@ class DemoConfiguration {
 
   @Bean
   DemoViews memberlistUiViews(
-      DemoNodes nodes, Recorders recorders, DemoEvents events, Ownership ownership) {
-    return new DemoViews(nodes, recorders, events, ownership);
+      DemoNodes nodes, Recorders recorders, DemoEvents events, DemoWork work, Ownership ownership) {
+    return new DemoViews(nodes, recorders, events, work, ownership);
   }
 
   @Bean
   DemoCommands demoCommands(
-      DemoNodes nodes, DemoKeys keys, Recorders recorders, ClusterEventPublisher publisher) {
-    return new DemoCommands(nodes, keys, recorders, publisher);
+      DemoNodes nodes,
+      DemoKeys keys,
+      DemoWork work,
+      Recorders recorders,
+      ClusterEventPublisher publisher) {
+    return new DemoCommands(nodes, keys, work, recorders, publisher);
   }
 
   @Bean

@@ -136,6 +136,12 @@ class DemoController {
     commands.start(name);
   }
 
+  @PostMapping("/nodes/{name}/price")
+  @ResponseStatus(HttpStatus.ACCEPTED)
+  void raisePrice(@PathVariable String name) {
+    commands.raisePrice(name);
+  }
+
   @PutMapping("/nodes/{name}/tags")
   @ResponseStatus(HttpStatus.ACCEPTED)
   void tags(@PathVariable String name, @RequestBody Map<String, String> tags) {

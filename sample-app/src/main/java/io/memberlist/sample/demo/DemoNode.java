@@ -35,8 +35,8 @@ final class DemoNode {
 
   private final IntFunction<Memberlist> maker;
   private volatile Memberlist memberlist;
-  private final Function<Memberlist, ManagedOwnership> sharer;
-  private volatile ManagedOwnership ownership;
+  private final Function<Memberlist, DemoShare> sharer;
+  private volatile DemoShare share;
   private final DemoLink link;
   private final DemoDelegate delegate;
   private volatile Status status = Status.RUNNING;
@@ -50,13 +50,13 @@ final class DemoNode {
    */
   DemoNode(
       IntFunction<Memberlist> maker,
-      Function<Memberlist, ManagedOwnership> sharer,
+      Function<Memberlist, DemoShare> sharer,
       DemoLink link,
       DemoDelegate delegate) {
     this.maker = maker;
     memberlist = maker.apply(0);
     this.sharer = sharer;
-    ownership = sharer.apply(memberlist);
+    share = sharer.apply(memberlist);
     this.link = link;
     this.delegate = delegate;
   }
@@ -70,7 +70,11 @@ final class DemoNode {
   }
 
   ManagedOwnership ownership() {
-    return ownership;
+    return share.ownership();
+  }
+
+  DemoShare share() {
+    return share;
   }
 
   Status status() {
@@ -94,7 +98,7 @@ final class DemoNode {
   void start(List<String> seeds) {
     if (port != 0) {
       memberlist = maker.apply(port);
-      ownership = sharer.apply(memberlist);
+      share = sharer.apply(memberlist);
     }
     memberlist.start();
     port = memberlist.config().bindPort();
@@ -106,7 +110,7 @@ final class DemoNode {
         log.info("{} has not joined yet: {}", name(), e.getMessage());
       }
     }
-    ownership.setReady(true);
+    share.ownership().setReady(true);
   }
 
   /** Closes its sockets at once, without a goodbye. */
@@ -115,13 +119,13 @@ final class DemoNode {
     link.sever(); // A node that shuts down would still hand its shards over.
     memberlist.shutdown();
     resume();
-    ownership.close();
+    share.close();
   }
 
   void leave() {
     status = Status.LEFT;
     resume();
-    ownership.close();
+    share.close();
     try {
       memberlist.leave(LEAVE);
     } catch (MemberlistException e) {

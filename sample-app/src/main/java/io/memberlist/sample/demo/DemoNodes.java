@@ -4,11 +4,13 @@ import io.memberlist.Config;
 import io.memberlist.EventDelegate;
 import io.memberlist.Keyring;
 import io.memberlist.Memberlist;
-import io.memberlist.cluster.ManagedOwnership;
+import io.memberlist.cluster.Coordinator;
 import io.memberlist.cluster.Ownership;
 import io.memberlist.sample.ShardController;
+import io.memberlist.spring.cluster.ClusterEvents;
 import io.memberlist.spring.ui.Recorders;
 import io.memberlist.transport.NetTransport;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -19,8 +21,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 
 /**
@@ -30,6 +34,7 @@ import org.springframework.context.SmartLifecycle;
 final class DemoNodes implements SmartLifecycle {
 
   static final String LOOPBACK = "127.0.0.1";
+  private static final Duration SETTLE_TIME = Duration.ofSeconds(1);
   private static final String PREFIX = "demo-";
   private static final List<String> ZONES = List.of("a", "b", "c");
 
@@ -42,6 +47,7 @@ final class DemoNodes implements SmartLifecycle {
   private final Recorders recorders;
   private final DemoNetwork network;
   private final DemoEvents events;
+  private final BiFunction<Memberlist, ClusterEvents, ConfigurableApplicationContext> prices;
   private final Spread spread = new Spread(this::teller);
   private final Map<String, DemoNode> nodes =
       new ConcurrentSkipListMap<>(
@@ -55,13 +61,15 @@ final class DemoNodes implements SmartLifecycle {
       Memberlist own,
       Recorders recorders,
       DemoNetwork network,
-      DemoEvents events) {
+      DemoEvents events,
+      BiFunction<Memberlist, ClusterEvents, ConfigurableApplicationContext> prices) {
     this.wanted = wanted;
     this.application = application;
     this.own = own;
     this.recorders = recorders;
     this.network = network;
     this.events = events;
+    this.prices = prices;
   }
 
   /** How news spread among them. */
@@ -140,17 +148,21 @@ final class DemoNodes implements SmartLifecycle {
             Map.of("role", "demo", "zone", ZONES.get((lastNumber - 1) % ZONES.size())));
     var node =
         new DemoNode(
-            port -> Memberlist.of(config(name, port, link, delegate)), this::share, link, delegate);
+            port -> Memberlist.of(config(name, port, link, delegate)),
+            member -> share(member, delegate.events()),
+            link,
+            delegate);
     nodes.put(name, node);
     node.start(seeds());
     return name;
   }
 
-  /** A demo node has no Spring context, so it takes part in the application's shards this way. */
-  private ManagedOwnership share(Memberlist node) {
+  /** A demo node is no Spring Boot application, so it takes part through the plain Java API. */
+  private DemoShare share(Memberlist node, ClusterEvents nodeEvents) {
     var ownership = Ownership.builder(node, application).build();
     ShardController.orders(ownership);
-    return ownership;
+    var coordinator = Coordinator.builder(node).name("demo").settleTime(SETTLE_TIME).build();
+    return new DemoShare(ownership, coordinator, prices.apply(node, nodeEvents));
   }
 
   /** Address of a member that runs, at random. */

@@ -16,10 +16,13 @@ final class DemoViews implements ClusterViews {
   private final DemoNodes nodes;
   private final Recorders recorders;
   private final DemoEvents events;
+  private final DemoWork work;
   private final Ownership ownership;
 
-  DemoViews(DemoNodes nodes, Recorders recorders, DemoEvents events, Ownership ownership) {
+  DemoViews(
+      DemoNodes nodes, Recorders recorders, DemoEvents events, DemoWork work, Ownership ownership) {
     this.events = events;
+    this.work = work;
     this.ownership = ownership;
     this.nodes = nodes;
     this.recorders = recorders;
@@ -45,6 +48,7 @@ final class DemoViews implements ClusterViews {
   public Map<String, Object> shared() {
     var shared = new LinkedHashMap<>(nodes.spread().update(this, recorders));
     events.arrival().ifPresent(arrival -> shared.put("arrival", arrival));
+    shared.put("work", work.describe());
     return shared;
   }
 

@@ -1,0 +1,66 @@
+package io.memberlist.sample.demo;
+
+import io.memberlist.Memberlist;
+import io.memberlist.sample.PriceList;
+import io.memberlist.spring.cluster.CacheEvictions;
+import io.memberlist.spring.cluster.ClusterEvents;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+/** The price list with its cache: in the application, and in a small context for each demo node. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnDemoNodes
+@EnableCaching
+class DemoPrices {
+
+  static final String PRODUCT = "coffee";
+
+  /** What all nodes of this process read when their caches do not have the price. */
+  record Database(Map<String, Integer> cents) {}
+
+  @Bean
+  @ConditionalOnMissingBean
+  Database demoDatabase() {
+    return new Database(new ConcurrentHashMap<>(Map.of(PRODUCT, 420)));
+  }
+
+  @Bean
+  CacheManager cacheManager() {
+    return new ConcurrentMapCacheManager(PriceList.CACHE);
+  }
+
+  @Bean
+  PriceList priceList(Database database) {
+    return new PriceList(database.cents());
+  }
+
+  /** Does for a demo node what {@code memberlist.cache-eviction} does for an application. */
+  static ConfigurableApplicationContext contextOf(
+      Memberlist node, ClusterEvents events, Database database, ConfigurableEnvironment settings) {
+    var context = new AnnotationConfigApplicationContext();
+    context.setEnvironment(settings);
+    var beans = context.getBeanFactory();
+    beans.registerSingleton("memberlist", node);
+    beans.registerSingleton("demoDatabase", database);
+    context.registerBean(
+        CacheEvictions.class,
+        () ->
+            new CacheEvictions(
+                Set.of(PriceList.CACHE),
+                () -> events,
+                () -> beans.getBeanProvider(CacheManager.class)));
+    context.register(DemoPrices.class);
+    context.refresh();
+    return context;
+  }
+}
