@@ -130,14 +130,14 @@ export function start({ state, ui, changed, base }) {
 
   function toolbar() {
     const noKey = demo.keys ? lost() : 'not encrypted: start with memberlist.secret-key';
-    const send = button('event', 'Send an event');
+    const price = button('price', 'Raise the price');
     return html`<span role="status" class="soft">${message}</span><div class="toolbar" role="group" aria-label="Commands">
       ${button('add', 'Add a member')}${demo.cut ? button('heal', 'Heal the network') : button('cut', 'Cut the network')}
-      ${ui.narrow ? nothing : [button('price', 'Raise the price'), send]}
-      <details class="more-commands"><summary>More</summary><div>${button('key', KEYS[demo.keys] ?? 'Change the key', noKey)}
+      ${ui.narrow ? nothing : price}
+      <details class="more-commands"><summary>More</summary><div>${ui.narrow ? price : nothing}${button('key', KEYS[demo.keys] ?? 'Change the key', noKey)}
         ${button('tags', 'Change a tag')}
         <label for="event-text">Event text</label>
-        <input id="event-text" maxlength="200" .value=${text} @input=${(e) => { text = e.target.value; }}>${ui.narrow ? send : nothing}
+        <input id="event-text" maxlength="200" .value=${text} @input=${(e) => { text = e.target.value; }}>${button('event', 'Send an event')}
         <a href="chat.html">Chat across instances</a></div></details></div>`;
   }
 

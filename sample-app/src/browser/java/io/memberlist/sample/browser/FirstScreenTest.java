@@ -129,8 +129,7 @@ class FirstScreenTest {
 
     assertThat(browser.script(FILLED)).isEqualTo(List.of("Kill demo-1"));
     assertThat(browser.text("#controls").lines())
-        .containsExactly(
-            "Add a member", "Cut the network", "Raise the price", "Send an event", "More");
+        .containsExactly("Add a member", "Cut the network", "Raise the price", "More");
     assertThat(browser.all(".figure").stream().map(figure -> figure.getRect().y).distinct())
         .as("rows of figures")
         .hasSize(1);

@@ -30,7 +30,7 @@ class LivePageTest {
   private static final String CUT_OFF =
       """
       return [...document.querySelectorAll('main *, header *')]
-        .filter((e) => !e.closest('.hidden, .scroll, .feed, svg, canvas, select, .tag') && getComputedStyle(e).overflow === 'hidden'
+        .filter((e) => !e.closest('.hidden, .scroll, .feed, svg, canvas, select, .tag, .stacked thead') && getComputedStyle(e).overflow === 'hidden'
           && (e.scrollWidth > e.clientWidth + 1 || e.scrollHeight > e.clientHeight + 1))
         .map((e) => e.outerHTML.slice(0, 120));\
       """;

@@ -63,7 +63,7 @@ class ReadOnlyPageTest {
     applications.member("shop-3", context);
     browser.go(Applications.url(context));
     browser.awaitVerdict("2 members, all healthy");
-    var table = browser.driver().findElement(By.cssSelector("#members table, table[role=table]"));
+    var table = browser.driver().findElement(By.cssSelector("#members table"));
     new Actions(browser.driver()).moveToElement(table).perform();
 
     applications.member("shop-1", context);

@@ -34,7 +34,7 @@ function marked(tone, words) {
 
 const text = (value) => (value === undefined ? undefined : safe(value));
 
-function instances(view, ui) {
+function instances(view, state, ui) {
   const rank = (one) => ['dead', 'suspect', 'info', 'alive'].indexOf(instanceState(one)[0]);
   const rows = [...view.instances].sort((a, b) => rank(a) - rank(b) || natural(a.name, b.name)).map((one) => {
     const [tone, word, why] = instanceState(one);
@@ -44,7 +44,9 @@ function instances(view, ui) {
       one.events?.waiting ? age(one.events.oldestMillis) : undefined, notes.length ? notes.map((note) => html`<p>${safe(note)}</p>`) : undefined,
     ];
   });
-  return card('instances', 'Instances', versions(view.instances), html`
+  const others = view.notice ? 0 : [...state.everyone.values()].filter((m) => m.s === 'ALIVE' && !view.instances.some((one) => one.name === m.n)).length;
+  const note = `${versions(view.instances)}${others ? ` Not asked: ${plural(others, 'other member')}.` : ''}`;
+  return card('instances', 'Instances', note, html`
     ${view.notice ? html`<p class="notice">${icon('info')} ${safe(view.notice)}</p>` : nothing}
     ${table('instances', ['Instance', 'State', 'Application', 'Memberlist', 'Events waiting', 'Oldest', 'Problems'], rows, ui)}`);
 }
@@ -128,5 +130,5 @@ export function application(state, ui) {
   if (!view) return nothing;
   if (!view.instances) return card('instances', 'Instances', view.notice ?? 'Asking…', nothing);
   const t = now(state);
-  return [instances(view, ui), jobs(view, ui, t), caches(view, ui, t), settings(view, ui), owner(view, ui), advice(view)];
+  return [instances(view, state, ui), jobs(view, ui, t), caches(view, ui, t), settings(view, ui), owner(view, ui), advice(view)];
 }
