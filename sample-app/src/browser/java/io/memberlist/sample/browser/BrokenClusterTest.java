@@ -156,7 +156,15 @@ class BrokenClusterTest {
     }
     assertThat(order)
         .containsExactly(
-            "tour", "story", "members", "matrix", "chart-rates", "chart-rtt", "chart-spread");
+            "tour",
+            "story",
+            "demo-price",
+            "owner",
+            "members",
+            "matrix",
+            "chart-rates",
+            "chart-rtt",
+            "chart-spread");
   }
 
   private static String focusedMember(Browser browser) {

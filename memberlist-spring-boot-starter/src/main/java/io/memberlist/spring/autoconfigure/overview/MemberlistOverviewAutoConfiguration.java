@@ -7,6 +7,7 @@ import io.memberlist.spring.internal.ownership.NodeOwnership;
 import io.memberlist.spring.ui.OverviewSource;
 import jakarta.servlet.http.HttpSessionEvent;
 import jakarta.servlet.http.HttpSessionListener;
+import java.util.List;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -36,7 +37,8 @@ public final class MemberlistOverviewAutoConfiguration {
     return new Overview(
         memberlist,
         context,
-        () -> NodeOwnership.ifTakingPart(context.getBeanFactory()).map(NodeOwnership::ownership));
+        () -> NodeOwnership.ifTakingPart(context.getBeanFactory()).map(NodeOwnership::ownership),
+        List::of);
   }
 
   @Lazy

@@ -2,7 +2,6 @@ package io.memberlist.spring.internal.advice;
 
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.overview.MemberlistAdviceProperties;
-import io.memberlist.spring.internal.status.FeatureStatus;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -16,7 +15,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.BindException;
-import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.StringUtils;
@@ -43,11 +41,16 @@ public final class Advice {
 
   private final Memberlist node;
   private final ConfigurableApplicationContext context;
+  private final Supplier<List<String>> unsharedCaches;
   private final Set<String> logged = new HashSet<>();
   private volatile @Nullable Checks checks;
   private volatile boolean servletSessions;
 
-  public Advice(Memberlist node, ConfigurableApplicationContext context) {
+  public Advice(
+      Memberlist node,
+      ConfigurableApplicationContext context,
+      Supplier<List<String>> unsharedCaches) {
+    this.unsharedCaches = unsharedCaches;
     this.node = node;
     this.context = context;
   }
@@ -175,29 +178,14 @@ public final class Advice {
           "Add @RunOnCoordinator to those that should run once.");
     }
 
-    /** Without a list, eviction shares every cache that is known to be local. */
     private Optional<Item> caches() {
-      boolean enabled = isOn("memberlist.cache-eviction.enabled");
-      var listed =
-          binder()
-              .bind("memberlist.cache-eviction.caches", Bindable.setOf(String.class))
-              .orElseGet(Set::of);
-      if (enabled && listed.isEmpty()) {
-        return Optional.empty();
-      }
-      var local = LocalCaches.names(beans, methods);
-      if (enabled) {
-        local.removeAll(listed);
-      }
-      FeatureStatus.ofAll(beans).stream()
-          .flatMap(feature -> feature.sharedCaches().stream())
-          .forEach(shared -> local.remove(shared.name()));
+      var local = unsharedCaches.get();
       return item(
           !local.isEmpty(),
           "caches",
           "Local caches go stale when another instance changes the data: " + some(local) + ".",
-          enabled
-              ? "Add them to memberlist.cache-eviction.caches."
+          isOn("memberlist.cache-eviction.enabled")
+              ? "Add them to memberlist.cache-eviction.caches, or remove that list."
               : "Set memberlist.cache-eviction.enabled=true.");
     }
 

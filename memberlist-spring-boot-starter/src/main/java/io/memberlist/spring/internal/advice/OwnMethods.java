@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
-import org.springframework.cache.interceptor.CacheOperationSource;
 import org.springframework.context.annotation.ScannedGenericBeanDefinition;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotations;
@@ -22,7 +21,7 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
 
-/** What the annotations on the application's own beans say. The beans are read once. */
+/** Finds the application's own scheduled methods. The beans are read once. */
 final class OwnMethods {
 
   private static final String SHEDLOCK = "net.javacrumbs.shedlock.spring.annotation.SchedulerLock";
@@ -32,7 +31,6 @@ final class OwnMethods {
   private final ConfigurableListableBeanFactory beans;
   private final SingletonSupplier<Set<String>> scheduled =
       SingletonSupplier.of(this::findScheduled);
-  private final SingletonSupplier<Set<String>> caches = SingletonSupplier.of(this::findCaches);
 
   OwnMethods(ConfigurableListableBeanFactory beans) {
     this.beans = beans;
@@ -41,11 +39,6 @@ final class OwnMethods {
   /** Returns the scheduled methods that run on every instance, as {@code Class.method}. */
   Set<String> unguardedScheduled() {
     return scheduled.obtain();
-  }
-
-  /** Returns the caches that annotations name, which may not have been created yet. */
-  Set<String> cacheNames() {
-    return caches.obtain();
   }
 
   private Set<String> findScheduled() {
@@ -70,25 +63,6 @@ final class OwnMethods {
   private static boolean isGuarded(Method method) {
     var annotations = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY);
     return annotations.isPresent(RunOnCoordinator.class) || annotations.isPresent(SHEDLOCK);
-  }
-
-  private Set<String> findCaches() {
-    var names = new TreeSet<String>();
-    for (var name : beans.getBeanNamesForType(CacheOperationSource.class, false, false)) {
-      var source = beans.getBean(name, CacheOperationSource.class);
-      for (var each : methods()) {
-        var operations = source.getCacheOperations(each.method(), each.type());
-        if (operations != null) {
-          operations.stream()
-              .filter(
-                  operation ->
-                      operation.getCacheManager().isEmpty()
-                          && operation.getCacheResolver().isEmpty())
-              .forEach(operation -> names.addAll(operation.getCacheNames()));
-        }
-      }
-    }
-    return names;
   }
 
   private List<BeanMethod> methods() {

@@ -30,6 +30,7 @@ final class LookupRuntimeHints implements RuntimeHintsRegistrar {
           "org.springframework.r2dbc.connection.R2dbcTransactionManager",
           "org.springframework.transaction.TransactionManager",
           "org.springframework.web.servlet.function.ServerResponse",
+          "org.springframework.web.socket.sockjs.support.SockJsHttpRequestHandler",
           "reactor.core.publisher.Flux",
           "reactor.core.publisher.Mono");
 

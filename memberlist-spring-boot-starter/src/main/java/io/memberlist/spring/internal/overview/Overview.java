@@ -6,7 +6,11 @@ import io.memberlist.Node;
 import io.memberlist.cluster.ManagedOwnership;
 import io.memberlist.spring.autoconfigure.InvalidMemberlistPropertyException;
 import io.memberlist.spring.discovery.ServiceTags;
+import io.memberlist.spring.event.NodeEvent;
+import io.memberlist.spring.event.NodeJoinedEvent;
+import io.memberlist.spring.event.NodeUpdatedEvent;
 import io.memberlist.spring.internal.ApplicationInstances;
+import io.memberlist.spring.internal.ApplicationInstances.Match;
 import io.memberlist.spring.internal.advice.Advice;
 import io.memberlist.spring.internal.config.KeyRequirement;
 import java.util.HashMap;
@@ -14,9 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
 
@@ -24,16 +29,18 @@ import org.springframework.core.env.Environment;
  * The view of all instances of this application, for the endpoint and the live page. Its answers
  * are JSON objects in the form of maps. No method blocks.
  */
-public final class Overview implements AutoCloseable {
+public final class Overview implements ApplicationListener<NodeEvent>, AutoCloseable {
 
   private static final int MAX_KEY_LENGTH = 1000;
 
   private final Memberlist node;
+  private final String name;
   private final Environment environment;
   private final Supplier<Optional<ManagedOwnership>> ownership;
   private final Advice advice;
   private final LocalReport local;
   private final @Nullable ReportChannel channel;
+  private final AtomicBoolean advised = new AtomicBoolean();
 
   /** The question that is under way, whose answer all who look meanwhile share. */
   private @Nullable CompletableFuture<Map<String, Object>> current;
@@ -42,24 +49,27 @@ public final class Overview implements AutoCloseable {
    * Opens the channel on which this instance answers.
    *
    * @param ownership empty unless this instance takes a share of the keys
+   * @param unsharedCaches names the local caches whose changes stay on this instance
    */
   public Overview(
       Memberlist memberlist,
       ConfigurableApplicationContext context,
-      Supplier<Optional<ManagedOwnership>> ownership) {
+      Supplier<Optional<ManagedOwnership>> ownership,
+      Supplier<List<String>> unsharedCaches) {
     // A mock has no configuration and no channels; a node that never starts stands in for it.
     node =
         memberlist.config() == null ? Memberlist.of(Config.lan().name("mock").build()) : memberlist;
+    name = node.config().name();
     environment = context.getEnvironment();
     this.ownership = ownership;
-    advice = new Advice(node, context);
+    advice = new Advice(node, context, unsharedCaches);
     local = new LocalReport(node, context, ownership);
     channel = openChannel();
   }
 
   private @Nullable ReportChannel openChannel() {
     try {
-      return ReportChannel.open(node, new Answers());
+      return ReportChannel.open(node, key -> distrust() == null ? local.bytes(key) : null);
     } catch (UnsupportedOperationException | IllegalStateException e) {
       return null; // The application's own node has no channels, or serves another context too.
     }
@@ -80,7 +90,7 @@ public final class Overview implements AutoCloseable {
 
   private Map<String, Object> describe(MergedReports merged, @Nullable String notice) {
     return Fields.of("application", application())
-        .and("local", node.config().name())
+        .and("local", name)
         .and("notice", notice)
         .and("problems", merged.problems())
         .and("instances", merged.instances())
@@ -111,6 +121,7 @@ public final class Overview implements AutoCloseable {
 
   /** Returns what this application still does per instance; empty until there is a second one. */
   public List<Map<String, Object>> advice() {
+    node.members().forEach(this::adviseIfSecondInstance); // Membership events may be switched off.
     return advice.items().stream()
         .map(
             item ->
@@ -128,7 +139,10 @@ public final class Overview implements AutoCloseable {
   }
 
   private CompletableFuture<MergedReports> ask(boolean askOthers, String key) {
-    var others = askOthers ? otherInstances().map(Node::name).toList() : List.<String>of();
+    var others =
+        askOthers
+            ? node.members().stream().filter(this::isOtherInstance).map(Node::name).toList()
+            : List.<String>of();
     var asked =
         channel == null || others.isEmpty()
             ? CompletableFuture.completedFuture(Map.<String, Reply>of())
@@ -137,7 +151,7 @@ public final class Overview implements AutoCloseable {
     return asked.thenApply(
         replies -> {
           var all = new HashMap<>(replies);
-          all.put(node.config().name(), own);
+          all.put(name, own);
           return new MergedReports(all);
         });
   }
@@ -163,47 +177,38 @@ public final class Overview implements AutoCloseable {
   }
 
   private String application() {
-    return node.node(node.config().name())
+    return node.node(name)
         .map(self -> self.tags().get(ServiceTags.APP))
         .orElseGet(() -> ApplicationInstances.nameIn(environment));
   }
 
-  private Stream<Node> otherInstances() {
-    var self = node.node(node.config().name()).orElse(null);
-    if (self == null) {
-      return Stream.empty();
+  private boolean isOtherInstance(Node member) {
+    return !member.name().equals(name)
+        && node.node(name)
+            .filter(
+                self ->
+                    ApplicationInstances.match(application(), member) == Match.YES
+                        || ApplicationInstances.shareCoordinator(self, member))
+            .isPresent();
+  }
+
+  @Override
+  public void onApplicationEvent(NodeEvent event) {
+    if (event instanceof NodeJoinedEvent || event instanceof NodeUpdatedEvent) {
+      adviseIfSecondInstance(event.getNode());
     }
-    var application = application();
-    return node.members().stream()
-        .filter(member -> !member.name().equals(self.name()))
-        .filter(
-            member ->
-                ApplicationInstances.match(application, member) == ApplicationInstances.Match.YES
-                    || ApplicationInstances.shareCoordinator(self, member));
+  }
+
+  private void adviseIfSecondInstance(Node member) {
+    if (!advised.get() && isOtherInstance(member) && !advised.getAndSet(true)) {
+      advice.secondInstanceAppeared();
+    }
   }
 
   @Override
   public void close() {
     if (channel != null) {
       channel.close();
-    }
-  }
-
-  private final class Answers implements ReportChannel.Local {
-
-    private boolean sawSecondInstance;
-
-    @Override
-    public byte @Nullable [] answer(String key) {
-      return distrust() == null ? local.bytes(key) : null;
-    }
-
-    @Override
-    public void membersChanged() {
-      if (!sawSecondInstance && node.numMembers() > 1 && otherInstances().findAny().isPresent()) {
-        sawSecondInstance = true;
-        advice.secondInstanceAppeared();
-      }
     }
   }
 }

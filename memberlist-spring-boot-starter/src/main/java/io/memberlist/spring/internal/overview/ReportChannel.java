@@ -43,12 +43,11 @@ final class ReportChannel implements ChannelHandler, NodeWatcher {
   private static final int HEADER_BYTES = 1 + Long.BYTES;
 
   /** This instance's side of the exchange. */
+  @FunctionalInterface
   interface Local {
 
     /** Returns the bytes of the report, or null to refuse. */
     byte @Nullable [] answer(String key);
-
-    void membersChanged();
   }
 
   private record Question(
@@ -172,12 +171,6 @@ final class ReportChannel implements ChannelHandler, NodeWatcher {
       stopping();
     }
     startedBefore = true;
-    local.membersChanged();
-  }
-
-  @Override
-  public void membersChanged() {
-    local.membersChanged();
   }
 
   @Override

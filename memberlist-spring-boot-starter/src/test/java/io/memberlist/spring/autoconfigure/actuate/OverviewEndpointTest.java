@@ -127,9 +127,9 @@ class OverviewEndpointTest {
         await().until(() -> log.getAll().contains(BLOCK));
 
         assertThat(all(a, "advice", "id"))
-            .containsExactly(
-                "sockjs", "scheduled", "caches", "broker", "encryption", "application-name");
-        assertThat(log).contains("every instance: Work.everywhere.", "the data: prices.");
+            .containsSubsequence("sockjs", "scheduled", "broker", "encryption", "application-name")
+            .doesNotContain("sessions");
+        assertThat(log).contains("every instance: Work.everywhere.");
         assertThat(b.context().getBean(Overview.class).advice()).isEmpty();
 
         a.get("/login");
@@ -139,6 +139,7 @@ class OverviewEndpointTest {
         assertThat(log.getAll()).containsOnlyOnce("[sessions]").containsOnlyOnce("[sockjs]");
         assertThat(a.get(ENDPOINT + "instances").json().get("problems")).isEmpty();
         assertThat(a.get("/actuator/health").status()).isEqualTo(200);
+        assertThat(log).as("the advice on unshared caches").contains("the data: prices.");
       }
     }
   }

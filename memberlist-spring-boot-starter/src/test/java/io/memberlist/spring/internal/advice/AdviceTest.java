@@ -4,16 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Config;
 import io.memberlist.Memberlist;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ConcurrentSkipListMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.test.util.TestPropertyValues;
-import org.springframework.cache.CacheManager;
-import org.springframework.cache.concurrent.ConcurrentMapCache;
-import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
-import org.springframework.cache.support.SimpleCacheManager;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -25,6 +21,8 @@ class AdviceTest {
 
   private final AnnotationConfigApplicationContext context =
       new AnnotationConfigApplicationContext();
+
+  private final List<String> unshared = new ArrayList<>();
 
   @EnableScheduling
   static class Library {
@@ -42,29 +40,19 @@ class AdviceTest {
         .and(properties)
         .applyTo(context);
     context.refresh();
-    var advice = new Advice(Memberlist.of(Config.lan().name("a").build()), context);
+    var advice = new Advice(Memberlist.of(Config.lan().name("a").build()), context, () -> unshared);
     advice.secondInstanceAppeared();
     return advice;
   }
 
   @Test
-  void onlyLocalCachesThatAreNotListedAreNamed() {
-    var remote = new SimpleCacheManager();
-    remote.setCaches(
-        List.of(new ConcurrentMapCache("remote", new ConcurrentSkipListMap<>(), true)));
-    context.registerBean("remote", CacheManager.class, () -> remote);
-    context.registerBean(
-        "local", CacheManager.class, () -> new ConcurrentMapCacheManager("a", "b"));
-    context.registerBean(
-        "ofALibrary",
-        CacheManager.class,
-        () -> new ConcurrentMapCacheManager("internal"),
-        definition -> definition.setAutowireCandidate(false));
+  void aLongListOfCachesIsShortened() {
+    unshared.addAll(List.of("a", "b", "c", "d", "e", "f", "g"));
 
-    var advice =
-        advice("memberlist.cache-eviction.enabled=true", "memberlist.cache-eviction.caches=a");
-
-    assertThat(advice.items()).singleElement().matches(item -> item.text().endsWith(": b."));
+    assertThat(advice().items())
+        .singleElement()
+        .matches(item -> item.text().endsWith(": a, b, c, d, e and 2 more."))
+        .matches(item -> item.remedy().contains("memberlist.cache-eviction.enabled=true"));
   }
 
   @Test

@@ -95,7 +95,8 @@ class OverviewTest {
     return new Overview(
         cluster.nodes().get(node).memberlist(),
         context,
-        () -> Optional.ofNullable(ownerships.get(name(node))));
+        () -> Optional.ofNullable(ownerships.get(name(node))),
+        List::of);
   }
 
   private JsonNode await(CompletableFuture<Map<String, Object>> answer) {
