@@ -19,7 +19,9 @@ final class Backpressure {
   private final LocalEvents local;
   private final EventLosses losses;
   private long uncheckedBytes;
-  private long dropped;
+
+  /** The node's dropped messages at the previous check, if the backlog was large then. */
+  private long dropped = Long.MAX_VALUE;
 
   Backpressure(Memberlist node, Channel channel, LocalEvents local, EventLosses losses) {
     this.node = node;
@@ -54,12 +56,16 @@ final class Backpressure {
       return;
     }
     uncheckedBytes = 0;
+    if (channel.backlog() <= limit / 8) {
+      dropped = Long.MAX_VALUE;
+      return;
+    }
     long before = dropped;
     var statistics = node.statistics();
     dropped =
         statistics.get(Metric.CHANNEL_DROPPED_FULL)
             + statistics.get(Metric.CHANNEL_DROPPED_EXPIRED);
-    if (dropped > before && channel.backlog() > limit / 8) {
+    if (dropped > before) {
       losses.warn(
           "{} publishes cluster events faster than another instance takes them, so the oldest are"
               + " dropped. Let a bulk publisher wait with ClusterEventPublisher.awaitRoom",
