@@ -157,7 +157,9 @@ final class IncidentTracker {
   void everybodyKnows(String node, Map<String, ?> details, long atMillis) {
     for (var incident : incidents) {
       if (incident.status(node) == Status.MISSING || incident.status(node) == Status.LEFT) {
-        step(incident, atMillis, "everybody-knows", node, details);
+        // The time is derived from another clock, and must not be rounded to before its cause.
+        long at = Math.max(atMillis, incident.lastStepTime(node));
+        step(incident, at, "everybody-knows", node, details);
         return;
       }
     }
