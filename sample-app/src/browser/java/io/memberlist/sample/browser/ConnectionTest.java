@@ -57,7 +57,8 @@ class ConnectionTest {
       assertThat(another.read()).isPositive();
       browser.go(proxy.url());
       browser.awaitVerdict("5 members, all healthy");
-      browser.script("scrollTo(0, 200); document.getElementById('filter').focus()");
+      browser.script(
+          "scrollTo(0, 200); document.getElementById('filter').focus({preventScroll: true})");
       browser.streamed();
 
       proxy.cut();
