@@ -1,10 +1,14 @@
 package io.memberlist.spring;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import java.util.HashSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +26,31 @@ class ArchitectureTest {
                   .getLocation());
 
   private static final List<String> FEATURES =
-      List.of("bus", "cache", "events", "jobs", "ownership", "websocket");
+      List.of("bus", "cache", "events", "jobs", "ownership", "request", "websocket");
+
+  /** Released types cannot move, so these pairs use each other. Do not add to them. */
+  private static final List<String> RELEASED_CYCLES =
+      List.of(
+          // The beans that wire the node share a package with the properties and NodeTags.
+          "autoconfigure and autoconfigure.announce",
+          "autoconfigure and cluster",
+          "autoconfigure and discovery",
+          "autoconfigure and internal.aot",
+          "autoconfigure and internal.config",
+          "autoconfigure and internal.delegate",
+          "autoconfigure and internal.lifecycle",
+          // The constructor of MemberlistCoordinator takes its properties.
+          "autoconfigure.cluster and cluster",
+          // ServiceTags, which everything reads, is beside the discovery client.
+          "autoconfigure.announce and discovery",
+          "discovery and internal",
+          // Beans such as ClusterEvents are beside the annotations and events that they serve.
+          "cluster and internal.cache",
+          "cluster and internal.events",
+          "cluster and internal.jobs",
+          "cluster and internal.lifecycle",
+          // MemberlistRequestsAutoConfiguration is beside ClusterRequests.
+          "internal.request and request");
 
   @Test
   void featuresDoNotUseTheInternalsOfEachOther() {
@@ -43,7 +71,9 @@ class ArchitectureTest {
         .that()
         .resideInAnyPackage(
             "io.memberlist.spring.internal",
+            INTERNAL + "advice..",
             INTERNAL + "config..",
+            INTERNAL + "overview..",
             INTERNAL + "relay..",
             INTERNAL + "status..",
             INTERNAL + "transaction..")
@@ -51,6 +81,33 @@ class ArchitectureTest {
         .dependOnClassesThat()
         .resideInAnyPackage(packagesOfFeaturesExcept(""))
         .check(STARTER);
+  }
+
+  @Test
+  void internalPackagesFormNoCycle() {
+    slices().matching(INTERNAL + "(*)..").should().beFreeOfCycles().check(STARTER);
+  }
+
+  @Test
+  void onlyReleasedNamesMakePackagesUseEachOther() {
+    var uses = new HashSet<List<String>>();
+    for (var type : STARTER) {
+      for (var dependency : type.getDirectDependenciesFromSelf()) {
+        uses.add(List.of(part(type), part(dependency.getTargetClass())));
+      }
+    }
+
+    assertThat(uses)
+        .filteredOn(use -> use.get(0).compareTo(use.get(1)) < 0)
+        .filteredOn(use -> uses.contains(List.of(use.get(1), use.get(0))))
+        .map(use -> String.join(" and ", use))
+        .containsExactlyInAnyOrderElementsOf(RELEASED_CYCLES);
+  }
+
+  /** Returns the type's package, to the second level below the starter's. */
+  private static String part(JavaClass type) {
+    return type.getPackageName()
+        .replaceFirst("^io\\.memberlist\\.spring\\.(\\w+(\\.\\w+)?).*", "$1");
   }
 
   private static String[] packagesOfFeaturesExcept(String feature) {

@@ -254,7 +254,7 @@ public final class MemberlistCoordinator
       var context = context();
       var created = enter(memberlist.get(), availability(), context);
       if (created != null && context != null) {
-        JobsStatus.register(context.getBeanFactory(), created.election(), properties);
+        JobsStatus.register(context.getBeanFactory(), created.election());
         created.registerMeters();
       }
     }

@@ -63,8 +63,8 @@ class BeansTest {
           .filteredOn(name -> name.startsWith("memberlist"))
           .filteredOn(
               name -> beans.containsSingleton(name) || !beans.getBeanDefinition(name).isLazyInit())
-          .as("32 with Spring Cloud and every endpoint")
-          .hasSizeBetween(1, 35);
+          .as("36 with Spring Cloud and every endpoint")
+          .hasSizeBetween(1, 39);
     }
   }
 
@@ -80,7 +80,7 @@ class BeansTest {
               "memberlistClusterEventTypes",
               "memberlistJacksonClusterEventCodec",
               "memberlistSanitizingFunction")
-          .hasSizeLessThanOrEqualTo(25);
+          .hasSizeLessThanOrEqualTo(27);
     }
   }
 

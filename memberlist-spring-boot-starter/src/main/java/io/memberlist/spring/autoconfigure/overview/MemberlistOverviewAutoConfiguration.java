@@ -2,12 +2,12 @@ package io.memberlist.spring.autoconfigure.overview;
 
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.internal.cache.UnsharedCaches;
 import io.memberlist.spring.internal.overview.Overview;
 import io.memberlist.spring.internal.ownership.NodeOwnership;
 import io.memberlist.spring.ui.OverviewSource;
 import jakarta.servlet.http.HttpSessionEvent;
 import jakarta.servlet.http.HttpSessionListener;
-import java.util.List;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -38,7 +38,7 @@ public final class MemberlistOverviewAutoConfiguration {
         memberlist,
         context,
         () -> NodeOwnership.ifTakingPart(context.getBeanFactory()).map(NodeOwnership::ownership),
-        List::of);
+        () -> UnsharedCaches.in(context.getBeanFactory()));
   }
 
   @Lazy

@@ -12,9 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.core.env.Environment;
@@ -80,9 +78,6 @@ final class ComparedSettings {
   private void addProperties() {
     SWITCHES.forEach(
         (name, usual) -> put(name, binder.bind(PREFIX + name, Boolean.class).orElse(usual)));
-    binder
-        .bind(PREFIX + "cache-eviction.caches", Bindable.setOf(String.class))
-        .ifBound(names -> put("cache-eviction.caches", String.join(", ", new TreeSet<>(names))));
     var health = binder.bindOrCreate(PREFIX + "health", MemberlistProperties.Health.class);
     put("health.min-members", health.getMinMembers());
     var jobs = binder.bindOrCreate(PREFIX + "coordinator", MemberlistCoordinatorProperties.class);

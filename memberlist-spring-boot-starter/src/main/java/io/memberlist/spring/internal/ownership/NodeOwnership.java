@@ -13,12 +13,8 @@ import io.memberlist.spring.discovery.ServiceTags;
 import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.FeatureMeters;
 import io.memberlist.spring.internal.SoleInstance;
-import io.memberlist.spring.internal.config.Durations;
-import io.memberlist.spring.internal.status.FeatureStatus;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.SingletonBeanRegistry;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -28,7 +24,7 @@ import org.springframework.util.ClassUtils;
  * The one ownership of the application's node. The load balancer only looks up owners in it, so the
  * instance takes a share of the keys no earlier than {@link #takePart}.
  */
-public final class NodeOwnership implements FeatureStatus, AutoCloseable {
+public final class NodeOwnership implements AutoCloseable {
 
   public static final String BEAN_NAME = "memberlistNodeOwnership";
 
@@ -36,7 +32,6 @@ public final class NodeOwnership implements FeatureStatus, AutoCloseable {
   private final ConfigurableApplicationContext context;
   private final String application;
   private final Duration takeoverDelay;
-  private final int minMembers;
   private final @Nullable SoleInstance sole;
   private final ManagedOwnership ownership;
   private volatile @Nullable Readiness readiness;
@@ -56,7 +51,6 @@ public final class NodeOwnership implements FeatureStatus, AutoCloseable {
         ApplicationInstances.nameIn(
             context.getEnvironment(),
             context.getBean(MemberlistDiscoveryProperties.class).getServiceId());
-    this.minMembers = minMembers;
     sole = node == memberlist ? SoleInstance.in(context.getEnvironment()) : null;
     ownership =
         builderFor(node)
@@ -111,19 +105,6 @@ public final class NodeOwnership implements FeatureStatus, AutoCloseable {
   private Ownership whileAlone(SoleInstance instance, Readiness following) {
     return new SoleOwnership(
         ownership, node, () -> following.isWilling() && instance.isAlone(node));
-  }
-
-  @Override
-  public Map<String, String> settings() {
-    var settings = new TreeMap<String, String>();
-    if (readiness != null) {
-      settings.put("memberlist.ownership.takeover-delay", Durations.format(takeoverDelay));
-      settings.put("memberlist.ownership.min-members", Integer.toString(minMembers));
-      for (var shards : ownership.allShards()) {
-        settings.put("count of the shards " + shards.name(), Integer.toString(shards.count()));
-      }
-    }
-    return settings;
   }
 
   /** Returns the owners of any application, without making this instance take part. */
