@@ -1,5 +1,6 @@
 package io.memberlist.internal.codec;
 
+import io.memberlist.UntrustedText;
 import io.memberlist.internal.wire.Ack;
 import io.memberlist.internal.wire.BodySchema;
 import io.memberlist.internal.wire.MalformedMessageException;
@@ -136,9 +137,10 @@ public final class InboundFrame {
     byte[] bytes = read(Refusal.BODY_MALFORMED, () -> in.read(BodySchema.ERROR).bytesOrEmpty(0));
     int length = Math.min(bytes.length, MAX_ERROR_BYTES);
     var shown = new StringBuilder(length);
-    for (char c : new String(bytes, 0, length, StandardCharsets.UTF_8).toCharArray()) {
-      shown.append(Character.isISOControl(c) ? String.format("\\u%04x", (int) c) : c);
-    }
+    // Character by character, because the escaping would shorten the whole text further.
+    new String(bytes, 0, length, StandardCharsets.UTF_8)
+        .codePoints()
+        .forEach(c -> shown.append(UntrustedText.escape(Character.toString(c))));
     return shown.toString();
   }
 
