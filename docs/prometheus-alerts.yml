@@ -25,6 +25,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} saw a scheduled job being skipped; its log names the job"
 
+      - alert: MemberlistJobNotSucceeding
+        expr: max by (job, job_name) (memberlist_job_overdue_seconds) > 900
+        labels:
+          severity: warning
+        annotations:
+          summary: "The job {{ $labels.job_name }} has not succeeded since it was due"
+
       - alert: MemberlistNoCoordinator
         expr: memberlist_coordinator_vacancy_seconds > 60
         labels:
@@ -91,6 +98,14 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} lost {{ $labels.relay }} messages: {{ $labels.reason }}"
+
+      - alert: MemberlistListenersBehind
+        expr: memberlist_cluster_events_oldest_seconds > 10
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The listeners of {{ $labels.instance }} are more than 10 s behind its cluster events"
 
       - alert: MemberlistClusterEventsLost
         expr: increase(memberlist_cluster_events_total{outcome=~"unsent|invalid|dropped"}[10m]) > 0

@@ -154,3 +154,33 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, outcome: unknown, severity: info}
             exp_annotations: {summary: a ignores cluster events; its log names their types}
+
+  - name: a job that has not succeeded raises one alert, and a late one does not
+    interval: 1m
+    input_series:
+      - series: memberlist_job_overdue_seconds{instance="a",job="shop",job_name="billing"}
+        values: 840 900 960
+      - series: memberlist_job_overdue_seconds{instance="b",job="shop",job_name="billing"}
+        values: 840 900 960
+      - series: memberlist_job_overdue_seconds{instance="a",job="shop",job_name="mail"}
+        values: 0 60 0
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: MemberlistJobNotSucceeding
+        exp_alerts:
+          - exp_labels: {job: shop, job_name: billing, severity: warning}
+            exp_annotations: {summary: The job billing has not succeeded since it was due}
+
+  - name: listeners that stay behind raise an alert, and a burst does not
+    interval: 1m
+    input_series:
+      - series: memberlist_cluster_events_oldest_seconds{instance="a"}
+        values: 0 15 75 135
+      - series: memberlist_cluster_events_oldest_seconds{instance="b"}
+        values: 0 0 15 2
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: MemberlistListenersBehind
+        exp_alerts:
+          - exp_labels: {instance: a, severity: warning}
+            exp_annotations: {summary: The listeners of a are more than 10 s behind its cluster events}
