@@ -2,6 +2,9 @@ package io.memberlist.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.memberlist.cluster.Ownership;
+import io.memberlist.spring.cluster.RunOnCoordinator;
+import io.memberlist.spring.request.ClusterRequests;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -11,6 +14,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.context.annotation.Bean;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The monitoring page, the alerts and the dashboard name the meters as Prometheus sees them. */
@@ -23,9 +32,37 @@ class MetersPageTest {
 
   @BeforeAll
   static void scrape() {
-    try (var application = Application.startWithWeb("memberlist.websocket.enabled=true")) {
+    try (var application =
+        Application.startWithWeb(
+            "memberlist.websocket.enabled=true",
+            "memberlist.trusted-network=true",
+            "memberlist.cache-eviction.enabled=true",
+            "spring.main.sources=" + Features.class.getName())) {
       scraped = application.send("GET", "/actuator/prometheus", "").body();
     }
+  }
+
+  /** Uses the features whose meters exist only then. */
+  @EnableCaching
+  @EnableScheduling
+  static class Features {
+
+    @Bean
+    CacheManager cacheManager() {
+      return new ConcurrentMapCacheManager("prices");
+    }
+
+    @Bean
+    Reports reports(Ownership ownership, ClusterRequests requests) {
+      return new Reports();
+    }
+  }
+
+  static class Reports {
+
+    @Scheduled(cron = "0 0 2 1 1 *")
+    @RunOnCoordinator
+    public void send() {}
   }
 
   private static Set<String> scrapedNames() {

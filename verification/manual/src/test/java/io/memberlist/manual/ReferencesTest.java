@@ -104,7 +104,13 @@ class ReferencesTest {
   void everyLogLineThatTroubleshootingQuotesIsInTheCode() throws IOException {
     var code = new StringBuilder();
     for (var module :
-        List.of("memberlist-core", "memberlist-cluster", "memberlist-spring-boot-starter")) {
+        List.of(
+            "memberlist-core",
+            "memberlist-cluster",
+            "memberlist-test",
+            "memberlist-spring-boot-starter",
+            "memberlist-spring-boot-starter-test",
+            "memberlist-spring-boot-reactor")) {
       for (var file : sources(ROOT.resolve(module))) {
         if (file.startsWith(ROOT.resolve(module).resolve("src/main"))) {
           code.append(Files.readString(file).replaceAll("\"\\s*\\+\\s*\"", ""));
@@ -229,6 +235,9 @@ class ReferencesTest {
     names.add("memberlist.relay.lost");
     names.addAll(Set.of("memberlist.cache.clears", "memberlist.cache.key.clears"));
     names.add("memberlist.cache.overflows");
+    names.addAll(Set.of("memberlist.job.runs", "memberlist.job.overdue"));
+    names.addAll(Set.of("memberlist.event.publish", "memberlist.event.listen"));
+    names.addAll(Set.of("memberlist.request.ask", "memberlist.request.answer"));
     names.addAll(Set.of("memberlist.requests.answers", "memberlist.requests.refused"));
     names.add("memberlist.requests.handled");
     names.addAll(Set.of("memberlist.ownership.instances", "memberlist.ownership.owning"));
