@@ -41,6 +41,9 @@ final class DueTime {
   /** Whether it came during an earlier run of its job. Schedulers leave such due times out. */
   boolean overlapped;
 
+  /** Whether it was waiting while another instance had the duty and was not handing it over. */
+  boolean leftToHolder;
+
   /** Whether it was waiting while this instance had no majority. It then never runs. */
   boolean cutOff;
 

@@ -212,6 +212,7 @@ final class DueTimes {
         advance(queue);
       }
       for (var time : queue) {
+        time.leftToHolder |= phase == Phase.ELSEWHERE;
         if (time.announced == null || !mayStart || isOverdue(time)) {
           time.releaseCaller();
         }
@@ -236,7 +237,7 @@ final class DueTimes {
       return;
     }
     boolean othersLackIt =
-        line.job() == null ? queue.getFirst().due <= elsewhereAt : line.isLackedByAny();
+        line.job() == null ? queue.getFirst().leftToHolder : line.isLackedByAny();
     if (othersLackIt) {
       var latest = queue.getLast();
       Election.LOG.info(

@@ -9,11 +9,11 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /** The log lines of an ownership. It remembers what it has said, so that nothing repeats. */
 final class OwnershipLog {
@@ -53,7 +53,7 @@ final class OwnershipLog {
           application,
           instances);
     } else if (now == Status.NO_MAJORITY) {
-      noMajority(mustWarnOfMajority ? Level.INFO : Level.WARN);
+      noMajority(mustWarnOfMajority ? log::info : log::warn);
     } else if (before == Status.OWNING && awaited != null) {
       log.debug("{} has given up its keys", local.get());
     } else if (before == Status.OWNING && now == Status.TAKING_OVER) {
@@ -66,18 +66,14 @@ final class OwnershipLog {
   void tick(long nanos) {
     if (mustWarnOfMajority && nanos - statusSince >= START_NANOS) {
       mustWarnOfMajority = false;
-      noMajority(Level.WARN);
+      noMajority(log::warn);
     }
   }
 
-  private void noMajority(Level level) {
-    log.atLevel(level)
-        .log(
-            "{} owns no keys until it is in touch with {} instances of {}, itself included"
-                + " (min-members)",
-            local.get(),
-            settings.minMembers(),
-            settings.application());
+  private void noMajority(Consumer<String> line) {
+    line.accept(
+        "%s owns no keys until it is in touch with %s instances of %s, itself included (min-members)"
+            .formatted(local.get(), settings.minMembers(), settings.application()));
   }
 
   /** Notes the conflict for whose end this instance waits, if any. */
