@@ -28,7 +28,7 @@ public final class BaseOptions {
       arity = "0..1",
       fallbackValue = "true",
       defaultValue = "false",
-      description = "Enables this library's protocol additions.")
+      description = "Enables this library's protocol improvements.")
   private boolean improved;
 
   /** Picocli fills them. */

@@ -34,16 +34,12 @@ class ArchitectureTest {
           // The beans that wire the node share a package with the properties and NodeTags.
           "autoconfigure and autoconfigure.announce",
           "autoconfigure and cluster",
-          "autoconfigure and discovery",
           "autoconfigure and internal.aot",
           "autoconfigure and internal.config",
           "autoconfigure and internal.delegate",
           "autoconfigure and internal.lifecycle",
           // The constructor of MemberlistCoordinator takes its properties.
           "autoconfigure.cluster and cluster",
-          // ServiceTags, which everything reads, is beside the discovery client.
-          "autoconfigure.announce and discovery",
-          "discovery and internal",
           // Beans such as ClusterEvents are beside the annotations and events that they serve.
           "cluster and internal.cache",
           "cluster and internal.events",

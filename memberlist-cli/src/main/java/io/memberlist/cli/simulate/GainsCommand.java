@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
 /** Measures what the additions to the protocol gain. */
 @Command(
     name = "gains",
-    description = "Compares the protocol with and without the additions.",
+    description = "Compares the protocol with and without the improvements.",
     mixinStandardHelpOptions = true,
     sortOptions = false)
 public final class GainsCommand implements Callable<Integer> {

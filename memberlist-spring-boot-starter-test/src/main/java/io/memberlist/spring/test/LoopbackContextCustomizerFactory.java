@@ -1,6 +1,5 @@
 package io.memberlist.spring.test;
 
-
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

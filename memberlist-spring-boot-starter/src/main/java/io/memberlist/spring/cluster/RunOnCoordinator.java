@@ -11,8 +11,8 @@ import java.lang.annotation.Target;
  * MemberlistCoordinator}.
  *
  * <p>A {@code @Scheduled} method runs on the longest-running instance among those that schedule it,
- * ready ones first. Each due time of a cron schedule runs once, also when that instance changes.
- * Any other call runs on the coordinator. It is deferred while there is none at the start or in a
+ * ready ones first. Each run of a cron schedule happens once, also when that instance changes. Any
+ * other call runs on the coordinator. It is deferred while there is none at the start or in a
  * hand-over, and dropped with a warning after a failure.
  *
  * <p>The method must be called from outside its bean, and must not be private, static or final. A

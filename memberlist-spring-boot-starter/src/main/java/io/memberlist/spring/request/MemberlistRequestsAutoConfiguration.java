@@ -2,6 +2,7 @@ package io.memberlist.spring.request;
 
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.internal.ownership.NodeOwnership;
 import io.memberlist.spring.internal.request.NodeRequests;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -12,6 +13,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Auto-configuration for requests. All of it is lazy: nothing is created unless something asks for
@@ -39,8 +41,13 @@ public final class MemberlistRequestsAutoConfiguration {
     var properties =
         Binder.get(context.getEnvironment())
             .bindOrCreate("memberlist.requests", MemberlistRequestsProperties.class);
+    var ownership = SingletonSupplier.of(() -> context.getBean(NodeOwnership.class));
     return new NodeRequests(
-        memberlist, properties.toLimits(), MemberlistRequestsProperties.SETTINGS, context);
+        memberlist,
+        properties.toLimits(),
+        MemberlistRequestsProperties.SETTINGS,
+        application -> ownership.obtain().ownersOf(application),
+        context);
   }
 
   @Bean

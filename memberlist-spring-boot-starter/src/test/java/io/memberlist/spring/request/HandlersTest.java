@@ -231,7 +231,11 @@ class HandlersTest {
       var node = Memberlist.of(Config.lan().name("a").build());
       var requests =
           new NodeRequests(
-              node, RequestLimits.DEFAULT, MemberlistRequestsProperties.SETTINGS, context);
+              node,
+              RequestLimits.DEFAULT,
+              MemberlistRequestsProperties.SETTINGS,
+              application -> null,
+              context);
 
       assertThatIllegalStateException()
           .isThrownBy(() -> requests.register("wrong", bean, method))

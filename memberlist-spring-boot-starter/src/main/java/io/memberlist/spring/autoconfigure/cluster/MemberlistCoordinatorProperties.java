@@ -20,7 +20,7 @@ public class MemberlistCoordinatorProperties implements CheckedProperties {
   /** How long an instance that stops waits for its running jobs before it hands them over. */
   private Duration handOverTimeout = Duration.ofSeconds(15);
 
-  /** How late a missed cron due time or a deferred call may still run. */
+  /** How late a missed run of a cron job, or a deferred call, may still start. */
   private Duration maxLateness = Duration.ofMinutes(10);
 
   public Duration getSettleTime() {

@@ -91,7 +91,7 @@ final class ClusterMeters implements MeterBinder, AutoCloseable {
       var skipped =
           FunctionCounter.builder(
                   "memberlist.coordinator.skipped", coordinator, MemberlistCoordinator::skipped)
-              .description("Due times and deferred calls that were skipped, or may have been");
+              .description("Scheduled runs and deferred calls that were skipped, or may have been");
       clusterMeters.put(skipped.tags(tags).register(registry), registry);
       var vacancy =
           Gauge.builder(

@@ -12,7 +12,6 @@ import io.memberlist.spring.discovery.ServiceTags;
 import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.Traces;
 import io.memberlist.spring.internal.config.KeyRequirement;
-import io.memberlist.spring.internal.ownership.NodeOwnership;
 import io.memberlist.spring.request.Question;
 import java.lang.reflect.Method;
 import java.util.HashMap;
@@ -20,12 +19,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.function.SingletonSupplier;
 
 /** The requests of the application's node, with their types and handlers. */
 public final class NodeRequests implements AutoCloseable {
@@ -37,7 +35,7 @@ public final class NodeRequests implements AutoCloseable {
   private final Requests requests;
   private final Payloads payloads;
   private final String configuredName;
-  private final Supplier<NodeOwnership> ownership;
+  private final Function<String, Owners> owners;
   private final Runnable removeMeters;
   private final Map<Class<?>, RequestType<Object, Object>> types = new ConcurrentHashMap<>();
   private final Map<String, HandlerMethod> handlers = new HashMap<>();
@@ -47,6 +45,7 @@ public final class NodeRequests implements AutoCloseable {
       Memberlist memberlist,
       RequestLimits limits,
       Map<String, String> settings,
+      Function<String, Owners> owners,
       ConfigurableApplicationContext context) {
     var environment = context.getEnvironment();
     // A mock has no configuration and no channels; a node that never starts stands in for it.
@@ -62,7 +61,7 @@ public final class NodeRequests implements AutoCloseable {
         new Payloads(
             context.getBeanProvider(ClusterEventCodec.class).orderedStream().toList(), trusted);
     configuredName = ApplicationInstances.nameIn(environment);
-    ownership = SingletonSupplier.of(() -> context.getBean(NodeOwnership.class));
+    this.owners = owners;
     requests = Requests.open(node, limits, settings);
     requests.trace(new ObservedRequests(Traces.of(context)));
     removeMeters =
@@ -119,7 +118,7 @@ public final class NodeRequests implements AutoCloseable {
   }
 
   public Owners ownersOf(String application) {
-    return ownership.get().ownersOf(application);
+    return owners.apply(application);
   }
 
   @SuppressWarnings("unchecked") // the codec of the answer is made from the request's declaration
