@@ -4,6 +4,7 @@ import io.memberlist.spring.internal.config.TestMode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
@@ -30,7 +31,7 @@ final class InstanceLauncher {
 
   /** An embedded database would otherwise be a new and empty one in each instance. */
   private static final List<String> DATABASES =
-      List.of("javax.sql.DataSource", "io.r2dbc.spi.ConnectionFactory");
+      List.of(DataSource.class.getName(), "io.r2dbc.spi.ConnectionFactory");
 
   /** The first instance has created the tables, and a further one must not drop or refill them. */
   private static final Map<String, Object> KEEP_TABLES =
