@@ -97,8 +97,8 @@ public final class UnsharedCaches {
             .sorted()
             .toList();
     log.info(
-        "Sharing the evictions of the local caches {}, and of those that are created later{}{}",
-        caches.names(),
+        "Sharing the evictions of all local caches{}{}{}",
+        caches.names().isEmpty() ? ", each from its first use" : ", so far " + caches.names(),
         stores.isEmpty() ? "" : ". Left out, because all instances use one store: " + stores,
         others.isEmpty() ? "" : ". Of " + others + ", only Caffeine, Ehcache and maps are shared");
     if (!unknown.isEmpty()) {
