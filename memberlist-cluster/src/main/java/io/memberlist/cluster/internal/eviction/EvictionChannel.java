@@ -57,7 +57,7 @@ public final class EvictionChannel implements AutoCloseable {
           gap.cause(),
           switch (gap.cause()) {
             case DROPPED -> "this instance was out of reach of " + sender + ", or too slow for it";
-            case SENDER_FAILED -> sender + " went away, and may have been evicting";
+            case SENDER_FAILED -> sender + " went away, perhaps before sending its evictions";
             case NOT_OPEN -> sender + " sent them before this instance was listening";
             case RESTARTED -> "the node was stopped for a while";
           });
