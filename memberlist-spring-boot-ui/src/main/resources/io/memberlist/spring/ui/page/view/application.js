@@ -110,8 +110,11 @@ function found(answer) {
   if (!answer) return nothing;
   if (answer.notice) return html`<p>${safe(answer.notice)}</p>`;
   const owner = (name) => html`<b>${safe(name ?? 'nobody')}</b>`;
-  return html`<p>“${safe(answer.key)}” belongs to ${owner(answer.owner)} <span class="soft">if the code asks <span class="mono">isMine(key)</span></span></p>
-    ${answer.shards.map((one) => html`<p>It is in shard ${one.shard} of ${safe(one.name)}, which belongs to ${owner(one.owner)}</p>`)}`;
+  const belongs = (name) => html`“${safe(answer.key)}” belongs to ${owner(name)}`;
+  if (!answer.shards.length) return html`<p>${belongs(answer.owner)}</p>`;
+  // Each kind of work divides the keys in its own way, so one key can have several owners.
+  return html`${answer.shards.map((one) => html`<p>For <b>${safe(one.name)}</b>, ${belongs(one.owner)}, in shard ${one.shard}</p>`)}
+    <p class="soft">For work without shards, if the application has any, ${belongs(answer.owner)}</p>`;
 }
 
 function owner(view, ui) {
