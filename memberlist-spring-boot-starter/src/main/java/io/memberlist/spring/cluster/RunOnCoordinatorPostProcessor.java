@@ -40,11 +40,11 @@ import org.springframework.core.Ordered;
 import org.springframework.core.type.classreading.SimpleMetadataReaderFactory;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
+import org.springframework.scheduling.annotation.AsyncAnnotationBeanPostProcessor;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
-import org.springframework.scheduling.config.TaskManagementConfigUtils;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -68,7 +68,7 @@ public final class RunOnCoordinatorPostProcessor
   private final Supplier<MemberlistCoordinator> coordinator;
 
   /** Missing annotation processors that have already been reported. */
-  private final Set<String> missing = new HashSet<>();
+  private final Set<Class<?>> missing = new HashSet<>();
 
   private final Set<String> guardedNames = ConcurrentHashMap.newKeySet();
   private volatile @Nullable ScheduledJobs jobs;
@@ -227,7 +227,7 @@ public final class RunOnCoordinatorPostProcessor
       if (method.isAnnotationPresent(RunOnCoordinator.class)) {
         guarded = true;
         if (method.getAnnotationsByType(Scheduled.class).length > 0
-            && isMissing(TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME)) {
+            && isMissing(ScheduledAnnotationBeanPostProcessor.class)) {
           log.warn(
               "{} never runs on this instance: @Scheduled does nothing without @EnableScheduling",
               name(method));
@@ -235,7 +235,7 @@ public final class RunOnCoordinatorPostProcessor
       } else if (method.isAnnotationPresent(Async.class)
           && Arrays.stream(method.getParameterTypes())
               .anyMatch(RunOnCoordinatorPostProcessor::isOurs)
-          && isMissing(TaskManagementConfigUtils.ASYNC_ANNOTATION_PROCESSOR_BEAN_NAME)) {
+          && isMissing(AsyncAnnotationBeanPostProcessor.class)) {
         log.warn("{} blocks other events: @Async does nothing without @EnableAsync", name(method));
       }
     }
@@ -277,8 +277,11 @@ public final class RunOnCoordinatorPostProcessor
         || event.isAnnotationPresent(ClusterEvent.class);
   }
 
-  private synchronized boolean isMissing(String processor) {
-    return beans != null && !beans.containsBean(processor) && missing.add(processor);
+  /** Goes by the type, because the names of these beans differ between Spring 6 and 7. */
+  private synchronized boolean isMissing(Class<?> processor) {
+    return beans instanceof ListableBeanFactory all
+        && all.getBeanNamesForType(processor, true, false).length == 0
+        && missing.add(processor);
   }
 
   private static String name(Method method) {

@@ -15,8 +15,8 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.annotation.Schedules;
-import org.springframework.scheduling.config.TaskManagementConfigUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
@@ -43,7 +43,8 @@ final class OwnMethods {
 
   private Set<String> findScheduled() {
     var names = new TreeSet<String>();
-    if (beans.containsBean(TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME)) {
+    if (beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, true, false).length
+        > 0) {
       for (var each : methods()) {
         if (isScheduled(each.method()) && !isGuarded(each.method())) {
           names.add(each.type().getSimpleName() + "." + each.method().getName());

@@ -149,7 +149,7 @@ public final class PropertyAdvice {
               + " did you mean {}?",
           name,
           origin(source, name),
-          suggestions.isEmpty() || !suggestions.stream().allMatch(KeyLookalikes::isName)
+          suggestions.isEmpty() || !suggestions.stream().allMatch(PropertyAdvice::takesKeys)
               ? "memberlist.secret-key"
               : String.join(" or ", suggestions));
     } else {
@@ -159,6 +159,10 @@ public final class PropertyAdvice {
           origin(source, name),
           suggestions.isEmpty() ? "" : "; did you mean " + String.join(" or ", suggestions) + "?");
     }
+  }
+
+  private static boolean takesKeys(String property) {
+    return KeyLookalikes.isName(property) && !property.startsWith("memberlist.advice.");
   }
 
   /** Without the padding, too many words would pass for a key. */
