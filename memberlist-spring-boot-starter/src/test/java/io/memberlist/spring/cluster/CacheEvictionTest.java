@@ -100,28 +100,33 @@ class CacheEvictionTest {
     }
   }
 
+  /**
+   * In a cluster of its own: on a busy machine, a leave can make the others clear a second later.
+   */
   @Test
   void aTaskThatOutlastsTheLastPhaseStillEvicts() {
-    fill(a, "late");
-    var all =
-        new String[] {
-          "memberlist.name=c",
-          "memberlist.join.seeds=" + a.seed(),
-          "memberlist.cache-eviction.enabled=true",
-          "memberlist.cache-eviction.caches=prices"
-        };
-    var c = TestApplication.startWithoutWeb(List.of(Caches.class, LateExecutor.class), all);
-    var node = c.memberlist();
-    try (c) {
-      await().until(() -> node.numMembers() == 3);
-      var prices = cache(c, "prices");
-      var executor = c.context().getBean(LateExecutor.class);
-      executor.execute(() -> prices.evict(executor.destroying.join()));
-      await().until(() -> executor.getActiveCount() == 1);
-    }
+    try (var receiver = start("receiver")) {
+      fill(receiver, "late");
+      var all =
+          new String[] {
+            "memberlist.name=c",
+            "memberlist.join.seeds=" + receiver.seed(),
+            "memberlist.cache-eviction.enabled=true",
+            "memberlist.cache-eviction.caches=prices"
+          };
+      var c = TestApplication.startWithoutWeb(List.of(Caches.class, LateExecutor.class), all);
+      var node = c.memberlist();
+      try (c) {
+        await().until(() -> node.numMembers() == 2);
+        var prices = cache(c, "prices");
+        var executor = c.context().getBean(LateExecutor.class);
+        executor.execute(() -> prices.evict(executor.destroying.join()));
+        await().until(() -> executor.getActiveCount() == 1);
+      }
 
-    assertThat(node.status()).isEqualTo(Memberlist.Status.STOPPED);
-    await().until(() -> !has(a, "late"));
+      assertThat(node.status()).isEqualTo(Memberlist.Status.STOPPED);
+      await().until(() -> !has(receiver, "late"));
+    }
   }
 
   /** As with {@code spring.task.execution.shutdown.await-termination}. */

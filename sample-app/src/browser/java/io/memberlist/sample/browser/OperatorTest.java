@@ -143,7 +143,10 @@ class OperatorTest {
     browser.await(() -> ownership.instances().size() == 2);
     browser.all("#owner-key").get(0).sendKeys("tenant/17 & co" + Keys.ENTER);
     var owner = ownership.ownerOf("tenant/17 & co").orElseThrow().name();
-    browser.await(() -> browser.text("#owner").contains("“tenant/17 & co” belongs to " + owner));
+    browser.await(
+        () -> browser.text("#owner").contains("any, “tenant/17 & co” belongs to " + owner));
+    assertThat(browser.text("#owner"))
+        .contains("For mail,", "in shard " + ownership.shards("mail", 6).shardOf("tenant/17 & co"));
     checkLayouts(browser, "operator");
 
     planted.jobs = List.of();

@@ -49,9 +49,18 @@ class ManualCommandsTest {
     var containersTest = "docker run|kubectl create secret";
     var sampleTest = "java -jar sample-app";
     var starterTests = "curl .*/actuator/memberlist";
+    var instancesCommandTest = "memberlist instances --url";
     var tutorialTest = "export GOSSIP_KEY|curl .*/prices/|grep .*\\.log|kill -9";
     var known =
-        String.join("|", here, readmeTest, containersTest, sampleTest, starterTests, tutorialTest);
+        String.join(
+            "|",
+            here,
+            readmeTest,
+            containersTest,
+            sampleTest,
+            starterTests,
+            instancesCommandTest,
+            tutorialTest);
 
     assertThat(Readme.manual().commands())
         .isNotEmpty()
