@@ -66,6 +66,9 @@ public final class BusCodec {
   private RemoteApplicationEvent ack(MessageUnpacker in) throws IOException {
     var origin = in.unpackString();
     var destination = in.unpackString();
+    if (origin.isBlank() || destination.isBlank()) {
+      throw new IOException("the acknowledgement lacks its origin or destination");
+    }
     return new AckRemoteApplicationEvent(
         this,
         origin,
