@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,15 +108,15 @@ public final class EvictionChannel implements AutoCloseable {
       EvictionPeers peers,
       EvictionSender sender,
       Listener listener) {
-    var local = node.config().name();
+    // The name is read anew each time, because a join replaces a name that is taken.
+    Predicate<Node> isReceiver =
+        each -> !each.name().equals(node.config().name()) && peers.sharesWith(each);
     return Channel.open(
             node,
             "memberlist.caches",
             channel -> {
               var opened = new EvictionChannel(node, channel, caches, peers, sender, listener);
-              sender.connect(
-                  channel,
-                  channel.to(each -> !each.name().equals(local) && peers.sharesWith(each)));
+              sender.connect(channel, channel.to(isReceiver));
               channel.watch(opened.handler);
               return opened.handler;
             })

@@ -34,7 +34,6 @@ public final class Overview implements ApplicationListener<NodeEvent>, AutoClose
   private static final int MAX_KEY_LENGTH = 1000;
 
   private final Memberlist node;
-  private final String name;
   private final Environment environment;
   private final Supplier<Optional<ManagedOwnership>> ownership;
   private final Advice advice;
@@ -59,7 +58,6 @@ public final class Overview implements ApplicationListener<NodeEvent>, AutoClose
     // A mock has no configuration and no channels; a node that never starts stands in for it.
     node =
         memberlist.config() == null ? Memberlist.of(Config.lan().name("mock").build()) : memberlist;
-    name = node.config().name();
     environment = context.getEnvironment();
     this.ownership = ownership;
     advice = new Advice(node, context, unsharedCaches);
@@ -90,7 +88,7 @@ public final class Overview implements ApplicationListener<NodeEvent>, AutoClose
 
   private Map<String, Object> describe(MergedReports merged, @Nullable String notice) {
     return Fields.of("application", application())
-        .and("local", name)
+        .and("local", name())
         .and("notice", notice)
         .and("problems", merged.problems())
         .and("instances", merged.instances())
@@ -151,7 +149,7 @@ public final class Overview implements ApplicationListener<NodeEvent>, AutoClose
     return asked.thenApply(
         replies -> {
           var all = new HashMap<>(replies);
-          all.put(name, own);
+          all.put(name(), own);
           return new MergedReports(all);
         });
   }
@@ -176,15 +174,20 @@ public final class Overview implements ApplicationListener<NodeEvent>, AutoClose
     }
   }
 
+  /** It is read anew each time, because a join replaces a name that is taken. */
+  private String name() {
+    return node.config().name();
+  }
+
   private String application() {
-    return node.node(name)
+    return node.node(name())
         .map(self -> self.tags().get(ServiceTags.APP))
         .orElseGet(() -> ApplicationInstances.nameIn(environment));
   }
 
   private boolean isOtherInstance(Node member) {
-    return !member.name().equals(name)
-        && node.node(name)
+    return !member.name().equals(name())
+        && node.node(name())
             .filter(
                 self ->
                     ApplicationInstances.match(application(), member) == Match.YES
