@@ -1,7 +1,7 @@
 package io.memberlist.spring.internal.advice;
 
 import io.memberlist.Memberlist;
-import io.memberlist.spring.autoconfigure.overview.MemberlistAdviceProperties;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -57,9 +57,8 @@ public final class Advice {
 
   public void secondInstanceAppeared() {
     try {
-      var wanted = binder().bindOrCreate(PREFIX, MemberlistAdviceProperties.class);
-      if (wanted.isEnabled()) {
-        checks = new Checks(wanted);
+      if (isWanted("enabled")) {
+        checks = new Checks();
         logNewItems();
       }
     } catch (BindException e) {
@@ -105,6 +104,10 @@ public final class Advice {
     return Binder.get(context.getEnvironment());
   }
 
+  private boolean isWanted(String id) {
+    return binder().bind(PREFIX + "." + id, Boolean.class).orElseGet(() -> true);
+  }
+
   private boolean isOn(String property) {
     return binder().bind(property, Boolean.class).orElseGet(() -> false);
   }
@@ -118,30 +121,34 @@ public final class Advice {
   /** The checks, of which none exists before the second instance. */
   private final class Checks {
 
-    private final MemberlistAdviceProperties wanted;
     private final ConfigurableListableBeanFactory beans = context.getBeanFactory();
     private final OwnMethods methods = new OwnMethods(beans);
 
-    Checks(MemberlistAdviceProperties wanted) {
-      this.wanted = wanted;
+    private final List<Supplier<Optional<Item>>> wanted = new ArrayList<>();
+
+    Checks() {
+      add("sessions", this::sessions);
+      add("sockjs", this::sockJs);
+      add("scheduled", this::scheduled);
+      add("caches", this::caches);
+      add("broker", this::broker);
+      add("encryption", this::encryption);
+      add("application-name", this::applicationName);
+    }
+
+    private void add(String id, Supplier<Optional<Item>> check) {
+      if (isWanted(id)) {
+        wanted.add(check);
+      }
     }
 
     List<Item> items() {
-      return Stream.of(
-              check(wanted.isSessions(), this::sessions),
-              check(wanted.isSockjs(), this::sockJs),
-              check(wanted.isScheduled(), this::scheduled),
-              check(wanted.isCaches(), this::caches),
-              check(wanted.isBroker(), this::broker),
-              check(wanted.isEncryption(), this::encryption),
-              check(wanted.isApplicationName(), this::applicationName))
-          .flatMap(Optional::stream)
-          .toList();
+      return wanted.stream().map(this::check).flatMap(Optional::stream).toList();
     }
 
-    private Optional<Item> check(boolean on, Supplier<Optional<Item>> check) {
+    private Optional<Item> check(Supplier<Optional<Item>> check) {
       try {
-        return on ? check.get() : Optional.empty();
+        return check.get();
       } catch (RuntimeException | LinkageError e) {
         log.debug("Left out a piece of advice", e);
         return Optional.empty();
