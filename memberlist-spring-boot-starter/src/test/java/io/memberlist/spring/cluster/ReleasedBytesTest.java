@@ -11,8 +11,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /**
- * Cluster events as release 09d45f0a wrote them. Old and new members exchange them during an
- * upgrade, so a new format adds a sample and changes none.
+ * Cluster events as releases 09d45f0a and 549a08fa wrote them. Old and new members exchange them
+ * during an upgrade, so a new format adds a sample and changes none.
  */
 class ReleasedBytesTest {
 
@@ -43,6 +43,14 @@ class ReleasedBytesTest {
         new EventMessage(ID, 6, EventMessage.ONE_MEMBER, "größe", "json", BODY, new byte[] {5}),
         "0100000000000000010000000000000002000000000000000600012000076772c3b6c39f6500046a"
             + "736f6e0000000203040000000105");
+  }
+
+  @Test
+  void anEventWithATrace() {
+    assertReleased(
+        new EventMessage(ID, 6, "shop", "placed", "json", BODY, null).withTrace(new byte[] {7, 8}),
+        "01000000000000000100000000000000020000000000000006000473686f700006706c6163656400"
+            + "046a736f6e000000020304ffffffff00020708");
   }
 
   @Test

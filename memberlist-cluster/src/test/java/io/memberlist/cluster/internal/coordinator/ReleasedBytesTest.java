@@ -16,8 +16,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * The coordinator's messages as release 09d45f0a wrote them. Old and new members exchange them
- * during an upgrade, so a new format adds a sample and changes none.
+ * The coordinator's messages as releases 09d45f0a and 549a08fa wrote them. Old and new members
+ * exchange them during an upgrade, so a new format adds a sample and changes none.
  */
 class ReleasedBytesTest {
 
@@ -54,7 +54,7 @@ class ReleasedBytesTest {
   }
 
   @Test
-  void aProfileFollowsTheReleasedStatus() {
+  void aStatusWithAProfile() {
     var profile = new Profile(true, 7, Map.of("a", new Claim("b", Role.HOLDING, false)));
     assertReleased(
         new Status(1, 2, 3, Role.WANTING, false, 4, 5, 6, "", List.of(), true, List.of(), profile),

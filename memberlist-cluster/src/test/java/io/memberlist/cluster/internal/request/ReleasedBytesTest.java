@@ -4,14 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.cluster.internal.request.RequestMessage.Failure;
 import io.memberlist.cluster.internal.request.RequestMessage.Question;
+import io.memberlist.cluster.internal.request.RequestMessage.Trace;
 import io.memberlist.cluster.internal.request.RequestMessage.Value;
 import io.memberlist.cluster.request.Answer.Failure.Cause;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
 /**
- * Requests and their answers as release 09d45f0a wrote them. Old and new members exchange them
- * during an upgrade, so a new format adds a sample and changes none.
+ * Requests and their answers as releases 09d45f0a and 549a08fa wrote them. Old and new members
+ * exchange them during an upgrade, so a new format adds a sample and changes none.
  */
 class ReleasedBytesTest {
 
@@ -22,6 +23,11 @@ class ReleasedBytesTest {
     assertReleased(
         new Question(7, 5000, "größe", new byte[] {1, 2}),
         "01000000000000000700001388076772c3b6c39f650102");
+  }
+
+  @Test
+  void theTraceBeforeAQuestion() {
+    assertReleased(new Trace(7, new byte[] {5, 6}), "02000000000000000000000000000000070506");
   }
 
   @Test

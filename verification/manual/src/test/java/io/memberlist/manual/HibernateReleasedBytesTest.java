@@ -1,0 +1,112 @@
+package io.memberlist.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.memberlist.channel.Channel;
+import jakarta.persistence.Entity;
+import jakarta.persistence.EntityManagerFactory;
+import jakarta.persistence.Id;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.hibernate.SessionFactory;
+import org.hibernate.annotations.Cache;
+import org.hibernate.annotations.CacheConcurrencyStrategy;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.annotation.Bean;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
+import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
+import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
+
+/**
+ * The evictions of Hibernate's cache as release 549a08fa wrote them. Old and new members exchange
+ * them during an upgrade, so a new format adds a sample and changes none.
+ */
+@Tag("long")
+class HibernateReleasedBytesTest {
+
+  private static final HexFormat HEX = HexFormat.of();
+
+  /** What follows the type and the number of an eviction, for the article with the identifier 1. */
+  private static final String ENTRY =
+      "000861727469636c65730005656e7472790047746578743a35353a696f2e6d656d6265726c697374"
+          + "2e6d616e75616c2e48696265726e61746552656c6561736564427974657354657374244172746963"
+          + "6c656c6f6e673a313a31";
+
+  private static final String TABLE =
+      "002064656661756c742d7570646174652d74696d657374616d70732d726567696f6e00057461626c"
+          + "65000741727469636c65";
+
+  @Entity(name = "Article")
+  @Cache(usage = CacheConcurrencyStrategy.READ_WRITE, region = "articles")
+  static class Article {
+    @Id long id;
+    int price;
+  }
+
+  static class Jpa {
+    @Bean
+    LocalContainerEntityManagerFactoryBean entityManagerFactory() {
+      var factory = new LocalContainerEntityManagerFactoryBean();
+      factory.setDataSource(
+          new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1"));
+      factory.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
+      factory.setManagedTypes(PersistenceManagedTypes.of(Article.class.getName()));
+      factory.setJpaPropertyMap(
+          Map.of(
+              "hibernate.hbm2ddl.auto", "update",
+              "hibernate.cache.use_query_cache", "true",
+              "hibernate.cache.region.factory_class", "jcache",
+              "hibernate.javax.cache.provider", "org.ehcache.jsr107.EhcacheCachingProvider",
+              "hibernate.javax.cache.missing_cache_strategy", "create"));
+      return factory;
+    }
+  }
+
+  @Test
+  void anEntityAndItsTable() {
+    var heard = new CopyOnWriteArrayList<String>();
+    try (var current =
+            Application.start(
+                "spring.main.sources=" + Jpa.class.getName(),
+                "memberlist.cache-eviction.enabled=true",
+                "memberlist.name=current");
+        var released = Application.start("memberlist.name=released")) {
+      Channel channel =
+          released
+              .memberlist()
+              .channel("memberlist.caches", (sender, bytes) -> heard.add(HEX.formatHex(bytes)));
+      released.memberlist().join(List.of(current.seed()));
+      await().until(() -> current.memberlist().numMembers() == 2);
+      var factory =
+          current.context().getBean(EntityManagerFactory.class).unwrap(SessionFactory.class);
+      factory.inTransaction(session -> List.of(article(1), article(2)).forEach(session::persist));
+
+      factory.inTransaction(session -> session.find(Article.class, 1L).price = 20);
+
+      for (var sample : List.of(ENTRY, TABLE)) {
+        await()
+            .untilAsserted(
+                () -> assertThat(heard).anyMatch(hex -> hex.matches("02.{32}" + sample)));
+      }
+      var cache = factory.getCache();
+      assertThat(cache.containsEntity(Article.class, 1L)).isTrue();
+
+      channel.send("current", HEX.parseHex("0200000000000000070000000000000001" + ENTRY));
+
+      await().until(() -> !cache.containsEntity(Article.class, 1L));
+      assertThat(cache.containsEntity(Article.class, 2L)).isTrue();
+    }
+  }
+
+  private static Article article(long id) {
+    var article = new Article();
+    article.id = id;
+    return article;
+  }
+}
