@@ -2,6 +2,9 @@ package io.memberlist.compatibility;
 
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.actuate.MemberlistEndpoint;
+import io.memberlist.spring.internal.status.CacheStatus;
+import io.memberlist.spring.internal.status.FeatureStatus;
+import io.memberlist.spring.internal.status.JobStatus;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
@@ -11,6 +14,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +48,24 @@ class OperationTest {
     @Bean
     MeterRegistry meters() {
       return new SimpleMeterRegistry();
+    }
+
+    /** Fills the lists of the view of all instances, whose fields no type declares. */
+    @Bean
+    FeatureStatus aFailedJobAndAClearedCache() {
+      return new FeatureStatus() {
+        @Override
+        public List<JobStatus> jobs() {
+          var run = new JobStatus.Run("a", Instant.now(), Duration.ZERO, "Failure");
+          return List.of(new JobStatus("report", "cron 0 0 2 * * *", "a", run));
+        }
+
+        @Override
+        public List<CacheStatus> sharedCaches() {
+          var clear = new CacheStatus.Clear(Instant.now(), "gap", "b has failed");
+          return List.of(new CacheStatus("prices", List.of(clear)));
+        }
+      };
     }
   }
 
@@ -107,6 +129,8 @@ class OperationTest {
     for (var section : List.of("members", "keys", "config", "events")) {
       today.put("GET /" + section, fields(endpoint.section(section, null)));
     }
+    today.put("GET /instances", fieldsIn(endpoint.section("instances", null)));
+    today.put("GET /owner/KEY", fieldsIn(endpoint.owner("tenant")));
     today.put("GET /members/NAME", fields(endpoint.entry("members", "a")));
     today.put("POST /tags/NAME", fields(endpoint.change("tags", new String[] {"colour"}, "red")));
     today.put("DELETE /tags/NAME", fields(endpoint.remove("tags", "colour")));
@@ -129,16 +153,18 @@ class OperationTest {
 
   /** All that an answer of this type can have, whatever this one has. */
   private static Set<String> fields(@Nullable Object answer) {
+    return answer == null ? Set.of() : fieldsIn(example(answer.getClass()));
+  }
+
+  private static Set<String> fieldsIn(Object answer) {
     var fields = new TreeSet<String>();
-    if (answer != null) {
-      add("", JSON.valueToTree(example(answer.getClass())), fields);
-    }
+    add("", JSON.valueToTree(answer), fields);
     return fields;
   }
 
   private static void add(String path, JsonNode value, Set<String> fields) {
     if (value.isArray()) {
-      add(path + "[]", value.get(0), fields);
+      value.forEach(element -> add(path + "[]", element, fields));
     } else if (value.isObject()) {
       value
           .properties()
