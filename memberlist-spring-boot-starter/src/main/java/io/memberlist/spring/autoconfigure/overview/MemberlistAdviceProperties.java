@@ -1,5 +1,7 @@
 package io.memberlist.spring.autoconfigure.overview;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
 /** Properties {@code memberlist.advice.*}: what the application still does per instance. */
@@ -29,6 +31,27 @@ public class MemberlistAdviceProperties {
 
   /** Whether the advice names a missing application name. */
   private boolean applicationName = true;
+
+  /** Whether the advice names an embedded database. */
+  private boolean database = true;
+
+  /** Whether the advice names classes that schedule jobs in code. */
+  private boolean scheduledInCode = true;
+
+  /** Whether the advice names Quartz schedulers that are not clustered. */
+  private boolean quartz = true;
+
+  /** Whether the advice names the application's own Caffeine, Guava and Ehcache caches. */
+  private boolean ownCaches = true;
+
+  /** Whether the advice names handlers that return an SseEmitter. */
+  private boolean sse = true;
+
+  /**
+   * Jobs, caches and beans that the advice leaves out, by the names that it prints. The name of a
+   * class also stands for its methods and fields.
+   */
+  private List<String> ignore = new ArrayList<>();
 
   public boolean isEnabled() {
     return enabled;
@@ -92,5 +115,53 @@ public class MemberlistAdviceProperties {
 
   public void setApplicationName(boolean applicationName) {
     this.applicationName = applicationName;
+  }
+
+  public boolean isDatabase() {
+    return database;
+  }
+
+  public void setDatabase(boolean database) {
+    this.database = database;
+  }
+
+  public boolean isScheduledInCode() {
+    return scheduledInCode;
+  }
+
+  public void setScheduledInCode(boolean scheduledInCode) {
+    this.scheduledInCode = scheduledInCode;
+  }
+
+  public boolean isQuartz() {
+    return quartz;
+  }
+
+  public void setQuartz(boolean quartz) {
+    this.quartz = quartz;
+  }
+
+  public boolean isOwnCaches() {
+    return ownCaches;
+  }
+
+  public void setOwnCaches(boolean ownCaches) {
+    this.ownCaches = ownCaches;
+  }
+
+  public boolean isSse() {
+    return sse;
+  }
+
+  public void setSse(boolean sse) {
+    this.sse = sse;
+  }
+
+  public List<String> getIgnore() {
+    return ignore;
+  }
+
+  public void setIgnore(List<String> ignore) {
+    this.ignore = ignore;
   }
 }

@@ -1,0 +1,174 @@
+package io.memberlist.spring.internal.advice;
+
+import io.memberlist.Memberlist;
+import io.memberlist.spring.internal.advice.Advice.Item;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.util.StringUtils;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Lists what the advice looks for, and what it then says. No check creates a bean, opens a
+ * connection or reads the value of a field, and none may fail the application.
+ */
+final class Checks {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.advice");
+
+  private final Binder binder;
+  private final Set<String> ignored;
+  private final List<Supplier<Optional<Item>>> wanted = new ArrayList<>();
+
+  Checks(
+      Memberlist node,
+      ConfigurableApplicationContext context,
+      Supplier<List<String>> unsharedCaches,
+      BooleanSupplier servletSessions) {
+    var environment = context.getEnvironment();
+    var beans = context.getBeanFactory();
+    var own = new OwnBeans(beans);
+    var jobs = new Jobs(beans, own);
+    binder = Binder.get(environment);
+    ignored = list(Advice.PREFIX + ".ignore");
+    var excludedCaches = list("memberlist.cache-eviction.exclude");
+
+    when(
+        "sessions",
+        () ->
+            (servletSessions.getAsBoolean() && !WebBeans.hasSpringSession(beans))
+                || WebBeans.hasReactiveSessionsInMemory(beans),
+        "HTTP sessions are in memory, so a login holds on one instance only.",
+        "Use sticky sessions, or Spring Session JDBC.");
+    when(
+        "sockjs",
+        () -> WebBeans.hasSockJs(beans),
+        "SockJS gets 404 if the requests of one client reach different instances.",
+        "Use sticky sessions, or plain WebSocket.");
+    naming(
+        "database",
+        () -> LocalData.embeddedDatabases(beans, own, environment),
+        "An embedded database holds the data of one instance, or at most of one machine",
+        "Give all instances one database server.");
+    naming(
+        "scheduled",
+        SingletonSupplier.of(jobs::unguardedMethods),
+        "@Scheduled methods run on every instance",
+        "Add @RunOnCoordinator to those that should run on one. Leave those that work on their own"
+            + " instance's memory, files or clients, or on its share of the keys.");
+    naming(
+        "scheduled-in-code",
+        jobs::scheduledInCode,
+        "Jobs that are scheduled in code run on each instance that schedules them",
+        "If all instances schedule a job that should run on one, pass its work to"
+            + " MemberlistCoordinator.runOnce.");
+    naming(
+        "quartz",
+        jobs::unclusteredQuartz,
+        "Quartz is not clustered, so each instance fires its triggers by itself",
+        "Set spring.quartz.job-store-type=jdbc and"
+            + " spring.quartz.properties.org.quartz.jobStore.isClustered=true, and give each"
+            + " scheduler its own instanceId, such as AUTO.");
+    naming(
+        "caches",
+        () -> unsharedCaches.get().stream().filter(name -> !excludedCaches.contains(name)).toList(),
+        "Local caches go stale when another instance changes the data",
+        (isOn("memberlist.cache-eviction.enabled")
+                ? "Add them to memberlist.cache-eviction.caches, or remove that list."
+                : "Set memberlist.cache-eviction.enabled=true.")
+            + " A shared cache may be emptied at any time, so list those that hold counters,"
+            + " one-time codes or revoked tokens in memberlist.cache-eviction.exclude.");
+    naming(
+        "own-caches",
+        SingletonSupplier.of(() -> LocalData.ownCaches(beans, own)),
+        "Caches that are used without Spring's cache abstraction get no evictions from other"
+            + " instances",
+        "Evict them in the listener of a @ClusterEvent. Keep counters, one-time codes and revoked"
+            + " tokens in your database.");
+    when(
+        "broker",
+        () -> WebBeans.hasSimpleBroker(beans) && !isOn("memberlist.websocket.enabled"),
+        "The simple STOMP broker reaches only the clients of its own instance.",
+        "Set memberlist.websocket.enabled=true.");
+    naming(
+        "sse",
+        SingletonSupplier.of(() -> WebBeans.sseHandlers(own)),
+        "An SseEmitter gets only what its own instance sends",
+        "If all clients should hear of something, publish a @ClusterEvent and send from its"
+            + " listener.");
+    when(
+        "encryption",
+        () ->
+            node.keyring().filter(keys -> keys.size() > 0).isEmpty()
+                && !isOn("memberlist.trusted-network"),
+        "There is no key, so whoever reaches the gossip port can join and read.",
+        "Give all instances the same memberlist.secret-key.");
+    when(
+        "application-name",
+        () ->
+            Stream.of("spring.application.name", "memberlist.discovery.service-id")
+                .map(environment::getProperty)
+                .noneMatch(StringUtils::hasText),
+        "The application has no name, so any other without one counts as an instance of it.",
+        "Set spring.application.name.");
+  }
+
+  List<Item> items() {
+    var items = new ArrayList<Item>();
+    for (var check : wanted) {
+      try {
+        check.get().ifPresent(items::add);
+      } catch (RuntimeException | LinkageError e) {
+        log.debug("Left out a piece of advice", e);
+      }
+    }
+    return List.copyOf(items);
+  }
+
+  private void when(String id, BooleanSupplier applies, String text, String remedy) {
+    var item = new Item(id, text, remedy, List.of());
+    add(id, () -> applies.getAsBoolean() ? Optional.of(item) : Optional.empty());
+  }
+
+  /** Adds an item that applies as long as one of its names is not ignored. */
+  private void naming(
+      String id, Supplier<? extends Collection<String>> found, String text, String remedy) {
+    add(
+        id,
+        () ->
+            Optional.of(found.get().stream().filter(name -> !isIgnored(name)).toList())
+                .filter(names -> !names.isEmpty())
+                .map(
+                    names ->
+                        new Item(id, text + ": " + String.join(", ", names) + ".", remedy, names)));
+  }
+
+  private void add(String id, Supplier<Optional<Item>> check) {
+    if (binder.bind(Advice.PREFIX + "." + id, Boolean.class).orElseGet(() -> true)) {
+      wanted.add(check);
+    }
+  }
+
+  /** The name of a class also stands for its methods and fields. */
+  private boolean isIgnored(String name) {
+    return ignored.stream().anyMatch(each -> name.equals(each) || name.startsWith(each + "."));
+  }
+
+  private boolean isOn(String property) {
+    return binder.bind(property, Boolean.class).orElseGet(() -> false);
+  }
+
+  private Set<String> list(String property) {
+    return binder.bind(property, Bindable.setOf(String.class)).orElseGet(Set::of);
+  }
+}

@@ -1,0 +1,162 @@
+package io.memberlist.spring.internal.advice;
+
+import static java.util.stream.Collectors.toCollection;
+
+import io.memberlist.cluster.Ownership;
+import io.memberlist.cluster.Shards;
+import io.memberlist.spring.cluster.MemberlistCoordinator;
+import io.memberlist.spring.cluster.RunOnCoordinator;
+import io.memberlist.spring.internal.advice.OwnBeans.Bean;
+import java.lang.reflect.Method;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.Timer;
+import java.util.TreeSet;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+import org.springframework.scheduling.annotation.Schedules;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
+import org.springframework.scheduling.config.OneTimeTask;
+import org.springframework.scheduling.config.ScheduledTask;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
+import org.springframework.scheduling.config.Task;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Finds the application's jobs that run on every instance. It leaves out those that a guard would
+ * break: a bean that asks {@link Ownership} serves its keys on every instance, and a job that runs
+ * once after the start would be skipped in a rollout, where no new instance is the coordinator.
+ */
+final class Jobs {
+
+  private static final String SHEDLOCK = "net.javacrumbs.shedlock.spring.annotation.SchedulerLock";
+  private static final String STOMP_CONFIGURER =
+      "org.springframework.web.socket.config.annotation.WebSocketMessageBrokerConfigurer";
+
+  /** Matches the {@code toString} of a lambda, of a plain object and of a record. */
+  private static final Pattern CLASS_OF_TASK = Pattern.compile("([\\p{L}\\w.$]+)[/@\\[(]");
+
+  private final ConfigurableListableBeanFactory beans;
+  private final OwnBeans own;
+  private final SingletonSupplier<Set<String>> withScheduler =
+      SingletonSupplier.of(this::findClassesWithScheduler);
+  private final SingletonSupplier<Set<String>> coordinated =
+      SingletonSupplier.of(this::findCoordinatedClasses);
+
+  Jobs(ConfigurableListableBeanFactory beans, OwnBeans own) {
+    this.beans = beans;
+    this.own = own;
+  }
+
+  /** Returns the {@code @Scheduled} methods without a guard, as {@code Class.method}. */
+  Set<String> unguardedMethods() {
+    var names = new TreeSet<String>();
+    if (own.existing(ScheduledAnnotationBeanPostProcessor.class).findAny().isPresent()) {
+      for (var bean : own.stream().filter(each -> beans.containsSingleton(each.name())).toList()) {
+        for (var method : bean.methods()) {
+          if (repeats(method) && !isGuarded(method) && !asksOwnership(bean)) {
+            names.add(bean.className() + "." + method.getName());
+          }
+        }
+      }
+    }
+    return names;
+  }
+
+  private boolean repeats(Method method) {
+    return AnnotatedElementUtils.findMergedRepeatableAnnotations(
+            method, Scheduled.class, Schedules.class)
+        .stream()
+        .anyMatch(this::repeats);
+  }
+
+  private boolean repeats(Scheduled schedule) {
+    return schedule.fixedDelay() >= 0
+        || schedule.fixedRate() >= 0
+        || Stream.of(schedule.cron(), schedule.fixedDelayString(), schedule.fixedRateString())
+            .map(text -> Objects.requireNonNullElse(beans.resolveEmbeddedValue(text), ""))
+            .anyMatch(text -> !text.isEmpty() && !text.equals(Scheduled.CRON_DISABLED));
+  }
+
+  private static boolean isGuarded(Method method) {
+    var annotations = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY);
+    return annotations.isPresent(RunOnCoordinator.class) || annotations.isPresent(SHEDLOCK);
+  }
+
+  private boolean asksOwnership(Bean bean) {
+    return own.uses(bean, Ownership.class) || own.uses(bean, Shards.class);
+  }
+
+  /**
+   * Returns the classes whose tasks Spring lists, and those that have a scheduler, since nobody
+   * lists the tasks that are given to one directly.
+   */
+  Set<String> scheduledInCode() {
+    var names = new TreeSet<>(withScheduler.obtain());
+    own.existing(ScheduledTaskHolder.class)
+        .flatMap(
+            name -> beans.getBean(name, ScheduledTaskHolder.class).getScheduledTasks().stream())
+        .map(ScheduledTask::getTask)
+        .filter(task -> !(task instanceof OneTimeTask))
+        .flatMap(task -> ownClassOf(task).stream())
+        .forEach(names::add);
+    names.removeAll(coordinated.obtain());
+    return names;
+  }
+
+  /**
+   * Spring hides the runnable, and shows only its {@code toString}. That of a {@code @Scheduled}
+   * method is the method's name and nothing more, so it does not match.
+   */
+  private Optional<String> ownClassOf(Task task) {
+    var text = CLASS_OF_TASK.matcher(task.toString());
+    return text.lookingAt() && own.isOwnClass(text.group(1))
+        ? Optional.of(OwnBeans.shortName(text.group(1)))
+        : Optional.empty();
+  }
+
+  /** A configurer has its scheduler in order to hand it to Spring. */
+  private Set<String> findClassesWithScheduler() {
+    var configurers = own.present(SchedulingConfigurer.class.getName(), STOMP_CONFIGURER);
+    return own.stream()
+        .filter(bean -> configurers.stream().noneMatch(type -> type.isAssignableFrom(bean.type())))
+        .filter(
+            bean ->
+                Stream.of(TaskScheduler.class, ScheduledExecutorService.class, Timer.class)
+                    .anyMatch(scheduler -> own.uses(bean, scheduler)))
+        .map(Bean::className)
+        .collect(toCollection(TreeSet::new));
+  }
+
+  private Set<String> findCoordinatedClasses() {
+    return own.stream()
+        .filter(bean -> asksOwnership(bean) || own.uses(bean, MemberlistCoordinator.class))
+        .map(Bean::className)
+        .collect(toCollection(TreeSet::new));
+  }
+
+  /** Returns the beans' names. Quartz is no dependency of the starter, so it is called by name. */
+  Set<String> unclusteredQuartz() {
+    return own.present("org.quartz.Scheduler").stream()
+        .flatMap(type -> own.existing(type).filter(name -> !isClustered(type, beans.getBean(name))))
+        .collect(toCollection(TreeSet::new));
+  }
+
+  private static boolean isClustered(Class<?> type, Object scheduler) {
+    var getMetaData = ClassUtils.getMethod(type, "getMetaData");
+    var isClustered = ClassUtils.getMethod(getMetaData.getReturnType(), "isJobStoreClustered");
+    var metaData = ReflectionUtils.invokeMethod(getMetaData, scheduler);
+    return Boolean.TRUE.equals(ReflectionUtils.invokeMethod(isClustered, metaData));
+  }
+}

@@ -1,0 +1,100 @@
+package io.memberlist.spring.internal.advice;
+
+import static java.util.stream.Collectors.toCollection;
+
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.cache.CacheManager;
+import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/** Finds the caches and databases in this process that the starter cannot share. */
+final class LocalData {
+
+  private static final String[] CACHE_TYPES = {
+    "com.github.benmanes.caffeine.cache.Cache",
+    "com.github.benmanes.caffeine.cache.AsyncCache",
+    "com.google.common.cache.Cache",
+    "org.ehcache.Cache"
+  };
+
+  private static final String EMBEDDED_DATABASE =
+      "org.springframework.jdbc.datasource.embedded.EmbeddedDatabase";
+
+  /** Matches the URLs of H2, HSQLDB, Derby and SQLite, unless they lead to a server. */
+  private static final Pattern EMBEDDED_URL =
+      Pattern.compile(
+          "(?i)jdbc:(\\w+:)?"
+              + "(h2:(?!tcp:|ssl:|.*;AUTO_SERVER=TRUE)|hsqldb:(?!hsqls?:|https?:)|derby:(?!//)|sqlite:)");
+
+  private LocalData() {}
+
+  /** Returns beans by their names, and fields as {@code Class.field}. */
+  static Set<String> ownCaches(ConfigurableListableBeanFactory beans, OwnBeans own) {
+    var names = new TreeSet<String>();
+    for (var type : own.present(CACHE_TYPES)) {
+      own.existing(type)
+          .filter(own::isDefinedByApplication)
+          .filter(name -> !behindCacheManagers(beans, own).contains(beans.getBean(name)))
+          .forEach(names::add);
+      own.stream()
+          .filter(bean -> !CacheManager.class.isAssignableFrom(bean.type()))
+          .forEach(
+              bean ->
+                  bean.fields().stream()
+                      .filter(field -> type.isAssignableFrom(field.getType()))
+                      .forEach(field -> names.add(bean.className() + "." + field.getName())));
+    }
+    return names;
+  }
+
+  /** Cache eviction covers a cache that the application has handed to one of Spring's managers. */
+  private static Set<Object> behindCacheManagers(
+      ConfigurableListableBeanFactory beans, OwnBeans own) {
+    return own.existing(CacheManager.class)
+        .map(name -> beans.getBean(name, CacheManager.class))
+        .flatMap(manager -> manager.getCacheNames().stream().map(manager::getCache))
+        .filter(Objects::nonNull)
+        .map(cache -> cache.getNativeCache())
+        .collect(toCollection(() -> Collections.newSetFromMap(new IdentityHashMap<>())));
+  }
+
+  /** Returns the beans' names, and never a URL, which may hold a password. */
+  static Set<String> embeddedDatabases(
+      ConfigurableListableBeanFactory beans, OwnBeans own, Environment environment) {
+    var names = own.existing(DataSource.class).toList();
+    var builtBySpring = own.present(EMBEDDED_DATABASE);
+    // A proxy hides the URL, but the only data source is the one that Spring Boot has configured.
+    var configured = names.size() == 1 ? environment.getProperty("spring.datasource.url", "") : "";
+    var embedded = new TreeSet<String>();
+    for (var name : names) {
+      var source = beans.getBean(name);
+      if (builtBySpring.stream().anyMatch(type -> type.isInstance(source))
+          || EMBEDDED_URL.matcher(urlOf(source, configured)).lookingAt()) {
+        embedded.add(name);
+      }
+    }
+    return embedded;
+  }
+
+  /**
+   * Asks the getter that pools and drivers have. Only a connection could tell for every data
+   * source, but waiting for one might take half a minute.
+   */
+  private static String urlOf(Object source, String otherwise) {
+    return Stream.of("getJdbcUrl", "getUrl", "getURL")
+        .map(getter -> ClassUtils.getMethodIfAvailable(source.getClass(), getter))
+        .filter(Objects::nonNull)
+        .map(getter -> String.valueOf(ReflectionUtils.invokeMethod(getter, source)))
+        .findFirst()
+        .orElse(otherwise);
+  }
+}

@@ -1,0 +1,147 @@
+package io.memberlist.spring.internal.advice;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
+import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
+import org.springframework.context.annotation.ScannedGenericBeanDefinition;
+import org.springframework.core.ResolvableType;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+import org.springframework.util.function.SingletonSupplier;
+
+/** Tells the application's own beans from those of libraries. Their classes are read once. */
+final class OwnBeans {
+
+  /** A bean of one of the application's classes, without the fields that a library declares. */
+  record Bean(String name, Class<?> type, List<Method> methods, List<Field> fields) {
+
+    String className() {
+      return shortName(type.getName());
+    }
+  }
+
+  private final ConfigurableListableBeanFactory beans;
+  private final List<String> packages;
+  private final SingletonSupplier<List<Bean>> all = SingletonSupplier.of(this::find);
+
+  OwnBeans(ConfigurableListableBeanFactory beans) {
+    this.beans = beans;
+    // The other modules of com.acme.shop are usually its neighbours in com.acme.
+    packages =
+        AutoConfigurationPackages.has(beans)
+            ? AutoConfigurationPackages.get(beans).stream()
+                .map(name -> name.replaceFirst("^([^.]+\\..+)\\.[^.]+$", "$1"))
+                .toList()
+            : List.of();
+  }
+
+  /** Returns a class's simple name, and for a lambda or an anonymous class that of its owner. */
+  static String shortName(String className) {
+    return className.replaceFirst("\\$[$\\d].*", "").replaceFirst(".*[.$]", "");
+  }
+
+  Stream<Bean> stream() {
+    return all.obtain().stream();
+  }
+
+  boolean isOwnClass(String name) {
+    return isInOwnPackage(name)
+        || stream().anyMatch(bean -> (name + "$").startsWith(bean.type.getName() + "$"));
+  }
+
+  /** Returns false for a bean of any type that a library's {@code @Bean} method defines. */
+  boolean isDefinedByApplication(String name) {
+    var method =
+        beans.containsBeanDefinition(name)
+                && beans.getBeanDefinition(name) instanceof AnnotatedBeanDefinition annotated
+            ? annotated.getFactoryMethodMetadata()
+            : null;
+    return method == null || isOwnClass(method.getDeclaringClassName());
+  }
+
+  /** Returns whether the bean has a field of the type or of a provider of it, or was given one. */
+  boolean uses(Bean bean, Class<?> type) {
+    var fields =
+        bean.fields.stream()
+            .map(ResolvableType::forField)
+            .flatMap(field -> Stream.of(field.toClass(), field.getGeneric().toClass()));
+    var injected =
+        Stream.of(beans.getDependenciesForBean(bean.name))
+            .filter(beans::containsBean)
+            .map(name -> beans.getType(name, false))
+            .filter(Objects::nonNull);
+    return Stream.concat(fields, injected).anyMatch(type::isAssignableFrom);
+  }
+
+  /** Returns those of the classes that the application has on its class path. */
+  List<Class<?>> present(String... classNames) {
+    var loader = beans.getBeanClassLoader();
+    return Stream.of(classNames)
+        .filter(name -> ClassUtils.isPresent(name, loader))
+        .<Class<?>>map(name -> ClassUtils.resolveClassName(name, loader))
+        .toList();
+  }
+
+  /** Returns the names of the beans of a type that exist already, a library's included. */
+  Stream<String> existing(Class<?> type) {
+    return Stream.of(beans.getBeanNamesForType(type, false, false))
+        .filter(beans::containsSingleton);
+  }
+
+  private List<Bean> find() {
+    var found = new ArrayList<Bean>();
+    for (var name : beans.getBeanDefinitionNames()) {
+      try {
+        var type = typeOf(name);
+        if (type != null && isOwn(name, type)) {
+          var methods =
+              ReflectionUtils.getUniqueDeclaredMethods(type, ReflectionUtils.USER_DECLARED_METHODS);
+          found.add(new Bean(name, type, List.of(methods), fieldsOf(type)));
+        }
+      } catch (RuntimeException | LinkageError e) {
+        // Its members mention a class that is missing, so Spring has not read them either.
+      }
+    }
+    return found;
+  }
+
+  private @Nullable Class<?> typeOf(String name) {
+    var type =
+        beans.containsSingleton(name)
+            ? AutoProxyUtils.determineTargetClass(beans, name)
+            : beans.getType(name, false);
+    return type == null ? null : ClassUtils.getUserClass(type);
+  }
+
+  private List<Field> fieldsOf(Class<?> type) {
+    var fields = new ArrayList<Field>();
+    ReflectionUtils.doWithFields(
+        type,
+        fields::add,
+        field ->
+            field.getDeclaringClass() == type
+                || isInOwnPackage(field.getDeclaringClass().getName()));
+    return fields;
+  }
+
+  /** The names of the starter's beans begin with "memberlist". */
+  private boolean isOwn(String name, Class<?> type) {
+    return (isInOwnPackage(type.getName()) && !name.startsWith("memberlist"))
+        || beans.getBeanDefinition(name) instanceof ScannedGenericBeanDefinition;
+  }
+
+  /** If the application's package is unknown, any class but Spring's may be its own. */
+  private boolean isInOwnPackage(String className) {
+    return (packages.isEmpty() && !className.startsWith("org.springframework."))
+        || !className.contains(".")
+        || packages.stream().anyMatch(own -> className.startsWith(own + "."));
+  }
+}
