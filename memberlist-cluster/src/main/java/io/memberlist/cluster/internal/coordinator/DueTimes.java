@@ -90,6 +90,7 @@ final class DueTimes {
       known.later = known.later != null ? known.later : time.later;
       known.leftOut &= time.leftOut;
       time.releaseCaller();
+      pendingRuns.mark(time.job);
       return;
     }
     if (history.passedOver(time)) {
@@ -138,6 +139,7 @@ final class DueTimes {
 
   /** Handles the announcement or the end of a run. */
   void received(String sender, Run run) {
+    pendingRuns.mark(run.job());
     if (run.ended()) {
       history.add(run);
       return;
@@ -162,6 +164,7 @@ final class DueTimes {
   }
 
   void received(String sender, Answer answer) {
+    pendingRuns.mark(answer.run().job());
     for (var time : pendingRuns.of(answer.run().job())) {
       if (answer.run().equals(time.announced)) {
         time.disputed |= !answer.confirmed();
@@ -170,6 +173,11 @@ final class DueTimes {
         }
       }
     }
+  }
+
+  /** Makes the next update look at every job, and not only at those with news of their own. */
+  void reviewAll() {
+    pendingRuns.markAll();
   }
 
   /**
@@ -190,7 +198,10 @@ final class DueTimes {
         };
     boolean starting = phase == Phase.STARTING || current == Phase.STARTING;
     boolean vacant = current != Phase.ELSEWHERE && phase != Phase.ELSEWHERE && phase != Phase.HERE;
-    if (handedOver || current == Phase.HAND_OVER) {
+    if (current != phase) {
+      reviewAll();
+    }
+    if (handedOver || (current == Phase.HAND_OVER && phase != Phase.HAND_OVER)) {
       pendingRuns.queues().forEach(queue -> remove(queue, time -> time.offSchedule));
     }
     if (steppedUp) {
@@ -206,19 +217,20 @@ final class DueTimes {
       var why = "an instance that may have run it went away before it was heard";
       pendingRuns.queues().forEach(queue -> drop(queue, time -> !history.ranElsewhere(time), why));
     }
-    for (var queue : pendingRuns.queues()) {
-      prune(queue, latestOnly);
-      if (mayStart) {
-        advance(queue);
-      }
-      for (var time : queue) {
-        time.leftToHolder |= phase == Phase.ELSEWHERE;
-        if (time.announced == null || !mayStart || isOverdue(time)) {
-          time.releaseCaller();
-        }
+    pendingRuns.review(queue -> review(queue, latestOnly, mayStart));
+  }
+
+  private void review(Deque<DueTime> queue, boolean latestOnly, boolean mayStart) {
+    prune(queue, latestOnly);
+    if (mayStart) {
+      advance(queue);
+    }
+    for (var time : queue) {
+      time.leftToHolder |= phase == Phase.ELSEWHERE;
+      if (time.announced == null || !mayStart || isOverdue(time)) {
+        time.releaseCaller();
       }
     }
-    pendingRuns.removeEmptyQueues();
   }
 
   /** Notes a hand-over, which can be complete before an update sees its phase. */
@@ -421,6 +433,7 @@ final class DueTimes {
       makingUp.remove(time.job);
     }
     unreported = Math.max(0, unreported - 1);
+    pendingRuns.mark(time.job);
     end(run);
   }
 

@@ -53,6 +53,7 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
   private boolean running;
   private @Nullable LegacyRule legacy;
   private boolean retired;
+  private boolean askedInThisStep;
   private volatile CompletableFuture<Void> handedOver = new CompletableFuture<>();
   private volatile boolean holding;
 
@@ -87,8 +88,12 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
     jobList = new JobList(duties, shared.records());
   }
 
+  /** One question serves all duties, and each would carry the claims to all of them. */
   private void askAll() {
-    statusExchange.askAll();
+    if (!askedInThisStep) {
+      askedInThisStep = true;
+      statusExchange.askAll();
+    }
   }
 
   /** Opens the channel, and takes part in the election whenever the node runs. */
@@ -297,7 +302,7 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
     if (running) {
       statusExchange.membersChanged();
       quorum.membersChanged();
-      decide();
+      decideForAllJobs();
     }
   }
 
@@ -309,6 +314,7 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
     var message = CoordinatorMessage.decode(bytes).orElse(null);
     if (message instanceof Status status) {
       statusExchange.received(sender, status);
+      reviewAllJobs();
       status.waiting().forEach(time -> duties.of(time.job()).dueTimes.adopt(time, status));
       beginNewDuties().forEach(duty -> duty.heard(sender, status, channel.nanoTime()));
     } else if (message instanceof Run run) {
@@ -342,7 +348,7 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
     if (running) {
       statusExchange.refused(member, reason);
       quorum.refused(member);
-      decide();
+      decideForAllJobs();
     }
   }
 
@@ -362,15 +368,24 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
 
   @Override
   public void standingChanged() {
-    decide();
+    decideForAllJobs();
   }
 
   @Override
   public void tick() {
-    decide();
+    decideForAllJobs();
     if (running) {
       statusExchange.tellOutcomes();
     }
+  }
+
+  private void decideForAllJobs() {
+    reviewAllJobs();
+    decide();
+  }
+
+  private void reviewAllJobs() {
+    duties.all().forEach(duty -> duty.dueTimes.reviewAll());
   }
 
   private void decide() {
@@ -415,6 +430,7 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
   private void updateRoles(List<Duty> all, long now) {
     boolean isMember = node.status() == Memberlist.Status.RUNNING;
     var steppedUp = new ArrayList<Duty>();
+    askedInThisStep = false;
     for (var duty : all) {
       var before = duty.role();
       duty.updateRole(now, isMember, legacy);

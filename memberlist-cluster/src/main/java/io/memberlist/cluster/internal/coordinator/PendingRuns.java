@@ -3,8 +3,11 @@ package io.memberlist.cluster.internal.coordinator;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 final class PendingRuns {
 
   private final Map<String, Deque<DueTime>> queues = new LinkedHashMap<>();
+
+  /** The jobs with news. If news of one job led to a review of all, the cost would be quadratic. */
+  private final Set<String> toReview = new LinkedHashSet<>();
 
   boolean hasRoomFor(String job) {
     return queues.containsKey(job) || queues.size() < RunHistory.MOST_JOBS;
@@ -35,6 +41,30 @@ final class PendingRuns {
     }
     queue.add(time);
     queue.addAll(later);
+    mark(time.job);
+  }
+
+  /** Includes a job in the next review. */
+  void mark(String job) {
+    toReview.add(job);
+  }
+
+  void markAll() {
+    toReview.clear();
+    toReview.addAll(queues.keySet());
+  }
+
+  /** Passes on the queue of each marked job, and forgets those that are empty afterwards. */
+  void review(Consumer<Deque<DueTime>> reviewer) {
+    var jobs = List.copyOf(toReview);
+    toReview.clear();
+    for (var job : jobs) {
+      var queue = of(job);
+      reviewer.accept(queue);
+      if (queue.isEmpty()) {
+        queues.remove(job);
+      }
+    }
   }
 
   List<Deque<DueTime>> queues() {
@@ -43,10 +73,6 @@ final class PendingRuns {
 
   Stream<DueTime> all() {
     return queues.values().stream().flatMap(Deque::stream);
-  }
-
-  void removeEmptyQueues() {
-    queues.values().removeIf(Deque::isEmpty);
   }
 
   void clear() {
