@@ -56,6 +56,7 @@ class CronJobs implements Scenario {
     var logger = (Logger) LoggerFactory.getLogger("io.memberlist.cluster.coordinator");
     logger.detachAndStopAllAppenders();
     logger.setAdditive(Boolean.getBoolean("coordinator.log"));
+    logger.setLevel(Level.INFO);
     logger.addAppender(log);
     log.start();
     cluster.clock().at(SECOND, () -> tick(1));
@@ -167,9 +168,24 @@ class CronJobs implements Scenario {
         .toList();
   }
 
+  /**
+   * Returns the due times that the log calls skipped. That takes a warning, unless each instance
+   * that saw the due time was starting then, or has ended since.
+   */
   Set<Due> reported() {
+    var reported = new LinkedHashSet<>(skippedAt(Level.INFO));
+    reported.removeIf(due -> seen.get(due).stream().anyMatch(each -> wasSettled(each, due)));
+    reported.addAll(skippedAt(Level.WARN));
+    return reported;
+  }
+
+  private static boolean wasSettled(Instance instance, Due due) {
+    return !instance.exited() && due.second * SECOND - instance.launchedAt() > 15 * SECOND;
+  }
+
+  private Set<Due> skippedAt(Level level) {
     return log.list.stream()
-        .filter(line -> line.getLevel() == Level.WARN && line.getMessage().contains("due at"))
+        .filter(line -> line.getLevel() == level && line.getMessage().contains("due at"))
         .map(ILoggingEvent::getArgumentArray)
         .map(values -> new Due((String) values[0], ((Instant) values[1]).getEpochSecond()))
         .collect(Collectors.toSet());

@@ -72,11 +72,12 @@ final class AdoptedRuns {
     }
     long now = channel.nanoTime();
     boolean scheduledHere = of(time.job).firstSeen != Long.MAX_VALUE;
-    if (!time.asked || !scheduledHere) {
+    boolean first = time.state == DueTime.State.WAITING;
+    if (first || !scheduledHere) {
       time.expectedSince = now;
     }
-    if (!time.asked || now - time.askedAt >= ASK_AGAIN_NANOS) {
-      time.asked = true;
+    if (first || now - time.askedAt >= ASK_AGAIN_NANOS) {
+      time.state = DueTime.State.ASKED_FOR;
       time.askedAt = now;
       try {
         application.accept(time.job, Instant.ofEpochMilli(time.due));

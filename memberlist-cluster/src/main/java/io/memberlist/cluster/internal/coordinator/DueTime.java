@@ -12,6 +12,19 @@ import org.jspecify.annotations.Nullable;
 /** A due time that this instance knows of, and that no other instance is known to have run. */
 final class DueTime {
 
+  /** How far this instance has got with running it. */
+  enum State {
+    WAITING,
+    /** The application has been asked for the work. */
+    ASKED_FOR,
+    /** The others have been told that it is about to start. */
+    ANNOUNCED,
+    /** It is announced, and an instance has answered that it knows of another announcement. */
+    DISPUTED,
+    /** It was started after its caller had stopped waiting. */
+    STARTED_LATE
+  }
+
   final String job;
   final long due;
 
@@ -21,16 +34,20 @@ final class DueTime {
   /** Runs the job. It is null while the application has not reported this due time itself. */
   @Nullable Consumer<Turn> later;
 
+  State state = State.WAITING;
   long since;
+
+  /** The phase of the duty when it came. */
+  Phase cameIn = Phase.STARTING;
+
+  /** The other instance that had the duty when it came. */
+  @Nullable Peer cameUnder;
 
   /**
    * Whether the scheduler left it out while no other instance had the duty, or it came while its
    * job was catching up too slowly. It never runs.
    */
   boolean leftOut;
-
-  /** Whether the application has been asked for the work. */
-  boolean asked;
 
   /** Whether it has been sent to an instance that takes it on. */
   boolean passedOn;
@@ -52,13 +69,9 @@ final class DueTime {
 
   boolean warnedOfDelay;
 
-  /** Whether it was started after its caller had stopped waiting. */
-  boolean late;
-
   @Nullable Run announced;
   long announcedAt;
   final Set<String> confirmedBy = new HashSet<>();
-  boolean disputed;
 
   /** Creates a due time that comes without its work. */
   DueTime(String job, long due) {

@@ -1,6 +1,8 @@
 package io.memberlist.cluster.internal.coordinator;
 
 import static io.memberlist.UntrustedText.escape;
+import static io.memberlist.cluster.internal.coordinator.Skips.Reason.expected;
+import static io.memberlist.cluster.internal.coordinator.Skips.Reason.lost;
 
 import io.memberlist.channel.Channel;
 import io.memberlist.cluster.Coordinator.Turn;
@@ -9,23 +11,28 @@ import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Answer;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Run;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Status;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Waiting;
+import io.memberlist.cluster.internal.coordinator.DueTime.State;
+import io.memberlist.cluster.internal.coordinator.Skips.Reason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs each due time of one duty once. Every instance keeps the due times that it sees until it
  * hears that they were announced. The holder of the duty announces one, waits until that is
- * confirmed, and then starts it.
+ * confirmed, and then starts it. {@code docs/dev/coordinator.md} lists the states and the reasons
+ * for a skip.
  */
 final class DueTimes {
 
@@ -33,7 +40,14 @@ final class DueTimes {
   private static final long CONFIRM_NANOS = Duration.ofMillis(400).toNanos();
 
   private static final int MOST_PER_JOB = 1000;
-  private static final String NO_COORDINATOR = "there was no coordinator, as far as is known here";
+
+  /** How long a stop may take besides its hand-over. What has waited longer is not its doing. */
+  private static final long STOP_NANOS = Duration.ofSeconds(30).toNanos();
+
+  private static final Reason NO_COORDINATOR =
+      lost("there was no coordinator, as far as is known here");
+  private static final Reason AT_THE_START =
+      expected("this instance was still starting, and a later run takes its place");
 
   private final CoordinatorSettings settings;
   private final Channel channel;
@@ -59,6 +73,9 @@ final class DueTimes {
 
   /** Whether the role has been handed over since the last update. */
   private boolean handedOver;
+
+  /** Whether a vacancy has been unusually long since the node started. */
+  private boolean wasLongVacant;
 
   /** When another instance last had the role, in milliseconds since 1970. */
   private long elsewhereAt = Long.MIN_VALUE;
@@ -94,7 +111,7 @@ final class DueTimes {
       return;
     }
     if (history.passedOver(time)) {
-      skip(time, "the scheduler reported it after a later one of the same job had started");
+      skip(time, lost("the scheduler reported it after a later one of the same job had started"));
       return;
     }
     time.since = channel.nanoTime();
@@ -124,15 +141,17 @@ final class DueTimes {
 
   private void insert(DueTime time) {
     if (!pendingRuns.hasRoomFor(time.job)) {
-      skip(time, RunHistory.MOST_JOBS + " other jobs are waiting; use fewer job names");
+      skip(time, lost(RunHistory.MOST_JOBS + " other jobs are waiting; use fewer job names"));
       return;
     }
+    time.cameIn = phase;
+    time.cameUnder = holder;
     pendingRuns.insert(time);
     var queue = pendingRuns.of(time.job);
     if (queue.size() > MOST_PER_JOB) {
       // A scheduler that is busy still runs the first, and leaves out those after it.
       var first = queue.removeFirst();
-      skip(queue.removeFirst(), MOST_PER_JOB + " later due times are waiting");
+      skip(queue.removeFirst(), lost(MOST_PER_JOB + " later due times are waiting"));
       queue.addFirst(first);
     }
   }
@@ -150,13 +169,20 @@ final class DueTimes {
     }
     boolean isNew = !history.knows(run.job()) && line.isLackedByAny();
     if (!isNew && (peer == null || hasSameDueTimes(peer, run.job()))) {
-      drop(
-          pendingRuns.of(run.job()),
-          each -> each.due < run.due(),
-          "the instance that runs it was paused, busy or starting");
+      drop(pendingRuns.of(run.job()), each -> each.due < run.due(), each -> passedBy(peer, each));
     }
     boolean first = history.announced(run, peer != null && clocks.isBehind(peer));
     candidates.tell(List.of(sender), new Answer(run, first));
+  }
+
+  /** Says why an instance announces a later due time without having run this one. */
+  private Reason passedBy(@Nullable Peer announcer, DueTime time) {
+    if (time.cameIn == Phase.STARTING) {
+      return AT_THE_START;
+    }
+    return !history.knows(time.job) && !Objects.equals(time.cameUnder, announcer)
+        ? expected("the job is new, and begins with a later run now that another instance has it")
+        : lost("the instance that runs it was paused, busy or starting");
   }
 
   private boolean hasSameDueTimes(Peer peer, String job) {
@@ -167,9 +193,10 @@ final class DueTimes {
     pendingRuns.mark(answer.run().job());
     for (var time : pendingRuns.of(answer.run().job())) {
       if (answer.run().equals(time.announced)) {
-        time.disputed |= !answer.confirmed();
         if (answer.confirmed()) {
           time.confirmedBy.add(sender);
+        } else {
+          time.state = State.DISPUTED;
         }
       }
     }
@@ -189,13 +216,8 @@ final class DueTimes {
    */
   void update(Phase current, boolean mayStart, boolean longVacant, UnheardLoss loss) {
     boolean steppedUp = current == Phase.HERE && phase != Phase.HERE;
-    boolean latestOnly =
-        switch (current) {
-          case HERE -> steppedUp && phase != Phase.HAND_OVER && !handedOver;
-          case VACANT, CUT_OFF -> true;
-          case STARTING -> longVacant;
-          case ELSEWHERE, UNANNOUNCED, HAND_OVER -> false;
-        };
+    wasLongVacant |= longVacant;
+    var onlyLatest = whyOnlyTheLatest(current, longVacant);
     boolean starting = phase == Phase.STARTING || current == Phase.STARTING;
     boolean vacant = current != Phase.ELSEWHERE && phase != Phase.ELSEWHERE && phase != Phase.HERE;
     if (current != phase) {
@@ -214,14 +236,33 @@ final class DueTimes {
       giveUpDoubtful();
     }
     if ((starting ? loss.any() : loss.ofHolder()) && vacant) {
-      var why = "an instance that may have run it went away before it was heard";
+      var why = lost("an instance that may have run it went away before it was heard");
       pendingRuns.queues().forEach(queue -> drop(queue, time -> !history.ranElsewhere(time), why));
     }
-    pendingRuns.review(queue -> review(queue, latestOnly, mayStart));
+    pendingRuns.review(queue -> review(queue, onlyLatest, mayStart));
   }
 
-  private void review(Deque<DueTime> queue, boolean latestOnly, boolean mayStart) {
-    prune(queue, latestOnly);
+  /** Returns why each job keeps only its latest due time on entering a phase, or else null. */
+  private @Nullable Reason whyOnlyTheLatest(Phase next, boolean longVacant) {
+    return switch (next) {
+      case HERE -> {
+        if (phase == Phase.HERE || phase == Phase.HAND_OVER || handedOver) {
+          yield null;
+        }
+        yield isOrdinaryStart() ? AT_THE_START : NO_COORDINATOR;
+      }
+      case VACANT, CUT_OFF -> NO_COORDINATOR;
+      case STARTING -> longVacant ? NO_COORDINATOR : null;
+      case ELSEWHERE, UNANNOUNCED, HAND_OVER -> null;
+    };
+  }
+
+  private boolean isOrdinaryStart() {
+    return phase == Phase.STARTING && !wasLongVacant;
+  }
+
+  private void review(Deque<DueTime> queue, @Nullable Reason onlyLatest, boolean mayStart) {
+    prune(queue, onlyLatest);
     if (mayStart) {
       advance(queue);
     }
@@ -274,7 +315,7 @@ final class DueTimes {
     }
   }
 
-  private void prune(Deque<DueTime> queue, boolean latestOnly) {
+  private void prune(Deque<DueTime> queue, @Nullable Reason onlyLatest) {
     long now = channel.nanoTime();
     while (!queue.isEmpty()
         && (phase == Phase.UNANNOUNCED || history.ranElsewhere(queue.getFirst()))) {
@@ -286,8 +327,10 @@ final class DueTimes {
     if (other != null && !queue.isEmpty()) {
       follow(other, queue, now);
     }
-    var latest = queue.stream().filter(time -> !time.leftOut).reduce((a, b) -> b).orElse(null);
-    drop(queue, time -> latestOnly && time != latest, NO_COORDINATOR);
+    if (onlyLatest != null) {
+      var latest = queue.stream().filter(time -> !time.leftOut).reduce((a, b) -> b).orElse(null);
+      drop(queue, time -> time != latest, onlyLatest);
+    }
     drop(
         queue,
         time ->
@@ -295,13 +338,19 @@ final class DueTimes {
                 && time.caller.isDone()
                 && phase != Phase.ELSEWHERE
                 && !(phase == Phase.HERE && time.leftOut),
-        "no coordinator announced it within the maximum lateness of " + settings.maxLateness());
+        time ->
+            lost(
+                "no coordinator announced it within the maximum lateness of "
+                    + settings.maxLateness()));
     queue.forEach(time -> time.cutOff |= phase == Phase.CUT_OFF);
-    drop(queue, time -> time.cutOff && phase == Phase.HERE, "too few instances were in reach");
+    drop(
+        queue, time -> time.cutOff && phase == Phase.HERE, lost("too few instances were in reach"));
     drop(
         queue,
         time -> phase == Phase.HERE && blindPeriods.covers(time),
-        "it may have run while this instance was paused or not listed, and no instance that would know has answered");
+        lost(
+            "it may have run while this instance was paused or not listed, and no instance that"
+                + " would know has answered"));
   }
 
   /**
@@ -363,14 +412,15 @@ final class DueTimes {
         if (adoptedRuns.askFor(time)) {
           return;
         }
-        skip(queue.removeFirst(), "this instance has no such job, or not with that schedule");
+        skip(queue.removeFirst(), lost("this instance has no such job, or not with that schedule"));
         continue;
       }
       var run = time.announced != null ? time.announced : announce(time);
       if (isConfirmed(time)) {
         start(queue.removeFirst(), run, later);
-      } else if (time.disputed && isOverdue(time)) {
-        skip(queue.removeFirst(), "another coordinator announced it too, and may have run it");
+      } else if (time.state == State.DISPUTED && isOverdue(time)) {
+        skip(
+            queue.removeFirst(), lost("another coordinator announced it too, and may have run it"));
       } else {
         return;
       }
@@ -380,9 +430,9 @@ final class DueTimes {
   /** Tells the others too, or a successor would run what has been reported as skipped. */
   private void leaveOut(DueTime time) {
     if (time.later == null) {
-      skip(time, "the scheduler was paused or busy");
+      skip(time, lost("the scheduler was paused or busy"));
     } else if (!time.overlapped) {
-      skip(time, "the job takes longer than its period");
+      skip(time, lost("the job takes longer than its period"));
     }
     time.releaseCaller();
     var run = new Run(time.job, time.due, candidates.startId(), true);
@@ -392,6 +442,7 @@ final class DueTimes {
 
   private Run announce(DueTime time) {
     var run = new Run(time.job, time.due, candidates.startId(), false);
+    time.state = State.ANNOUNCED;
     time.announced = run;
     time.announcedAt = channel.nanoTime();
     history.addOwn(run);
@@ -411,7 +462,7 @@ final class DueTimes {
     }
     boolean awaited =
         !isOverdue(time) && candidates.any(peer -> peer.takesPart() && peer.isAlive());
-    return required <= 0 && !time.disputed && !awaited;
+    return required <= 0 && time.state != State.DISPUTED && !awaited;
   }
 
   private boolean isOverdue(DueTime time) {
@@ -422,14 +473,14 @@ final class DueTimes {
     unreported++;
     var turn = turns.open(() -> inTurn.execute(() -> ended(time, run)));
     if (!time.caller.complete(Optional.of(turn))) {
-      time.late = true;
+      time.state = State.STARTED_LATE;
       makingUp.put(time.job, 0);
       Turns.give(turn, later, why -> skips.dueTime(time.job, time.due, why));
     }
   }
 
   private void ended(DueTime time, Run run) {
-    if (time.late) {
+    if (time.state == State.STARTED_LATE) {
       makingUp.remove(time.job);
     }
     unreported = Math.max(0, unreported - 1);
@@ -442,11 +493,16 @@ final class DueTimes {
     candidates.tell(run.end());
   }
 
-  private void drop(Deque<DueTime> queue, Predicate<DueTime> filter, String why) {
+  private void drop(Deque<DueTime> queue, Predicate<DueTime> filter, Reason why) {
+    drop(queue, filter, time -> why);
+  }
+
+  private void drop(
+      Deque<DueTime> queue, Predicate<DueTime> filter, Function<DueTime, Reason> why) {
     for (var time : queue.stream().filter(filter).toList()) {
       queue.remove(time);
       if (!time.offSchedule && (!time.overlapped || phase != Phase.ELSEWHERE)) {
-        skip(time, why);
+        skip(time, why.apply(time));
       }
       time.releaseCaller();
     }
@@ -458,7 +514,7 @@ final class DueTimes {
     queue.removeIf(filter);
   }
 
-  private void skip(DueTime time, String why) {
+  private void skip(DueTime time, Reason why) {
     time.releaseCaller();
     skips.dueTime(time.job, time.due, why);
     adoptedRuns.skipped(time);
@@ -478,13 +534,22 @@ final class DueTimes {
     pendingRuns.all().forEach(DueTime::releaseCaller);
     var unshared = Set.copyOf(runsToPassOn.unshared());
     for (var queue : pendingRuns.queues()) {
-      drop(queue, unshared::contains, "the last instance that knew of it stopped");
+      drop(queue, unshared::contains, this::whyLostInStop);
     }
     pendingRuns.clear();
     adoptedRuns.clear();
     makingUp.clear();
     unreported = 0;
+    wasLongVacant = false;
     phase = Phase.STARTING;
+  }
+
+  private Reason whyLostInStop(DueTime time) {
+    boolean allStop =
+        (phase == Phase.HAND_OVER || isOrdinaryStart()) && !candidates.any(line::isStaying);
+    return allStop && channel.nanoTime() - time.since < settings.handOverNanos() + STOP_NANOS
+        ? expected("all instances that could run it were stopping")
+        : lost("the last instance that knew of it stopped");
   }
 
   RunsToPassOn runsToPassOn() {

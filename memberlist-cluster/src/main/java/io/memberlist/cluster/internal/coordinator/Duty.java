@@ -102,7 +102,7 @@ final class Duty {
 
   /** Decides who has the duty. */
   void updateRole(long now, boolean running, @Nullable LegacyRule legacy) {
-    if (retired && !hasUnsharedRuns()) {
+    if (retired && now - staysUntil < 0 && !hasUnsharedRuns()) {
       staysUntil = now;
     }
     available = running && !removed && (!retired || now - staysUntil < 0);

@@ -8,11 +8,36 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Reports and counts work that does not run. Thread-safe. */
 final class Skips {
 
+  /**
+   * Why a due time does not run.
+   *
+   * @param expected whether that is part of an ordinary start, rollout or stop, and so no warning
+   */
+  record Reason(String text, boolean expected) {
+    static Reason lost(String text) {
+      return new Reason(text, false);
+    }
+
+    static Reason expected(String text) {
+      return new Reason(text, true);
+    }
+  }
+
+  private static final String SKIPPED = "Skipped {}, due at {}: {}";
+
   private final AtomicLong count = new AtomicLong();
 
   void dueTime(String job, long due, String why) {
+    dueTime(job, due, Reason.lost(why));
+  }
+
+  void dueTime(String job, long due, Reason why) {
     count.incrementAndGet();
-    Election.LOG.warn("Skipped {}, due at {}: {}", escape(job), Instant.ofEpochMilli(due), why);
+    if (why.expected) {
+      Election.LOG.info(SKIPPED, escape(job), Instant.ofEpochMilli(due), why.text);
+    } else {
+      Election.LOG.warn(SKIPPED, escape(job), Instant.ofEpochMilli(due), why.text);
+    }
   }
 
   void call(Object call, String why) {

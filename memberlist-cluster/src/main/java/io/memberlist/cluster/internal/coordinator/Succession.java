@@ -11,6 +11,24 @@ import org.jspecify.annotations.Nullable;
  */
 final class Succession {
 
+  /** Whether the duty has been handed over since an instance last took it. */
+  private enum HandOver {
+    NONE,
+    /** By another instance. That counts for a limited time, as the successor may never come. */
+    HEARD,
+    /** By this instance. */
+    OWN
+  }
+
+  /** Whether this instance reaches as many instances as {@code minMembers} demands. */
+  private enum Reach {
+    /** It never has, or the others have left. No coordinator can be out of its sight. */
+    TOO_FEW,
+    MAJORITY,
+    /** It has lost its majority in another way, so the others may have a coordinator. */
+    CUT_OFF
+  }
+
   /** How long an instance waits for the others' status before it steps up without it. */
   private static final long ANSWER_NANOS = Duration.ofMillis(400).toNanos();
 
@@ -24,7 +42,6 @@ final class Succession {
   private final Runnable askAll;
 
   private Role role = Role.WAITING;
-  private boolean released;
   private long drainingSince;
 
   /** The other instance that has the role or is giving it up. */
@@ -36,11 +53,12 @@ final class Succession {
   private long notBefore;
   private boolean asked;
   private long askedAt;
-  private boolean handedOver;
+  private HandOver handOver = HandOver.NONE;
   private long handedOverAt;
+  private Reach reach = Reach.TOO_FEW;
+
+  /** True until any instance is seen to have the duty, so there is no holder meanwhile. */
   private boolean starting = true;
-  private boolean hadMajority;
-  private boolean cutOff;
 
   /** Creates a succession that does not step up before the given time, except in a hand-over. */
   Succession(Shared shared, Line line, Runnable askAll, long notBefore) {
@@ -58,7 +76,7 @@ final class Succession {
    */
   boolean releasedBy(String name, long now) {
     boolean awaited = (holder != null && holder.name().equals(name)) || name.equals(lost);
-    if (awaited || (starting && holder == null && !handedOver)) {
+    if (awaited || (starting && handOver == HandOver.NONE)) {
       holder = null;
       lost = null;
       notBefore = now;
@@ -73,8 +91,7 @@ final class Succession {
    * free to a successor. Returns whether it may.
    */
   boolean claimBeforeStop(long now) {
-    boolean free =
-        holder == null && (starting || isHandedOver(now)) && !candidates.awaitsFirstWord();
+    boolean free = (starting || isHandedOver(now)) && !candidates.awaitsFirstWord();
     if (!free
         || role != Role.WAITING
         || !isFirst()
@@ -88,7 +105,7 @@ final class Succession {
   }
 
   private void handedOver(long now) {
-    handedOver = true;
+    handOver = handOver == HandOver.OWN ? HandOver.OWN : HandOver.HEARD;
     handedOverAt = now;
   }
 
@@ -133,29 +150,28 @@ final class Succession {
   /** Ends a hand-over by this instance. */
   void release(long now, boolean available) {
     role = available ? Role.WAITING : Role.RETIRED;
-    released = true;
-    handedOver(now);
+    handOver = HandOver.OWN;
+    handedOverAt = now;
   }
 
   private void occupied() {
     starting = false;
-    released = false;
-    handedOver = false;
+    handOver = HandOver.NONE;
     asked = false;
     lost = null;
   }
 
   private void followMajority(long now) {
-    boolean majority = quorum.hasMajority();
-    if (majority && cutOff) {
+    if (reach == Reach.CUT_OFF) {
       postpone(now + settings.settleNanos());
     }
-    if (majority != hadMajority) {
+    if (quorum.hasMajority()) {
+      reach = Reach.MAJORITY;
+    } else if (reach == Reach.MAJORITY) {
       boolean shrunk =
           candidates.lastOneLeft() && candidates.counted().size() + 1 < settings.minMembers();
-      cutOff = !majority && !shrunk;
+      reach = shrunk ? Reach.TOO_FEW : Reach.CUT_OFF;
     }
-    hadMajority = majority;
   }
 
   private void followHolder(long now, @Nullable LegacyRule legacy) {
@@ -238,7 +254,7 @@ final class Succession {
     if ((oldest != null && oldest.isLegacy()) || (holder != null && holder.isLegacy())) {
       return Phase.UNANNOUNCED;
     }
-    if (cutOff) {
+    if (reach == Reach.CUT_OFF) {
       return Phase.CUT_OFF;
     }
     if (holder != null) {
@@ -252,7 +268,7 @@ final class Succession {
 
   private boolean isHandedOver(long now) {
     long patience = settings.settleNanos() + settings.handOverNanos() + 2 * ANSWER_NANOS;
-    return handedOver && holder == null && now - handedOverAt < patience;
+    return handOver != HandOver.NONE && holder == null && now - handedOverAt < patience;
   }
 
   /** Returns the name of the instance that has the role and is not giving it up. */
@@ -260,7 +276,9 @@ final class Succession {
     if (role == Role.HOLDING) {
       return candidates.localName();
     }
-    return holder == null || line.roleOf(holder) == Role.DRAINING || cutOff ? null : holder.name();
+    return holder == null || line.roleOf(holder) == Role.DRAINING || reach == Reach.CUT_OFF
+        ? null
+        : holder.name();
   }
 
   @Nullable Peer holder() {
@@ -278,6 +296,6 @@ final class Succession {
    */
   boolean released(long now) {
     boolean unclaimed = starting && role == Role.RETIRED && !candidates.awaitsFirstWord();
-    return released || unclaimed || (role != Role.DRAINING && isHandedOver(now));
+    return handOver == HandOver.OWN || unclaimed || (role != Role.DRAINING && isHandedOver(now));
   }
 }
