@@ -16,9 +16,8 @@ import java.util.function.Supplier;
  * var result = retryer.call(() -> memberlist.join(seeds));
  * }</pre>
  *
- * @deprecated The Spring Boot starter retries joins automatically, and {@link RejoinOptions} looks
- *     for members that were lost. Elsewhere call {@link Memberlist#join} again after a pause, or
- *     use a retry library.
+ * @deprecated Use {@link io.memberlist.join.RetryingJoin} to retry a join, as the Spring Boot
+ *     starter does, and a retry library for other operations.
  */
 @Deprecated
 public final class Retryer {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Rules of the contract that hold for every class of the starter. */
+/** Conventions that hold for every class of the starter. */
 class ConventionsTest {
 
   private static final Path CLASSES = Path.of("target", "classes");

@@ -80,7 +80,7 @@ class MetadataTest {
     assertThat(differing).hasSizeGreaterThan(8);
   }
 
-  /** The core writes {@code 1m}, the contract {@code 60s}. */
+  /** The core writes {@code 1m}, the properties' metadata {@code 60s}. */
   private static String written(String value) {
     return value.equals("1m") ? "60s" : value;
   }

@@ -28,7 +28,7 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 
-/** The table of phases (5.1), on a real web server with a management port of its own. */
+/** When the node starts and stops, relative to a real web server with its own management port. */
 @Tag("boot")
 class WebPhasesTest {
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Which instances the load balancer prefers (10.1, 10.4). */
+/** Which instances the load balancer prefers. */
 class ChoiceTest {
 
   private static MemberlistServiceInstance instance(String name, String zone, Duration rtt) {

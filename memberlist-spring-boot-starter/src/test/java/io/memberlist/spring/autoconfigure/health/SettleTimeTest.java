@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
-/** Waiting for a quiet membership (8.1). */
+/** Waiting for a quiet membership. */
 class SettleTimeTest {
 
   private Instant now;

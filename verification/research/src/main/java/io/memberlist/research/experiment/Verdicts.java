@@ -6,8 +6,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Judges. In the quick profile a limit is met if the 95 % interval reaches it, in the full one the
- * value itself has to (1.5).
+ * Judges measurements against their limits. In the quick profile a limit is met if the 95 %
+ * interval reaches it; in the full one, the value itself has to.
  */
 public final class Verdicts {
 
