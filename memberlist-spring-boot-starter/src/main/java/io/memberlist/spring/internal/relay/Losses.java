@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** Counts and logs what a relay could not deliver. */
 public final class Losses {
@@ -37,13 +38,18 @@ public final class Losses {
   }
 
   /** Counts a loss. Each reason is logged at most once in ten seconds. */
-  @SuppressWarnings("EnumOrdinal") // the index never leaves this class
   public void add(Reason reason, String detail) {
+    add(reason, Level.WARN, detail);
+  }
+
+  @SuppressWarnings("EnumOrdinal") // the index never leaves this class
+  void add(Reason reason, Level level, String detail) {
     long count = counts.incrementAndGet(reason.ordinal());
     long now = System.nanoTime();
     if (count == 1 || now - loggedAt.get(reason.ordinal()) > QUIET_NANOS) {
       loggedAt.set(reason.ordinal(), now);
-      log.warn("{} relay: {} ({} so far)", relay, UntrustedText.escape(detail), count);
+      log.atLevel(level)
+          .log("{} relay: {} ({} so far)", relay, UntrustedText.escape(detail), count);
     }
   }
 

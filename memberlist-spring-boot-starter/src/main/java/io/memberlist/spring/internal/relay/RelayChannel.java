@@ -12,6 +12,7 @@ import io.memberlist.spring.internal.relay.Losses.Reason;
 import java.io.IOException;
 import java.util.function.Predicate;
 import org.msgpack.core.MessagePackException;
+import org.slf4j.event.Level;
 
 /** A channel that accepts only verified messages, and accounts for every loss. */
 public final class RelayChannel implements AutoCloseable {
@@ -41,7 +42,7 @@ public final class RelayChannel implements AutoCloseable {
       Losses losses,
       Receiver receiver) {
     this.losses = losses;
-    this.channel = node.channel(name, new Handler(key, losses, receiver));
+    this.channel = node.channel(name, new Handler(node, key, losses, receiver));
     this.audience = channel.to(filter);
   }
 
@@ -65,7 +66,7 @@ public final class RelayChannel implements AutoCloseable {
     channel.close();
   }
 
-  private record Handler(KeyRequirement key, Losses losses, Receiver receiver)
+  private record Handler(Memberlist node, KeyRequirement key, Losses losses, Receiver receiver)
       implements ChannelHandler {
 
     @Override
@@ -87,9 +88,13 @@ public final class RelayChannel implements AutoCloseable {
       return false;
     }
 
+    /** Nobody tells a node that has left of later stops, so it mistakes them for failures. */
     @Override
     public void missed(Gap gap) {
-      losses.add(Reason.GAP, "messages of " + gap.sender() + " may be missing: " + gap.cause());
+      boolean expected =
+          gap.cause() == Gap.Cause.SENDER_FAILED && node.status() == Memberlist.Status.LEFT;
+      var detail = "messages of " + gap.sender() + " may be missing: " + gap.cause();
+      losses.add(Reason.GAP, expected ? Level.INFO : Level.WARN, detail);
     }
 
     @Override

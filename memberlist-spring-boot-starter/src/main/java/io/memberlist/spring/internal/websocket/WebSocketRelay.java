@@ -6,7 +6,10 @@ import static org.springframework.messaging.support.NativeMessageHeaderAccessor.
 
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
+import io.memberlist.channel.Channel;
+import io.memberlist.channel.ChannelHandler;
 import io.memberlist.spring.cluster.LocalClients;
+import io.memberlist.spring.discovery.ServiceTags;
 import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.config.KeyRequirement;
 import io.memberlist.spring.internal.relay.Losses;
@@ -17,6 +20,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.ApplicationContext;
 import org.springframework.messaging.Message;
@@ -31,10 +35,15 @@ public final class WebSocketRelay
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
+  private static final String CHANNEL = "memberlist.websocket";
+  private static final String NO_EFFECT =
+      "memberlist.websocket.enabled is true, but has no effect: {}";
+
   private final ApplicationContext context;
   private final String application;
   private final Losses losses = new Losses("WebSocket");
   private @Nullable RelayChannel channel;
+  private @Nullable Channel discarding;
 
   /** Creates a relay to the instances that have this application's name. */
   public WebSocketRelay(ApplicationContext context, String application) {
@@ -51,13 +60,24 @@ public final class WebSocketRelay
     var brokers = context.getBeanProvider(AbstractBrokerMessageHandler.class).stream().toList();
     if (brokers.size() == 1 && brokers.get(0) instanceof SimpleBrokerMessageHandler simple) {
       connect(simple, context.getBean(Memberlist.class));
+    } else if (brokers.isEmpty()) {
+      discardMessages();
     } else {
-      log.warn(
-          "memberlist.websocket.enabled is true, but has no effect: {}",
-          brokers.isEmpty()
-              ? "the application has no STOMP broker; see @EnableWebSocketMessageBroker"
-              : "the application's STOMP broker relay already connects its instances");
+      log.warn(NO_EFFECT, "the application's STOMP broker relay already connects its instances");
     }
+  }
+
+  /**
+   * A worker often has the settings of the web instances. It has no clients that could miss a
+   * message, so it accepts them all: the sender would count a refused one as lost.
+   */
+  private void discardMessages() {
+    context
+        .getBeanProvider(Memberlist.class)
+        .ifUnique(node -> discarding = node.channel(CHANNEL, ChannelHandler.NONE));
+    boolean servesPlainWebSockets = context.containsBean("webSocketHandlerMapping");
+    log.atLevel(servesPlainWebSockets ? Level.WARN : Level.INFO)
+        .log(NO_EFFECT, "the application has no STOMP broker; see @EnableWebSocketMessageBroker");
   }
 
   private void connect(SimpleBrokerMessageHandler broker, Memberlist node) {
@@ -68,7 +88,7 @@ public final class WebSocketRelay
     var opened =
         new RelayChannel(
             node,
-            "memberlist.websocket",
+            CHANNEL,
             member ->
                 !member.name().equals(node.config().name())
                     && ApplicationInstances.mayRun(application, member),
@@ -91,6 +111,9 @@ public final class WebSocketRelay
   public void close() {
     if (channel != null) {
       channel.close();
+    }
+    if (discarding != null) {
+      discarding.close();
     }
   }
 
@@ -160,9 +183,10 @@ public final class WebSocketRelay
       }
     }
 
+    /** An instance without a web server has no clients, whatever its settings. */
     @Override
     public boolean isExpected(Node member) {
-      return ApplicationInstances.isNamed(member);
+      return ApplicationInstances.isNamed(member) && member.tags().containsKey(ServiceTags.PORT);
     }
   }
 }

@@ -11,8 +11,12 @@ import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.mock.env.MockEnvironment;
 
+@ExtendWith(OutputCaptureExtension.class)
 class RelayChannelTest implements RelayChannel.Receiver {
 
   private final VirtualCluster cluster = VirtualCluster.of(1).nodes(2).joined();
@@ -50,7 +54,7 @@ class RelayChannelTest implements RelayChannel.Receiver {
   }
 
   @Test
-  void aSenderThatDiesWhileItSendsIsCountedAsAGap() {
+  void aSenderThatDiesWhileItSendsIsCountedAsAGap(CapturedOutput log) {
     var second = open("node-2");
     open("node-1").send(new byte[1], "a message");
     cluster.advance(ofSeconds(1));
@@ -60,6 +64,24 @@ class RelayChannelTest implements RelayChannel.Receiver {
     cluster.advance(ofSeconds(30));
 
     assertThat(lost("node-2", "gap")).isOne();
+    assertThat(log.getOut()).containsPattern("WARN.*Test relay: messages of node-1");
+    second.close();
+  }
+
+  @Test
+  void anInstanceThatHasLeftDoesNotWarnOfASenderThatStopsLater(CapturedOutput log) {
+    var second = open("node-2");
+    open("node-1").send(new byte[1], "a message");
+    cluster.advance(ofSeconds(1));
+
+    cluster.node("node-2").memberlist().leave(ofSeconds(5));
+    cluster.advance(ofSeconds(10));
+    cluster.node("node-1").memberlist().leave(ofSeconds(5));
+    cluster.node("node-1").memberlist().shutdown();
+    cluster.advance(ofSeconds(30));
+
+    assertThat(lost("node-2", "gap")).isOne();
+    assertThat(log.getOut()).doesNotContainPattern("WARN.*Test relay");
     second.close();
   }
 

@@ -7,8 +7,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.AnnotationConfigUtils;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.messaging.simp.stomp.StompBrokerRelayMessageHandler;
+import org.springframework.web.socket.config.annotation.DelegatingWebSocketConfiguration;
 
 /** The contexts have no node, so a relay that tried to connect or wanted a key would fail. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -31,9 +33,14 @@ class BrokerRelayTest {
   }
 
   @Test
-  void anApplicationWithoutABrokerIsWarned(CapturedOutput log) {
-    start(new GenericApplicationContext());
+  void anApplicationWithWebSocketsButWithoutABrokerIsWarned(CapturedOutput log) {
+    var context = new GenericApplicationContext();
+    context.registerBean(DelegatingWebSocketConfiguration.class);
+    AnnotationConfigUtils.registerAnnotationConfigProcessors(context);
 
-    assertThat(log.getOut()).contains("has no effect: the application has no STOMP broker");
+    start(context);
+
+    assertThat(log.getOut())
+        .containsPattern("WARN.*no effect: the application has no STOMP broker");
   }
 }
