@@ -23,6 +23,10 @@ public record JoinFailure(
   private static final String ONLY_LOCAL = "only this node itself answered";
   private static final String TIMED_OUT = "timed out after ";
 
+  /** How the reasons begin that a seed causes while it is starting or stopping. */
+  private static final List<String> SEED_IS_AWAY =
+      List.of(ONLY_LOCAL, TIMED_OUT, "connection refused", "unreachable", "unknown host");
+
   /** Creates an instance with a defensive copy of the list. */
   public JoinFailure {
     seeds = List.copyOf(seeds);
@@ -53,6 +57,21 @@ public record JoinFailure(
     }
     var cause = new NoSeedReachableException(failures);
     return new JoinFailure(seeds, result, cause, alone && result.reached() > 0);
+  }
+
+  /**
+   * Returns whether waiting for the seeds to start may help, which it does not with a wrong key.
+   */
+  boolean mayPass() {
+    boolean tooFewSeeds = result.others() > 0 && result.nameTaken().isEmpty();
+    if (cause instanceof NoSeedReachableException none) {
+      return none.failures().stream().allMatch(JoinFailure::isAway);
+    }
+    return tooFewSeeds && result.failures().stream().allMatch(JoinFailure::isAway);
+  }
+
+  private static boolean isAway(SeedFailure seed) {
+    return SEED_IS_AWAY.stream().anyMatch(seed.reason()::startsWith);
   }
 
   /** Returns whether every seed timed out, which says nothing about what is wrong. */

@@ -153,7 +153,7 @@ public final class RetryingJoin implements AutoCloseable {
 
     JoinLoop loop(JoinLoop.Clock clock) {
       var settings = new JoinLoop.Settings(backoff, maxRetries, minSeeds, timeout);
-      var told = listener == null ? new LoggingJoinListener() : listener;
+      var told = listener == null ? new LoggingJoinListener(clock) : listener;
       return new JoinLoop(memberlist, seeds, settings, told, clock);
     }
 

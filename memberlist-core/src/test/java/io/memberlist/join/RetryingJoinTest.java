@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import io.memberlist.Config;
 import io.memberlist.JoinResult;
 import io.memberlist.Memberlist;
@@ -26,6 +30,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 class RetryingJoinTest {
 
@@ -40,6 +47,20 @@ class RetryingJoinTest {
   private Runnable whileSleeping = () -> {};
   private int members = 1;
   private long nanos;
+
+  private final JoinLoop.Clock clock =
+      new JoinLoop.Clock() {
+        @Override
+        public long nanoTime() {
+          return nanos;
+        }
+
+        @Override
+        public void sleep(long time) {
+          nanos += time;
+          whileSleeping.run();
+        }
+      };
 
   private final Memberlist node =
       (Memberlist)
@@ -79,23 +100,56 @@ class RetryingJoinTest {
             failures.add(failure);
           }
         };
-    var clock =
-        new JoinLoop.Clock() {
-          @Override
-          public long nanoTime() {
-            return nanos;
-          }
-
-          @Override
-          public void sleep(long time) {
-            nanos += time;
-            whileSleeping.run();
-          }
-        };
     var builder = RetryingJoin.builder(node, () -> seeds).backoff(EXACT).listener(listener);
     var loop = settings.apply(builder).loop(clock);
     loop.run();
     return loop;
+  }
+
+  /** Returns the levels from INFO up of the default listener's lines, each with its second. */
+  private List<String> loggedInAMinute() {
+    var lines = new ArrayList<String>();
+    var logger = (Logger) LoggerFactory.getLogger("io.memberlist.join");
+    var appender =
+        new AppenderBase<ILoggingEvent>() {
+          @Override
+          protected void append(ILoggingEvent line) {
+            lines.add(line.getLevel() + " at " + nanos / 1_000_000_000);
+          }
+        };
+    appender.start();
+    logger.addAppender(appender);
+    logger.setLevel(Level.INFO);
+    whileSleeping = () -> members = nanos < ofSeconds(65).toNanos() ? 1 : 2;
+    try {
+      RetryingJoin.builder(node, () -> seeds).backoff(EXACT).loop(clock).run();
+    } finally {
+      logger.setLevel(null);
+      logger.detachAppender(appender);
+    }
+    return lines;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"connection refused", "timed out after 10 s", "unknown host"})
+  void aSeedThatMayBeStartingIsAWarningOnlyAfterThirtySeconds(String reason) {
+    answer = () -> fail(reason);
+
+    assertThat(loggedInAMinute()).containsExactly("INFO at 0", "WARN at 31");
+  }
+
+  @Test
+  void aWrongKeyIsAWarningAtOnce() {
+    answer = () -> fail("could not decrypt the answer");
+
+    assertThat(loggedInAMinute()).containsExactly("WARN at 0");
+  }
+
+  @Test
+  void theFirstMemberNeverWarns() {
+    answer = () -> ONLY_ITSELF;
+
+    assertThat(loggedInAMinute()).containsExactly("INFO at 0");
   }
 
   @Test

@@ -8,12 +8,24 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The open channels of a node, which outlive its restarts. */
 public final class Channels {
 
   private static final int MAX_NAME_BYTES = 128;
+
+  private static final Set<String> COORDINATION =
+      Set.of(
+          LossReporter.REPORTS,
+          LossReporter.INTRODUCTIONS,
+          "memberlist.caches.reports",
+          "memberlist.coordinator",
+          "memberlist.keys",
+          "memberlist.overview",
+          "memberlist.ownership",
+          "memberlist.requests");
 
   private final Map<String, OpenChannel> open = new LinkedHashMap<>();
   private final SessionIds ids = new SessionIds();
@@ -25,6 +37,14 @@ public final class Channels {
    */
   public static boolean belongsToAFeature(String name) {
     return name.startsWith("memberlist.");
+  }
+
+  /**
+   * Returns whether a channel carries a feature's own dialogue, not events or evictions. Such a
+   * feature warns if an answer or a run is missing, and no member needs its messages after a stop.
+   */
+  static boolean isForCoordination(String name) {
+    return COORDINATION.contains(name);
   }
 
   public Channel open(String name, ChannelHandler handler) {

@@ -52,6 +52,16 @@ final class Drops {
         };
     var receiver = link.peer == local ? "this node" : link.peer.name;
     var text = "Channel " + link.channel + " dropped messages for " + receiver + ": " + why;
-    host.log().log(Level.WARN, text);
+    host.log().log(isExpected(link, reason) ? Level.INFO : Level.WARN, text);
+  }
+
+  /**
+   * Features also answer a stopping node that was never a member here, and a node that stops does
+   * not know who else has stopped.
+   */
+  private static boolean isExpected(Link link, Metric reason) {
+    boolean neverListed = reason == Metric.CHANNEL_DROPPED_EXPIRED && link.peer.node == null;
+    return Channels.isForCoordination(link.channel)
+        && (neverListed || reason == Metric.CHANNEL_DROPPED_STOPPED);
   }
 }

@@ -86,6 +86,15 @@ class Broadcasts {
     leaveTransmits = 0;
   }
 
+  /** Reports this node's leave as finished, but still sends it to any member that turns up. */
+  void stopWaitingForLeave() {
+    var pending = pendingLeave;
+    if (pending != null) {
+      pendingLeave = new Rumour(pending.name, pending.message, null);
+      pending.finished();
+    }
+  }
+
   /** Drops the rumour about a node. */
   void drop(String name) {
     finishLeave(name);

@@ -1,5 +1,6 @@
 package io.memberlist.internal.core;
 
+import io.memberlist.Config;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
 import io.memberlist.internal.core.MemberEvent.Kind;
@@ -11,6 +12,7 @@ import io.memberlist.internal.table.NodeInfo;
 import io.memberlist.internal.wire.Alive;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.metrics.Metric;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -19,6 +21,9 @@ final class ChangeNotifier {
 
   private static final String REMEDY =
       "give each node a unique name (memberlist.name in Spring Boot), or leave it unset";
+
+  /** How long a newcomer may take to join again under another name. */
+  private static final long RENAMING_NANOS = Duration.ofSeconds(5).toNanos();
 
   private final ProtocolContext context;
   private final MemberTable table;
@@ -33,14 +38,17 @@ final class ChangeNotifier {
 
   void joined(MemberRecord record) {
     if (!context.isLocal(record)) {
-      log("Node " + record.name() + " joined at " + record.info().address(), record, "alive");
+      var text = "Node " + record.name() + " joined at " + record.info().address();
+      log(Level.INFO, text, record, "alive");
     }
     change(Kind.JOIN, Metric.NODE_CHANGES_JOINED, record);
   }
 
   void left(MemberRecord record) {
     boolean graceful = record.state() == NodeState.LEFT;
+    // Nobody tells a node that has left of later leaves, so it mistakes them for failures.
     log(
+        graceful || context.left ? Level.INFO : Level.WARN,
         context.isLocal(record)
             ? "This node has left"
             : "Node " + record.name() + (graceful ? " left" : " failed"),
@@ -84,28 +92,60 @@ final class ChangeNotifier {
             + ", so no member accepts this node: "
             + REMEDY;
     // the caller of join gets an exception too, and may report it in its own words
-    conflict(context.localRecord, owner, Level.INFO, text, now);
+    logConflict(owner, Level.INFO, text);
+    conflictEvent(context.localRecord, owner, now);
   }
 
   /** Reports a claim to the name of a known node. */
   void conflict(MemberRecord record, Alive claim, long now) {
-    NodeAddress known = record.info().address();
-    var text =
-        claim.address()
-            + " claims the name "
-            + claim.node()
-            + (record.state() == NodeState.DEAD
-                ? ", which is still reserved for " + known + ", a node that died"
-                : ", which belongs to " + known + ": unless that node has just moved, " + REMEDY);
-    conflict(record, claim, Level.WARN, text, now);
+    logConflict(claim, Level.WARN, describe(record, claim));
+    conflictEvent(record, claim, now);
   }
 
-  private void conflict(MemberRecord record, Alive other, Level level, String text, long now) {
+  /**
+   * Reports a claim by a node that is joining. Nodes that start together on one machine have the
+   * same default name, and all but one take another. So the warning waits, and is left out if the
+   * newcomer has been accepted by then. A name that this node was given is no default.
+   */
+  void claimOfNewcomer(MemberRecord record, Alive claim, long now) {
+    if (context.isLocal(record) && Config.keepsName(context.config)) {
+      conflict(record, claim, now);
+      return;
+    }
+    var text =
+        "%s is joining under the name %s, which is taken; it gets another if that is only its default"
+            .formatted(claim.address(), claim.node());
+    output.log(new LogEvent(Level.INFO, "state", text, "newcomer " + claim.node()));
+    conflictEvent(record, claim, now);
+    var warning = describe(record, claim);
+    context.timers.schedule(
+        now + RENAMING_NANOS,
+        later -> {
+          if (table.senderAt(claim.address()) == null) {
+            logConflict(claim, Level.WARN, warning);
+          }
+        });
+  }
+
+  private static String describe(MemberRecord record, Alive claim) {
+    NodeAddress known = record.info().address();
+    return claim.address()
+        + " claims the name "
+        + claim.node()
+        + (record.state() == NodeState.DEAD
+            ? ", which is still reserved for " + known + ", a node that died"
+            : ", which belongs to " + known + ": unless that node has just moved, " + REMEDY);
+  }
+
+  private void logConflict(Alive other, Level level, String text) {
     boolean repeated = text.equals(lastConflict);
     lastConflict = text;
     output.log(
         new LogEvent(repeated ? Level.DEBUG : level, "state", text, "conflict " + other.node())
             .with(Map.of("node", other.node(), "address", other.address().toString())));
+  }
+
+  private void conflictEvent(MemberRecord record, Alive other, long now) {
     Node claimant =
         new NodeInfo(other.node(), other.address(), other.meta(), new byte[0])
             .toNode(NodeState.ALIVE, other.incarnation(), context.hooks.instant(now), null);
@@ -132,10 +172,10 @@ final class ChangeNotifier {
   }
 
   /** Logs a change of a member's state. */
-  private void log(String text, MemberRecord record, String state) {
+  private void log(Level level, String text, MemberRecord record, String state) {
     var address = record.info().address().toString();
     output.log(
-        new LogEvent(Level.INFO, "state", text)
+        new LogEvent(level, "state", text)
             .with(Map.of("node", record.name(), "address", address, "state", state)));
   }
 

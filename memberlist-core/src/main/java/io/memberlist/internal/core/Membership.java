@@ -34,6 +34,14 @@ final class Membership {
 
   private static final long INTERVAL_WITHOUT_PROBING_NANOS = 1_000_000_000;
 
+  /** How an alive message has arrived. */
+  private enum Source {
+    PACKET,
+    PUSH_PULL,
+    /** The join of a node that knows no other, and so can still change its name. */
+    NEWCOMER
+  }
+
   private final ProtocolContext context;
   private final MemberTable table;
   private final Broadcasts broadcasts;
@@ -126,11 +134,11 @@ final class Membership {
       context.output.count(Metric.PACKETS_DROPPED_CIDR, 1);
       return;
     }
-    alive(message.withAddress(context.withPort(message.address())), true, now);
+    alive(message.withAddress(context.withPort(message.address())), Source.PACKET, now);
   }
 
-  /** Applies an alive message. {@code fromPacket} is false for the records of a push/pull. */
-  private void alive(Alive message, boolean fromPacket, long now) {
+  private void alive(Alive message, Source source, long now) {
+    boolean fromPacket = source == Source.PACKET;
     boolean local = context.isLocal(message.node());
     if ((local && context.left) || !message.address().usable() || !filter.admitted(message, now)) {
       return;
@@ -156,7 +164,7 @@ final class Membership {
       }
       return;
     }
-    if (moved && !mayMove(record, message, now)) {
+    if (moved && !mayMove(record, message, source, now)) {
       return;
     }
     if (local) {
@@ -184,7 +192,7 @@ final class Membership {
   }
 
   /** Whether a known name at another address may take over the record. */
-  private boolean mayMove(MemberRecord record, Alive message, long now) {
+  private boolean mayMove(MemberRecord record, Alive message, Source source, long now) {
     long reclaimNanos = context.config.deadNodeReclaimTime().toNanos();
     boolean reclaimable = reclaimNanos > 0 && now - record.stateChangedAt() > reclaimNanos;
     if (record.state() == NodeState.LEFT || (record.state() == NodeState.DEAD && reclaimable)) {
@@ -194,7 +202,11 @@ final class Membership {
           "Node " + AliveFilter.describe(message) + " takes over the name from " + before);
       return true;
     }
-    notifier.conflict(record, message, now);
+    if (source == Source.NEWCOMER && record.isMember()) {
+      notifier.claimOfNewcomer(record, message, now);
+    } else {
+      notifier.conflict(record, message, now);
+    }
     return false;
   }
 
@@ -351,6 +363,9 @@ final class Membership {
       rejoin.died(record, now);
     } else {
       rejoin.forget(record.name());
+      if (context.left && !context.knowsOthers()) {
+        broadcasts.stopWaitingForLeave(); // nobody gossips to members that have left
+      }
     }
     suspicions.expectFewerAccusers(now);
   }
@@ -384,7 +399,7 @@ final class Membership {
     if (holderWasFirst) {
       notifier.nameTaken(alive(holder), now);
     } else {
-      notifier.conflict(context.localRecord, alive(holder), now);
+      notifier.claimOfNewcomer(context.localRecord, alive(holder), now);
     }
   }
 
@@ -396,10 +411,11 @@ final class Membership {
   /** Merges the records of a push/pull. */
   void merge(RemoteState remote, long now) {
     ignoringGossip = false;
+    var source = remote.join() && remote.nodes().size() == 1 ? Source.NEWCOMER : Source.PUSH_PULL;
     for (var node : remote.nodes()) {
       var state = PushPullChecks.state(node);
       if (state == NodeState.ALIVE) {
-        alive(alive(node), false, now);
+        alive(alive(node), source, now);
       } else if (state == NodeState.LEFT) {
         dead(new Dead(node.incarnation(), node.name(), node.name()), now);
       } else if (state != null) {

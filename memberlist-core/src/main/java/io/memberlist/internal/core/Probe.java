@@ -52,6 +52,9 @@ final class Probe implements AckHandlers.AckHandler {
 
   private static final int STUCK_FACTOR = 2;
 
+  /** A busy member also answers only over TCP now and then, but rarely this often in a row. */
+  private static final int STREAM_ONLY_PROBES_TO_WARN = 3;
+
   private final Prober prober;
   private final ProtocolContext context;
   private final NodeInfo target;
@@ -238,10 +241,12 @@ final class Probe implements AckHandlers.AckHandler {
     var member = member();
     boolean answered = streamPing == StreamPing.ANSWERED;
     if (member != null) {
+      if (answered) {
+        countStreamOnlyProbe(member);
+      }
       updateStats(member, member.probeStats().withoutAck(answered));
     }
     if (answered) {
-      log(Level.WARN, "Reached " + target.name() + " over TCP but not over UDP; is UDP blocked?");
       end(Outcome.REACHED_BY_STREAM, now);
       return;
     }
@@ -252,6 +257,15 @@ final class Probe implements AckHandlers.AckHandler {
       suspect(now);
     }
     finish(now);
+  }
+
+  private void countStreamOnlyProbe(MemberRecord member) {
+    member.streamOnlyProbes = member.probeStats().streamOnly() ? member.streamOnlyProbes + 1 : 1;
+    if (member.streamOnlyProbes >= STREAM_ONLY_PROBES_TO_WARN) {
+      log(Level.WARN, "Reached " + target.name() + " over TCP but not over UDP; is UDP blocked?");
+    } else {
+      log(Level.DEBUG, "Only the stream ping of " + target.name() + " was answered in time");
+    }
   }
 
   private void suspect(long now) {

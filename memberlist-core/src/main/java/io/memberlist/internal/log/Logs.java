@@ -160,7 +160,7 @@ public final class Logs {
       }
       suppressed
           .computeIfAbsent(event.attributes().getOrDefault("state", ""), state -> new Summary())
-          .add(event.attributes().getOrDefault("node", ""));
+          .add(event.attributes().getOrDefault("node", ""), event.level());
       return false;
     }
 
@@ -169,7 +169,7 @@ public final class Logs {
       drain()
           .forEach(
               (state, summary) ->
-                  log.logUnlimited(Level.INFO, summary.text(state), Map.of("state", state)));
+                  log.logUnlimited(summary.level, summary.text(state), Map.of("state", state)));
     }
 
     private synchronized Map<String, Summary> drain() {
@@ -182,9 +182,13 @@ public final class Logs {
     private static final class Summary {
       private final List<String> names = new ArrayList<>();
       private int count;
+      private Level level = Level.INFO;
 
-      private void add(String name) {
+      private void add(String name, Level ofLine) {
         count++;
+        if (ofLine.compareTo(level) > 0) {
+          level = ofLine;
+        }
         if (names.size() < MAX_NAMES) {
           names.add(name);
         }

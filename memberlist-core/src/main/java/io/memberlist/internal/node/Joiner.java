@@ -38,6 +38,11 @@ public final class Joiner {
 
   private static final long SECOND = Duration.ofSeconds(1).toNanos();
 
+  /** How much later than this node a seed may start without a warning. */
+  private static final Duration START_TIME = Duration.ofSeconds(30);
+
+  private static final String UNKNOWN_HOST = "unknown host";
+
   private final LocalNode localNode;
   private final NodeRuntime runtime;
   private final KnownSeeds seeds;
@@ -242,12 +247,34 @@ public final class Joiner {
   private void report(JoinResult result) {
     for (var failure : result.failures()) {
       var level = failure.address() == null && result.others() > 0 ? Level.WARN : Level.DEBUG;
+      if (level == Level.WARN && failure.reason().equals(UNKNOWN_HOST)) {
+        level = Level.INFO;
+        warnIfItStaysUnknown(failure.seed());
+      }
       var address = failure.address() == null ? "" : " (" + LogText.of(failure.address()) + ")";
       var text = "Could not join " + failure.seed() + address + ": " + failure.reason();
       runtime.logs().pushPull().log(level, text);
     }
     boolean success = result.reached() > 0 && result.nameTaken().isEmpty();
     localNode.measurements.count(success ? Metric.JOINS_SUCCESS : Metric.JOINS_FAILURE);
+  }
+
+  /** A container's name resolves only once it has started, whereas a misspelt one never does. */
+  private void warnIfItStaysUnknown(String seed) {
+    Callable<CompletableFuture<Void>> lookUp =
+        () -> {
+          try {
+            seeds.resolve(seed);
+          } catch (UnknownHostException e) {
+            var text =
+                "The seed %s is still an unknown host, %s after the join; is it spelt right?";
+            runtime.logs().pushPull().log(Level.WARN, text.formatted(seed, LogText.of(START_TIME)));
+          }
+          return CompletableFuture.completedFuture(null);
+        };
+    runtime.scheduleAt(
+        runtime.nanoTime() + START_TIME.toNanos(),
+        () -> Async.call(() -> Async.runOnWorker(runtime, lookUp)));
   }
 
   private void tellProtocol(Address joined) {

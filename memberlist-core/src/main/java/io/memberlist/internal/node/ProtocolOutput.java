@@ -33,6 +33,7 @@ final class ProtocolOutput implements Output {
   private final ProtocolRunner runner;
   private final Measurements measurements;
   private final Logs logs;
+  private final StreamFailureLog failures;
 
   ProtocolOutput(LocalNode localNode) {
     this.localNode = localNode;
@@ -40,6 +41,7 @@ final class ProtocolOutput implements Output {
     runner = localNode.runner;
     measurements = localNode.measurements;
     logs = runtime.logs();
+    failures = new StreamFailureLog(runtime, runner);
   }
 
   @Override
@@ -69,12 +71,7 @@ final class ProtocolOutput implements Output {
           localNode.sender.requireName(to);
           return asSuccess(localNode.client.pushPull(to));
         },
-        e -> {
-          if (!runtime.isClosed()) { // during a shutdown, this node has closed the stream itself
-            var text = "Push/pull with " + to + " failed: " + e.reason();
-            logs.pushPull().log(Level.ERROR, text);
-          }
-        });
+        e -> failures.pushPull(to, e));
   }
 
   @Override
@@ -93,11 +90,7 @@ final class ProtocolOutput implements Output {
           localNode.sender.requireName(to);
           return asSuccess(localNode.client.ping(to, ping, deadline));
         },
-        e -> { // an unreachable peer is expected here, but a wrong response is an error
-          var level = e.connected() ? Level.ERROR : Level.DEBUG;
-          var text = "Stream ping of " + to + " failed: " + e.apiException().getMessage();
-          logs.probe().log(level, text);
-        });
+        e -> failures.ping(to, e));
   }
 
   @Override

@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 public final class StreamFailedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
+  private static final String CLOSED =
+      "connection closed without an answer (different label or encryption?)";
+
   private final String reason;
   private final MemberlistException apiException;
   private final boolean connected;
@@ -64,6 +67,17 @@ public final class StreamFailedException extends RuntimeException {
   /** Returns whether the connection was established before the failure. */
   boolean connected() {
     return connected;
+  }
+
+  /** Returns whether the peer could not be reached, or has not answered in time. */
+  boolean isUnanswered() {
+    var cause = apiException.getCause();
+    return connected ? cause instanceof SocketTimeoutException : cause instanceof IOException;
+  }
+
+  /** Returns whether the peer has closed the stream, as it does when it refuses it or stops. */
+  boolean wasClosedByPeer() {
+    return reason.equals(CLOSED);
   }
 
   /**
@@ -120,8 +134,7 @@ public final class StreamFailedException extends RuntimeException {
   }
 
   private static StreamFailedException closedWithoutResponse(Address to, Throwable cause) {
-    var reason = "connection closed without an answer (different label or encryption?)";
-    return new StreamFailedException(to, reason, "", cause, true);
+    return new StreamFailedException(to, CLOSED, "", cause, true);
   }
 
   /** Creates the failure for a response that does not match the request. */

@@ -18,6 +18,7 @@ import io.memberlist.metrics.Metric;
 import io.memberlist.transport.Address;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.SocketException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -173,9 +174,11 @@ final class StreamServer {
     } else if (e instanceof IOException io && stream.isTimeout(io)) {
       measurements.count(Metric.STREAMS_REFUSED_TIMEOUT);
       var suffix = " timed out after " + LogText.of(timeout);
-      log(logs.transport(), Level.ERROR, "Stream from ", stream, suffix);
+      log(logs.transport(), Level.INFO, "Stream from ", stream, suffix);
     } else if (e instanceof IOException) {
-      log(logs.transport(), Level.ERROR, "Stream from ", stream, " failed: " + LogText.of(e));
+      // A peer resets the connection when it stops, or when its own time-out is over.
+      var level = e instanceof SocketException ? Level.INFO : Level.ERROR;
+      log(logs.transport(), level, "Stream from ", stream, " failed: " + LogText.of(e));
     } else {
       var reason =
           e instanceof StreamFailedException f ? f.apiException().getMessage() : e.toString();

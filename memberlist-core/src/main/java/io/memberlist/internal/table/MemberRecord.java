@@ -53,6 +53,9 @@ public final class MemberRecord {
 
   ProbeStats probeStats = ProbeStats.NONE;
 
+  /** The length of the latest series of probes that only the TCP fallback ping has answered. */
+  public int streamOnlyProbes;
+
   /** The burst of joins that added this record, or 0. A forged burst is dropped as a whole. */
   public int burst;
 

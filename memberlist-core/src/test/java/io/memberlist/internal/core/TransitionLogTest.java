@@ -17,8 +17,8 @@ class TransitionLogTest {
 
   private List<String> lines() {
     return node.output.logs.stream()
-        .filter(line -> line.level() == Level.INFO)
-        .map(LogEvent::text)
+        .filter(line -> line.level() != Level.DEBUG)
+        .map(line -> line.level() + " " + line.text())
         .toList();
   }
 
@@ -34,17 +34,17 @@ class TransitionLogTest {
 
     assertThat(lines())
         .containsExactly(
-            "Node b joined at 10.0.0.99:7946",
-            "Node b failed",
-            "Node b joined at 10.0.0.99:7946",
-            "Node b left");
+            "INFO Node b joined at 10.0.0.99:7946",
+            "WARN Node b failed",
+            "INFO Node b joined at 10.0.0.99:7946",
+            "INFO Node b left");
   }
 
   @Test
   void theOwnLeaveIsLogged() {
     node.membership.leave(() -> {}, node.now);
 
-    assertThat(lines()).containsExactly("This node has left");
+    assertThat(lines()).containsExactly("INFO This node has left");
   }
 
   @Test

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +99,44 @@ class HostileStreamTest {
       assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(300));
     }
     assertThat(a.statistics().get(Metric.STREAMS_REFUSED_TIMEOUT)).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "08, false, INFO Stream from .* timed out .*",
+    "08, true, INFO Stream from .* failed.*",
+    "00c1, false, ERROR Refused stream from .*"
+  })
+  void aPeerThatStallsOrResetsIsNoErrorButOneThatSendsNonsenseIs(
+      String sent, boolean reset, String expected) throws IOException {
+    var a = nodes.start("a", c -> c.tcpTimeout(Duration.ofMillis(reset ? 60_000 : 500)));
+    var logger = (Logger) LoggerFactory.getLogger("io.memberlist.transport");
+    var lines = new ListAppender<ILoggingEvent>();
+    lines.list = new CopyOnWriteArrayList<>();
+    lines.start();
+    logger.addAppender(lines);
+    logger.setLevel(Level.INFO);
+    var socket = new Socket();
+    try {
+      socket.connect(address(a));
+      socket.getOutputStream().write(HexFormat.of().parseHex(sent));
+      if (reset) {
+        socket.setSoLinger(true, 0);
+        socket.close();
+      }
+
+      await()
+          .atMost(Nodes.PATIENCE)
+          .untilAsserted(
+              () ->
+                  assertThat(lines.list)
+                      .extracting(line -> line.getLevel() + " " + line.getFormattedMessage())
+                      .anyMatch(line -> line.matches(expected)));
+    } finally {
+      socket.close();
+      logger.setLevel(null);
+      logger.detachAppender(lines);
+    }
   }
 
   /** One more byte of that name; false if the node has closed. */

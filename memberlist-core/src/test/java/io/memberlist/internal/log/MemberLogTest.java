@@ -87,6 +87,20 @@ class MemberLogTest {
   }
 
   @Test
+  void aSummaryOfFailuresIsAWarningAsEachOfThemWouldBe() {
+    for (int i = 1; i <= 21; i++) {
+      tell("m" + i, "alive", "Node m" + i + " joined");
+    }
+    var failure = new LogEvent(LogEvent.Level.WARN, "state", "Node m1 failed");
+    log.write(failure.with(Map.of("node", "m1", "state", "dead")));
+    log.flush();
+
+    assertThat(lines.list.subList(20, 22))
+        .extracting(line -> line.getLevel() + " " + line.getFormattedMessage())
+        .containsExactly("INFO 1 more node joined: m21", "WARN 1 more node failed: m1");
+  }
+
+  @Test
   void afterAMinuteEachHasItsLineAgain() {
     for (int i = 0; i < 21; i++) {
       tell("a" + i, "alive", "Node a" + i + " joined");
