@@ -74,5 +74,55 @@
         </dependency>
       </dependencies>
     </profile>
+    <!-- how much of the coordinator its scenarios pin: docs/dev/coordinator.md -->
+    <profile>
+      <id>mutations</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>1.30.2</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>1.2.3</version>
+              </dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+              </execution>
+            </executions>
+            <configuration>
+              <targetClasses>
+                <class>io.memberlist.cluster.internal.coordinator.Succession</class>
+                <class>io.memberlist.cluster.internal.coordinator.DueTimes</class>
+              </targetClasses>
+              <targetTests>
+                <class>io.memberlist.cluster.internal.coordinator.*ScenariosTest</class>
+              </targetTests>
+              <mutators>
+                <mutator>DEFAULTS</mutator>
+                <mutator>REMOVE_CONDITIONALS</mutator>
+              </mutators>
+              <mutationThreshold>85</mutationThreshold>
+              <!-- a mutant that is merely slow on a busy machine would count as noticed -->
+              <timeoutConstant>10000</timeoutConstant>
+              <parseSurefireArgLine>false</parseSurefireArgLine>
+              <argLine>${brief.jvm} -Xmx512m</argLine>
+              <outputFormats>
+                <format>HTML</format>
+                <format>XML</format>
+              </outputFormats>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>

@@ -19,7 +19,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -180,7 +179,7 @@ final class DueTimes {
     if (time.cameIn == Phase.STARTING) {
       return AT_THE_START;
     }
-    return !history.knows(time.job) && !Objects.equals(time.cameUnder, announcer)
+    return !history.knows(time.job) && announcer != null && announcer != time.cameUnder
         ? expected("the job is new, and begins with a later run now that another instance has it")
         : lost("the instance that runs it was paused, busy or starting");
   }

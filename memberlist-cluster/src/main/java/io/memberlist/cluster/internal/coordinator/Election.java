@@ -213,7 +213,7 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
     inTurn(
         () -> {
           for (var duty : duties.all()) {
-            duty.retire(channel.nanoTime(), running && legacy == null);
+            duty.retire(channel.nanoTime(), legacy == null);
           }
           retired = true;
           var unused = handedOver.thenRun(() -> result.complete(null));

@@ -296,6 +296,6 @@ final class Succession {
    */
   boolean released(long now) {
     boolean unclaimed = starting && role == Role.RETIRED && !candidates.awaitsFirstWord();
-    return handOver == HandOver.OWN || unclaimed || (role != Role.DRAINING && isHandedOver(now));
+    return handOver == HandOver.OWN || unclaimed || isHandedOver(now);
   }
 }

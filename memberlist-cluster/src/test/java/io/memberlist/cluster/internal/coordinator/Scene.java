@@ -270,7 +270,7 @@ abstract class Scene {
   }
 
   private VirtualNode add(String name) {
-    starts.putIfAbsent(name, 1000L + cluster.nodes().size());
+    starts.putIfAbsent(name, 10L + cluster.nodes().size());
     return cluster.add(name);
   }
 
@@ -291,6 +291,7 @@ abstract class Scene {
     node.kill();
     var list = witness.node.memberlist();
     until(() -> list.members().stream().noneMatch(member -> member.name().equals(node.name())));
+    pass(1);
   }
 
   void pass(long millis) {

@@ -44,7 +44,7 @@ final class ScriptedInstance implements ChannelHandler, QuorumGuard.User {
   Function<Run, Answer> onAnnouncement = run -> new Answer(run, true);
 
   final List<Run> heardRuns = new ArrayList<>();
-  final List<Answer> heardAnswers = new ArrayList<>();
+  final Map<String, Answer> heardAnswers = new LinkedHashMap<>();
 
   private final Scene scene;
   private final Channel channel;
@@ -118,7 +118,7 @@ final class ScriptedInstance implements ChannelHandler, QuorumGuard.User {
           node.memberlist().node(sender).filter(it -> listsOthers).map(Node::addressText);
       channel.send(sender, status(status.question(), listedAs.orElse("")).encode());
     } else if (message instanceof Answer answer) {
-      heardAnswers.add(answer);
+      heardAnswers.put(sender, answer);
     } else if (message instanceof Run run) {
       heardRuns.add(run);
       var answer = run.ended() ? null : onAnnouncement.apply(run);

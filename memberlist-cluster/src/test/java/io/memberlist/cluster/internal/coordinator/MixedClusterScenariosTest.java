@@ -1,0 +1,261 @@
+package io.memberlist.cluster.internal.coordinator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Who runs what beside instances of earlier releases, and beside those not yet heard. */
+class MixedClusterScenariosTest extends Scene {
+
+  MixedClusterScenariosTest() {
+    withoutChannels.add("old");
+  }
+
+  @Test
+  void whatFallsToAReleaseWithoutChannelsIsNotRepeatedEvenBeforeItIsNamed() {
+    var old = idle("old");
+    var b = app("b");
+    b.due(1);
+    assertThat(b.coordinator.current()).isEmpty();
+
+    leave(old);
+    b.untilCoordinator();
+
+    assertThat(ran).isEmpty();
+    assertSkips();
+  }
+
+  @Test
+  void aReleaseWithoutChannelsKeepsTheRoleUntilItHasSettledOnAnOlderInstance() {
+    idle("old");
+    var b = app("b");
+    pass(5300);
+    assertThat(b.coordinator.current()).contains("old");
+    starts.put("a", 1L);
+    var a = scripted("a");
+    b.due(1);
+
+    pass(5300);
+    assertThat(b.coordinator.current()).contains("a");
+    a.runs(2);
+
+    assertSkips();
+  }
+
+  @Test
+  void besideAReleaseWithoutChannelsTheOldestHoldsWhetherItIsReadyOrNot() {
+    var a = app("a");
+    idle("old");
+    a.due(1);
+    a.untilCoordinator();
+    unready.add("a");
+    scripted("b", it -> it.role = Role.WANTING);
+    pass(6000);
+    a.due(2);
+
+    assertThat(ran).containsExactly("a 1", "a 2");
+  }
+
+  @Test
+  void aHolderGivesWayToAnOlderInstanceWithoutChannelsOnlyAfterTheSettleTime() {
+    var b = app("b");
+    b.untilCoordinator();
+    starts.put("old", 1L);
+
+    idle("old");
+
+    assertThat(until(() -> !b.coordinator.isCoordinator())).isBetween(4700L, 5300L);
+    assertThat(b.coordinator.current()).contains("old");
+  }
+
+  @Test
+  void besideAReleaseWithoutChannelsAHandOverTakesEffectOnlyAfterTheLeave() {
+    var a = holder("a");
+    var b = app("b");
+    idle("old");
+    pass(5300);
+    assertThat(b.coordinator.current()).contains("a");
+
+    a.release();
+    pass(1000);
+    assertThat(b.coordinator.current()).isEmpty();
+    leave(a.node);
+
+    assertThat(b.untilCoordinator()).isBetween(4700L, 5300L);
+  }
+
+  @Test
+  void besideAnOlderVersionAJobStaysWithACoordinatorThatLacksIt() {
+    holder("a");
+    var b = app("b", JOB);
+    scripted("c", it -> it.olderVersion = true);
+    pass(5300);
+
+    b.due(1);
+
+    assertThat(ran).isEmpty();
+    assertThat(logged(Level.WARN)).singleElement().asString().contains("job runs nowhere");
+  }
+
+  @Test
+  void besideAnOlderVersionAJobStaysWithAnIdleCoordinator() {
+    idle("a");
+    var b = app("b", JOB);
+    scripted("c", it -> it.olderVersion = true);
+    pass(5300);
+
+    b.due(1);
+
+    assertThat(ran).isEmpty();
+  }
+
+  @Test
+  void besideAnOlderVersionAHolderDoesNotGiveWayToAnIdleInstance() {
+    var b = coordinator("b");
+    scripted("c", it -> it.olderVersion = true);
+    starts.put("a", 1L);
+
+    idle("a");
+
+    assertThat(b.coordinator.isCoordinator()).isTrue();
+  }
+
+  @Test
+  void anOlderVersionWhoseClockIsAheadIsNotTakenToSkipRuns() {
+    var a = holder("a");
+    a.olderVersion = true;
+    a.tell();
+    app("b").due(100);
+
+    a.runs(3700);
+
+    assertSkips();
+  }
+
+  @Test
+  void aSettledHolderDoesNotGetInLineBehindAnIdleInstanceWhoseClockIsAhead() {
+    var a = coordinator("a");
+    pass(10_000);
+    starts.put("b", Long.MAX_VALUE / 2);
+
+    idle("b");
+
+    assertThat(a.coordinator.isCoordinator()).isTrue();
+  }
+
+  @Test
+  void anUnheardInstanceIsNoLongerWaitedForOnceItsMetadataShowsARestart() {
+    starts.put("unheard", 500L);
+    silent("unheard");
+    var a = app("a");
+    scripted("b");
+    pass(5500);
+    assertThat(a.coordinator.isCoordinator()).isFalse();
+
+    starts.put("unheard", 600L);
+    scripted("c"); // Any change of the member list makes an instance read the metadata anew.
+
+    assertThat(a.untilCoordinator()).isLessThan(700);
+  }
+
+  @Test
+  void whatAnUnheardInstanceMayHaveRunBeforeItsRestartIsNotRepeated() {
+    starts.put("unheard", 500L);
+    var unheard = silent("unheard");
+    var a = app("a");
+    a.due(1);
+    pass(1000);
+
+    unheard.startedAt = cluster.now();
+    unheard.tell();
+    a.untilCoordinator();
+
+    assertThat(ran).isEmpty();
+    assertSkips("WARN 1: an instance that may have run it went away");
+  }
+
+  @Test
+  void whatAHolderMayHaveRunWithoutListingThisInstanceIsNotPassedOn() {
+    adopting = true;
+    var a = scripted("a", it -> it.listsOthers = false);
+    var b = app("b");
+    a.becomes(Role.HOLDING);
+    b.due(1);
+    a.listsOthers = true;
+    a.answers = false;
+    var c = app("c");
+    b.stop();
+
+    a.release();
+    c.untilCoordinator();
+    pass(20);
+
+    assertThat(ran).isEmpty();
+  }
+
+  @Test
+  void whatAFailedHolderMayHaveRunWithoutListingThisInstanceIsNotRepeated() {
+    var a = scripted("a", it -> it.listsOthers = false);
+    var b = app("b");
+    a.becomes(Role.HOLDING);
+    b.due(1);
+
+    kill(a.node, b);
+    b.untilCoordinator();
+
+    assertThat(ran).isEmpty();
+    assertSkips("WARN 1: it may have run while this instance was paused or not listed");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anyInstanceThatGoesUnheardPutsRunsInDoubtOnlyAtTheStart(boolean starting) {
+    var a = starting ? scripted("a") : holder("a");
+    var b = app("b");
+    if (!starting) {
+      a.becomes(Role.DRAINING);
+    }
+    b.due(1);
+
+    leave(silent("c").node);
+    pass(800);
+    a.release();
+
+    assertThat(ran).isEqualTo(starting ? List.of() : List.of("b 1"));
+    assertThat(b.coordinator.skipped()).isEqualTo(starting ? 1 : 0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"HOLDING", "DRAINING"})
+  void anUnheardInstanceThatWasThereFirstPutsRunsInDoubtUnlessAnotherHolds(Role role) {
+    var a = silent("a");
+    var unheard = silent("unheard");
+    var b = app("b");
+    a.becomes(role);
+    b.due(1);
+
+    leave(unheard.node);
+    pass(800);
+    a.release();
+    b.untilCoordinator();
+
+    assertThat(ran).isEqualTo(role == Role.HOLDING ? List.of("b 1") : List.of());
+  }
+
+  @Test
+  void aHolderLosesNothingToAnInstanceThatComesAndGoesUnheard() {
+    var a = coordinator("a");
+    a.slow = true;
+    a.due(1, 2);
+
+    leave(silent("b").node);
+    pass(800);
+    a.finish();
+
+    assertThat(ran).containsExactly("a 1", "a 2");
+  }
+}
