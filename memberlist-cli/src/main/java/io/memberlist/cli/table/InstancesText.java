@@ -22,10 +22,28 @@ final class InstancesText {
     text.summary(view);
     text.table(
         List.of("INSTANCE", "STATE", "APPLICATION", "MEMBERLIST", "EVENTS WAITING", "OLDEST"),
-        list(view, "instances").map(InstancesText::instance));
+        list(view, "instances").map(instance -> instance(instance, view)));
     text.table(
-        List.of("JOB", "SCHEDULE", "NOW ON", "LAST RUN", "RAN ON", "TOOK", "OUTCOME"),
+        List.of("FAILED EARLIER", "AT", "REPLACED BY"),
+        list(view, "replaced")
+            .map(
+                each ->
+                    List.of(text(each, "name"), text(each, "failed"), text(each, "replacedBy"))));
+    text.table(
+        List.of(
+            "JOB",
+            "SCHEDULE",
+            "NOW ON",
+            "LAST RUN",
+            "RAN ON",
+            "TOOK",
+            "OUTCOME",
+            "NEXT RUN",
+            "NOW"),
         list(view, "jobs").map(InstancesText::job));
+    text.table(
+        List.of("JOB", "LATEST FAILURE", "RAN ON", "OUTCOME"),
+        list(view, "jobs").flatMap(InstancesText::earlierFailure));
     text.table(
         List.of("CACHE", "CLEARED", "ON", "CAUSE", "REASON"),
         list(view, "caches").flatMap(InstancesText::clears));
@@ -34,7 +52,10 @@ final class InstancesText {
         list(view, "settings").flatMap(InstancesText::values));
     text.lines(
         "Still per instance:",
-        list(view, "advice").map(item -> text(item, "text") + " " + text(item, "remedy")).toList());
+        Stream.concat(
+                list(view, "advice").map(item -> text(item, "text") + " " + text(item, "remedy")),
+                Stream.of("adviceUnseen").filter(view::containsKey).map(name -> text(view, name)))
+            .toList());
     return String.join(System.lineSeparator().repeat(2), text.blocks);
   }
 
@@ -79,26 +100,29 @@ final class InstancesText {
     }
   }
 
-  private static List<String> instance(Map<?, ?> instance) {
+  private static List<String> instance(Map<?, ?> instance, Map<?, ?> view) {
     var events = object(instance, "events");
     return List.of(
         text(instance, "name"),
-        state(instance),
+        state(instance, view),
         text(instance, "version"),
         text(instance, "library"),
         text(events, "waiting"),
         seconds(events, "oldestMillis"));
   }
 
-  private static String state(Map<?, ?> instance) {
+  private static String state(Map<?, ?> instance, Map<?, ?> view) {
     if (Boolean.TRUE.equals(object(instance, "events").get("behind"))) {
       return "behind";
     }
-    if (list(instance, "problems").findAny().isPresent()) {
-      return "has problems";
-    }
+    var name = text(instance, "name");
+    boolean troubled = list(view, "problems").anyMatch(each -> text(each, "instance").equals(name));
     return switch (text(instance, "answer")) {
-      case "ANSWERED" -> instance.containsKey("truncated") ? "ok, report shortened" : "ok";
+      case "ANSWERED" ->
+          troubled
+              ? "has problems"
+              : instance.containsKey("truncated") ? "ok, report shortened" : "ok";
+      case "FAILED" -> "failed";
       case "SILENT" -> "no answer";
       case "TOO_OLD" -> "too old to answer";
       case "REFUSED" -> "refuses without a key";
@@ -108,7 +132,6 @@ final class InstancesText {
 
   private static List<String> job(Map<?, ?> job) {
     var run = object(job, "lastRun");
-    var outcome = text(run, "outcome").toLowerCase(Locale.ROOT);
     return List.of(
         text(job, "name"),
         text(job, "schedule"),
@@ -116,7 +139,34 @@ final class InstancesText {
         text(run, "started"),
         text(run, "instance"),
         seconds(run, "durationMillis"),
-        run.containsKey("exception") ? outcome + ": " + text(run, "exception") : outcome);
+        outcome(run),
+        text(job, "nextRun"),
+        present(job));
+  }
+
+  private static String outcome(Map<?, ?> run) {
+    var outcome = text(run, "outcome").toLowerCase(Locale.ROOT);
+    return run.containsKey("exception") ? outcome + ": " + text(run, "exception") : outcome;
+  }
+
+  private static String present(Map<?, ?> job) {
+    if (job.containsKey("runningSince")) {
+      return "running since " + text(job, "runningSince");
+    }
+    if (job.containsKey("waitingSince")) {
+      var reason = job.containsKey("blockedBy") ? ", behind " + text(job, "blockedBy") : "";
+      return "due since " + text(job, "waitingSince") + reason;
+    }
+    return job.containsKey("removed") ? "removed" : ABSENT;
+  }
+
+  /** A failure of the last run is already in the table of jobs. */
+  private static Stream<List<String>> earlierFailure(Map<?, ?> job) {
+    var run = object(job, "lastFailure");
+    return run.isEmpty() || run.equals(object(job, "lastRun"))
+        ? Stream.empty()
+        : Stream.of(
+            List.of(text(job, "name"), text(run, "started"), text(run, "instance"), outcome(run)));
   }
 
   private static Stream<List<String>> clears(Map<?, ?> cache) {

@@ -38,11 +38,42 @@ class InstancesCommandTest {
               "  - Job Billing.run failed on b",
               "a | behind | 1.4.0 | 1.0.0 | 2750 | 48.0s",
               "b\\u001b | too old to answer | - | - | - | -",
-              "Billing.run | cron 0 0 2 * * * | a | 2026-03-01T02:00:00.000Z | b | 4.2s | failure: java.sql.SQLException",
+              "Billing.run | cron 0 0 2 * * * | a | 2026-03-01T02:00:00.000Z | b | 4.2s | failure: java.sql.SQLException | - | -",
               "prices | 2026-03-01T03:00:00.000Z | a | sender_failed | c failed",
               "shards of mail | 8 | a, c",
               "shards of mail | - | d",
               "  - SockJS gets 404. Use sticky sessions.");
+    }
+  }
+
+  @Test
+  void failedInstancesAndWhatJobsDoNowArePrinted() throws IOException {
+    var view =
+        """
+        {"problems":[{"code":"INSTANCE_FAILED","instance":"b","text":"b failed"},
+          {"code":"JOB_LATE","instance":"a","text":"Job mail has not started"}],
+         "instances":[{"name":"a","answer":"ANSWERED","problems":[]},{"name":"b","answer":"FAILED"}],
+         "replaced":[{"name":"c","failed":"T0","replacedBy":"a"}],
+         "jobs":[{"name":"night","runningSince":"T1","nextRun":"T5"},
+          {"name":"mail","waitingSince":"T2","blockedBy":"night",
+           "lastFailure":{"instance":"c","started":"T0","outcome":"LOST"}},
+          {"name":"ftp","removed":true}],
+         "advice":[],"adviceUnseen":"The advice cannot see local files."}
+        """;
+    try (var actuator = new StubActuator(view)) {
+      var result = Cli.run("instances", "--url", actuator.url());
+
+      assertThat(result.out().lines().map(line -> line.replaceAll("(?<=\\S)  +", " | ")))
+          .containsSubsequence(
+              "2 problems:",
+              "a | has problems | - | - | - | -",
+              "b | failed | - | - | - | -",
+              "c | T0 | a",
+              "night | - | - | - | - | - | - | T5 | running since T1",
+              "mail | - | - | - | - | - | - | - | due since T2, behind night",
+              "ftp | - | - | - | - | - | - | - | removed",
+              "mail | T0 | c | lost",
+              "  - The advice cannot see local files.");
     }
   }
 

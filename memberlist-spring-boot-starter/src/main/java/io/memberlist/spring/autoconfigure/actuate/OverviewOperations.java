@@ -2,6 +2,7 @@ package io.memberlist.spring.autoconfigure.actuate;
 
 import io.memberlist.spring.internal.overview.Overview;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -36,7 +37,13 @@ final class OverviewOperations {
   }
 
   Map<String, Object> advice() {
-    return Map.of("advice", view().advice());
+    var answer = new LinkedHashMap<String, Object>();
+    answer.put("advice", view().advice());
+    var unseen = view().adviceUnseen();
+    if (unseen != null) {
+      answer.put("adviceUnseen", unseen);
+    }
+    return answer;
   }
 
   private Overview view() {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param version the application's; null without build information
  * @param library the version of this library
  * @param events null if the instance receives no cluster events
- * @param jobs those that have failed first
+ * @param jobs those that wait, run or have failed first
  * @param caches the most recently cleared first
  * @param owners of the key that was asked for; empty if the instance does not use ownership
  * @param truncated whether entries were left out to bound the size

@@ -29,8 +29,11 @@ final class LocalReport {
 
   private static final int CLEARS_PER_CACHE = 5;
 
-  private static final Comparator<JobStatus> FAILED_FIRST =
-      Comparator.comparing(job -> job.lastRun() == null || job.lastRun().exceptionType() == null);
+  private static final Comparator<JobStatus> TROUBLED_FIRST =
+      Comparator.comparing((JobStatus job) -> job.origin() == JobStatus.Origin.REMOVED)
+          .thenComparing(job -> job.waitingSince() == null && job.runningSince() == null)
+          .thenComparing(job -> job.lastRun() == null || MergedJobs.succeeded(job.lastRun()))
+          .thenComparing(job -> job.origin() == JobStatus.Origin.RUN_ONCE);
 
   private static final Comparator<CacheStatus> LATEST_CLEAR_FIRST =
       Comparator.comparing(
@@ -60,7 +63,7 @@ final class LocalReport {
   byte[] bytes(String key) {
     try {
       var bytes = ReportCodec.encode(read(key));
-      if (ReportCodec.isTruncated(bytes) && !warnedOfSize.getAndSet(true)) {
+      if (!warnedOfSize.get() && ReportCodec.isTruncated(bytes) && !warnedOfSize.getAndSet(true)) {
         log.warn(
             "This instance's report is larger than {} bytes, so the view of all instances lacks"
                 + " some of its jobs or caches. Failed jobs and the latest clears come first",
@@ -85,7 +88,7 @@ final class LocalReport {
         library == null ? "development" : library,
         features.stream().flatMap(each -> each.eventBacklog().stream()).findFirst().orElse(null),
         problems(),
-        features.stream().flatMap(each -> each.jobs().stream()).sorted(FAILED_FIRST).toList(),
+        features.stream().flatMap(each -> each.jobs().stream()).sorted(TROUBLED_FIRST).toList(),
         features.stream()
             .flatMap(each -> each.sharedCaches().stream())
             .map(LocalReport::withLatestClears)

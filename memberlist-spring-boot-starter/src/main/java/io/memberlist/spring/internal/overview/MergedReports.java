@@ -1,30 +1,23 @@
 package io.memberlist.spring.internal.overview;
 
-import io.memberlist.Problem;
-import io.memberlist.UntrustedText;
+import io.memberlist.Node;
 import io.memberlist.spring.internal.overview.InstanceReport.Owner;
-import io.memberlist.spring.internal.overview.Reply.Outcome;
+import io.memberlist.spring.internal.overview.InstanceReport.Trouble;
 import io.memberlist.spring.internal.status.CacheStatus;
-import io.memberlist.spring.internal.status.EventBacklog;
 import io.memberlist.spring.internal.status.JobStatus;
-import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 
 /** Merges the replies of all instances into the lists that an operator reads. */
 final class MergedReports {
-
-  /** An instance is behind once an event has waited this long, as in its own health. */
-  private static final Duration BEHIND = Duration.ofSeconds(10);
 
   private static final int CLEARS_PER_CACHE = 10;
 
@@ -32,94 +25,75 @@ final class MergedReports {
 
   private final Map<String, Reply> replies;
   private final Map<String, InstanceReport> reports = new TreeMap<>();
-  private final Map<String, JobStatus> jobs = new TreeMap<>();
+  private final List<JobStatus> jobs;
+  private final List<FailedMembers.Failure> failures;
+  private final Predicate<Node> isInstance;
 
-  MergedReports(Map<String, Reply> replies) {
+  /**
+   * Merges the replies with what this instance has seen of the members.
+   *
+   * @param isInstance tells the instances of this application from other members
+   */
+  MergedReports(
+      Map<String, Reply> replies,
+      List<FailedMembers.Failure> failures,
+      Predicate<Node> isInstance) {
     this.replies = new TreeMap<>(replies);
-    replies.forEach(
+    this.failures = failures;
+    this.isInstance = isInstance;
+    // An instance may have failed while it was being asked, which explains its silence.
+    failures.forEach(failure -> this.replies.remove(failure.member().name()));
+    this.replies.forEach(
         (name, reply) -> {
           if (reply.report() != null) {
             reports.put(name, reply.report());
           }
         });
-    reports.forEach(
-        (name, report) -> {
-          for (var job : report.jobs()) {
-            boolean own = name.equals(job.instance());
-            jobs.merge(
-                job.name(), job, (known, next) -> own ? merge(next, known) : merge(known, next));
-          }
-        });
+    jobs = MergedJobs.of(reports);
   }
 
-  /** The instance that has a job knows best, except for a run that it has not heard of. */
-  private static JobStatus merge(JobStatus preferred, JobStatus other) {
-    return new JobStatus(
-        preferred.name(),
-        preferred.schedule() == null ? other.schedule() : preferred.schedule(),
-        preferred.instance() == null ? other.instance() : preferred.instance(),
-        Stream.of(preferred.lastRun(), other.lastRun())
-            .filter(Objects::nonNull)
-            .max(Comparator.comparing(JobStatus.Run::started))
-            .orElse(null));
+  List<Map<String, Object>> problems(String local, Instant now) {
+    var problems = new Problems(now);
+    unreplaced().forEach(member -> problems.addFailure(member, isInstance.test(member)));
+    problems.addJobs(jobs, local);
+    replies.forEach(problems::addReply);
+    return problems.toList();
   }
 
-  /** Returns what the headline counts. Versions and settings that differ are not among it. */
-  List<Map<String, Object>> problems() {
-    var problems = new ArrayList<Fields>();
-    for (var job : jobs.values()) {
-      var run = job.lastRun();
-      if (run != null && run.exceptionType() != null) {
-        var text =
-            "Job %s failed on %s with %s"
-                .formatted(job.name(), run.instance(), run.exceptionType());
-        problems.add(problem("JOB_FAILED", run.instance(), text));
-      }
-    }
-    reports.forEach((name, report) -> addProblems(problems, name, report));
-    replies.forEach(
-        (name, reply) -> {
-          if (reply.outcome() == Outcome.SILENT || reply.outcome() == Outcome.UNREADABLE) {
-            problems.add(
-                problem("NO_REPORT", name, UntrustedText.escape(name) + " sent no report"));
-          }
-        });
-    return problems.stream().map(Fields::toMap).toList();
+  private List<Node> unreplaced() {
+    return failures.stream()
+        .filter(failure -> failure.replacedBy() == null)
+        .map(FailedMembers.Failure::member)
+        .toList();
   }
 
-  private static void addProblems(List<Fields> problems, String name, InstanceReport report) {
-    var who = UntrustedText.escape(name);
-    var behindCode = Problem.Code.FALLING_BEHIND.name();
-    var events = report.events();
-    boolean behind = events != null && isBehind(events);
-    if (events != null && behind) {
-      var text =
-          String.format(
-              Locale.ROOT,
-              "%s is %,d %s behind, the oldest for %d s",
-              who,
-              events.waiting(),
-              events.waiting() == 1 ? "event" : "events",
-              events.oldest().toSeconds());
-      problems.add(problem(behindCode, name, text));
-    }
-    report.problems().stream()
-        .filter(each -> !behind || !each.code().equals(behindCode))
-        .forEach(each -> problems.add(problem(each.code(), name, who + ": " + each.text())));
-  }
-
-  private static boolean isBehind(EventBacklog events) {
-    return events.oldest().compareTo(BEHIND) >= 0;
-  }
-
-  private static Fields problem(String code, String instance, String text) {
-    return Fields.of("code", code).and("instance", instance).and("text", text);
+  /** Returns the failed members that are history. */
+  List<Map<String, Object>> replaced() {
+    return failures.stream()
+        .filter(failure -> failure.replacedBy() != null)
+        .map(
+            failure ->
+                Fields.of("name", failure.member().name())
+                    .and("failed", failure.member().stateChange())
+                    .and("replacedBy", failure.replacedBy())
+                    .toMap())
+        .toList();
   }
 
   List<Map<String, Object>> instances() {
-    return replies.entrySet().stream()
-        .map(each -> instance(each.getKey(), each.getValue()))
-        .toList();
+    var instances = new TreeMap<String, Map<String, Object>>();
+    replies.forEach((name, reply) -> instances.put(name, instance(name, reply)));
+    unreplaced().stream()
+        .filter(isInstance)
+        .forEach(member -> instances.put(member.name(), failedInstance(member)));
+    return List.copyOf(instances.values());
+  }
+
+  private static Map<String, Object> failedInstance(Node member) {
+    return Fields.of("name", member.name())
+        .and("answer", "FAILED")
+        .and("problems", List.of(trouble(Problems.failure(member, true))))
+        .toMap();
   }
 
   private static Map<String, Object> instance(String name, Reply reply) {
@@ -134,43 +108,24 @@ final class MergedReports {
       var backlog =
           Fields.of("waiting", events.waiting())
               .and("oldestMillis", events.oldest())
-              .and("behind", isBehind(events));
+              .and("behind", Problems.isBehind(events));
       fields.and("events", backlog.toMap());
     }
-    var problems =
-        report.problems().stream()
-            .map(
-                each ->
-                    Fields.of("code", each.code())
-                        .and("text", each.text())
-                        .and("since", each.since()))
-            .map(Fields::toMap)
-            .toList();
     return fields
-        .and("problems", problems)
+        .and("problems", report.problems().stream().map(MergedReports::trouble).toList())
         .and("truncated", report.truncated() ? true : null)
         .toMap();
   }
 
-  List<Map<String, Object>> jobs() {
-    return jobs.values().stream()
-        .map(
-            job ->
-                Fields.of("name", job.name())
-                    .and("schedule", job.schedule())
-                    .and("instance", job.instance())
-                    .and("lastRun", job.lastRun() == null ? null : run(job.lastRun()))
-                    .toMap())
-        .toList();
+  private static Map<String, Object> trouble(Trouble trouble) {
+    return Fields.of("code", trouble.code())
+        .and("text", trouble.text())
+        .and("since", trouble.since())
+        .toMap();
   }
 
-  private static Map<String, Object> run(JobStatus.Run run) {
-    return Fields.of("instance", run.instance())
-        .and("started", run.started())
-        .and("durationMillis", run.duration())
-        .and("outcome", run.exceptionType() == null ? "SUCCESS" : "FAILURE")
-        .and("exception", run.exceptionType())
-        .toMap();
+  List<Map<String, Object>> jobs() {
+    return jobs.stream().map(MergedJobs::describe).toList();
   }
 
   List<Map<String, Object>> caches() {

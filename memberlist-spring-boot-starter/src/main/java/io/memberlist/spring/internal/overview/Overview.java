@@ -13,6 +13,7 @@ import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.ApplicationInstances.Match;
 import io.memberlist.spring.internal.advice.Advice;
 import io.memberlist.spring.internal.config.KeyRequirement;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,7 @@ public final class Overview implements ApplicationListener<NodeEvent>, AutoClose
   private final Supplier<Optional<ManagedOwnership>> ownership;
   private final Advice advice;
   private final LocalReport local;
+  private final FailedMembers failed;
   private final @Nullable ReportChannel channel;
   private final AtomicBoolean advised = new AtomicBoolean();
 
@@ -62,14 +64,29 @@ public final class Overview implements ApplicationListener<NodeEvent>, AutoClose
     this.ownership = ownership;
     advice = new Advice(node, context, unsharedCaches);
     local = new LocalReport(node, context, ownership);
+    failed = new FailedMembers(node);
+    failed.update();
     channel = openChannel();
   }
 
   private @Nullable ReportChannel openChannel() {
     try {
-      return ReportChannel.open(node, key -> distrust() == null ? local.bytes(key) : null);
+      return ReportChannel.open(node, new ThisInstance());
     } catch (UnsupportedOperationException | IllegalStateException e) {
       return null; // The application's own node has no channels, or serves another context too.
+    }
+  }
+
+  private final class ThisInstance implements ReportChannel.Local {
+
+    @Override
+    public byte @Nullable [] answer(String key) {
+      return distrust() == null ? local.bytes(key) : null;
+    }
+
+    @Override
+    public void membersChanged() {
+      failed.update();
     }
   }
 
@@ -90,13 +107,15 @@ public final class Overview implements ApplicationListener<NodeEvent>, AutoClose
     return Fields.of("application", application())
         .and("local", name())
         .and("notice", notice)
-        .and("problems", merged.problems())
+        .and("problems", merged.problems(name(), now()))
         .and("instances", merged.instances())
+        .and("replaced", merged.replaced())
         .and("jobs", merged.jobs())
         .and("caches", merged.caches())
         .and("settings", merged.settings())
         .and("ownership", merged.usesOwnership())
         .and("advice", advice())
+        .and("adviceUnseen", adviceUnseen())
         .toMap();
   }
 
@@ -127,8 +146,14 @@ public final class Overview implements ApplicationListener<NodeEvent>, AutoClose
                     .and("text", item.text())
                     .and("remedy", item.remedy())
                     .and("property", item.property())
+                    .and("names", item.names())
                     .toMap())
         .toList();
+  }
+
+  /** Returns the advice's closing line on what it cannot see, which is no finding; null if none. */
+  public @Nullable String adviceUnseen() {
+    return advice.unseen().orElse(null);
   }
 
   /** Tells the advice that the servlet container has created an HTTP session. */
@@ -150,7 +175,7 @@ public final class Overview implements ApplicationListener<NodeEvent>, AutoClose
         replies -> {
           var all = new HashMap<>(replies);
           all.put(name(), own);
-          return new MergedReports(all);
+          return new MergedReports(all, failed.update(), this::isOtherInstance);
         });
   }
 
@@ -172,6 +197,12 @@ public final class Overview implements ApplicationListener<NodeEvent>, AutoClose
     } catch (InvalidMemberlistPropertyException e) {
       return e.getViolations().get(0).reason();
     }
+  }
+
+  /** A node that is stopped has no clock. */
+  private Instant now() {
+    var now = channel == null ? Instant.EPOCH : channel.now();
+    return now.equals(Instant.EPOCH) ? Instant.now() : now;
   }
 
   /** It is read anew each time, because a join replaces a name that is taken. */

@@ -11,6 +11,7 @@ import io.memberlist.channel.Refusal;
 import io.memberlist.spring.internal.overview.Reply.Outcome;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -48,6 +49,9 @@ final class ReportChannel implements ChannelHandler, NodeWatcher {
 
     /** Returns the bytes of the report, or null to refuse. */
     byte @Nullable [] answer(String key);
+
+    /** Says that the members have changed, even if membership events are switched off. */
+    default void membersChanged() {}
   }
 
   private record Question(
@@ -162,6 +166,16 @@ final class ReportChannel implements ChannelHandler, NodeWatcher {
   @Override
   public boolean maySend(Node member) {
     return false;
+  }
+
+  @Override
+  public void membersChanged() {
+    local.membersChanged();
+  }
+
+  /** Returns the time on the node's clock, or the epoch while the node is stopped. */
+  Instant now() {
+    return channel.now();
   }
 
   /** A node that has failed has dropped the timers of the open questions. */

@@ -6,6 +6,7 @@ import io.memberlist.spring.internal.overview.InstanceReport.Trouble;
 import io.memberlist.spring.internal.status.CacheStatus;
 import io.memberlist.spring.internal.status.EventBacklog;
 import io.memberlist.spring.internal.status.JobStatus;
+import io.memberlist.spring.internal.status.JobStatus.Origin;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -19,17 +20,25 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Converts a report to bytes and back. Later versions may append fields, which a reader ignores.
  * Both directions escape and shorten every text.
+ *
+ * <p>The first version ends after the flag {@code truncated}. The details of jobs follow it, each
+ * with the position of its job, unless no job has any.
  */
 final class ReportCodec {
 
   static final int MAX_BYTES = 64 * 1024;
 
   private static final int ENTRIES_OF_A_LARGE_REPORT = 512;
+
+  /** The byte that introduces the details of jobs. */
+  private static final int JOB_DETAILS = 'J';
 
   private interface Writer<T> {
     void write(DataOutputStream out, T value) throws IOException;
@@ -52,7 +61,8 @@ final class ReportCodec {
 
   /** Returns whether {@link #encode} has left entries out of these bytes. */
   static boolean isTruncated(byte[] encoded) {
-    return encoded[encoded.length - 1] != 0;
+    var report = decode(encoded);
+    return report != null && report.truncated();
   }
 
   /** Returns the report, or null if the bytes are none. */
@@ -61,16 +71,20 @@ final class ReportCodec {
       return null;
     }
     try (var in = new DataInputStream(new ByteArrayInputStream(bytes))) {
+      var version = optional(in, ReportCodec::text);
+      var library = text(in);
+      var events = optional(in, from -> new EventBacklog(from.readLong(), duration(from)));
+      var problems = list(in, from -> new Trouble(text(from), text(from), instant(from)));
+      var jobs = list(in, ReportCodec::job);
+      var caches = list(in, from -> new CacheStatus(text(from), list(from, ReportCodec::clear)));
+      var settings = settings(in);
+      var owners = list(in, ReportCodec::owner);
+      boolean truncated = in.readBoolean();
+      if (in.read() == JOB_DETAILS) {
+        readDetails(in, jobs);
+      }
       return new InstanceReport(
-          optional(in, ReportCodec::text),
-          text(in),
-          optional(in, from -> new EventBacklog(from.readLong(), duration(from))),
-          list(in, from -> new Trouble(text(from), text(from), instant(from))),
-          list(in, ReportCodec::job),
-          list(in, from -> new CacheStatus(text(from), list(from, ReportCodec::clear))),
-          settings(in),
-          list(in, ReportCodec::owner),
-          in.readBoolean());
+          version, library, events, problems, jobs, caches, settings, owners, truncated);
     } catch (IOException e) {
       return null;
     }
@@ -88,6 +102,7 @@ final class ReportCodec {
       list(out, report.settings().entrySet(), ReportCodec::setting);
       list(out, report.owners(), ReportCodec::owner);
       out.writeBoolean(report.truncated());
+      writeDetails(out, report.jobs());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -109,7 +124,81 @@ final class ReportCodec {
     text(out, job.name());
     optional(out, job.schedule(), ReportCodec::text);
     optional(out, job.instance(), ReportCodec::text);
-    optional(out, job.lastRun(), ReportCodec::run);
+    optional(out, withoutDetails(job).lastRun(), ReportCodec::run);
+  }
+
+  /** Returns what the first version can say. It would take a lost run for a success. */
+  private static JobStatus withoutDetails(JobStatus job) {
+    var run = job.lastRun() == null || job.lastRun().lost() ? null : job.lastRun();
+    return new JobStatus(job.name(), job.schedule(), job.instance(), run);
+  }
+
+  private static void writeDetails(DataOutputStream out, List<JobStatus> jobs) throws IOException {
+    var positions =
+        IntStream.range(0, jobs.size())
+            .filter(at -> !jobs.get(at).equals(withoutDetails(jobs.get(at))))
+            .boxed()
+            .toList();
+    if (positions.isEmpty()) {
+      return;
+    }
+    out.writeByte(JOB_DETAILS);
+    out.writeInt(positions.size());
+    for (int at : positions) {
+      var job = jobs.get(at);
+      var last = job.lastRun();
+      out.writeInt(at);
+      optional(out, last != null && last.lost() ? last : null, ReportCodec::runOrLoss);
+      optional(out, job.lastFailure(), ReportCodec::runOrLoss);
+      text(out, job.origin().name());
+      optional(out, job.runningSince(), ReportCodec::instant);
+      optional(out, job.nextRun(), ReportCodec::instant);
+      optional(out, job.waitingSince(), ReportCodec::instant);
+      optional(out, job.blockedBy(), ReportCodec::text);
+    }
+  }
+
+  private static void readDetails(DataInputStream in, List<JobStatus> jobs) throws IOException {
+    for (int left = in.readInt(); left > 0; left--) {
+      int at = in.readInt();
+      if (at < 0 || at >= jobs.size()) {
+        throw new IOException("There is no job at position " + at);
+      }
+      var job = jobs.get(at);
+      var lost = optional(in, ReportCodec::runOrLoss);
+      jobs.set(
+          at,
+          new JobStatus(
+              job.name(),
+              job.schedule(),
+              job.instance(),
+              lost == null ? job.lastRun() : lost,
+              optional(in, ReportCodec::runOrLoss),
+              origin(text(in), job.origin()),
+              optional(in, ReportCodec::instant),
+              optional(in, ReportCodec::instant),
+              optional(in, ReportCodec::instant),
+              optional(in, ReportCodec::text)));
+    }
+  }
+
+  /** A later version may have further origins. */
+  private static Origin origin(String name, Origin otherwise) {
+    return Stream.of(Origin.values())
+        .filter(origin -> origin.name().equals(name))
+        .findAny()
+        .orElse(otherwise);
+  }
+
+  private static void runOrLoss(DataOutputStream out, JobStatus.Run run) throws IOException {
+    run(out, run);
+    out.writeBoolean(run.lost());
+  }
+
+  private static JobStatus.Run runOrLoss(DataInputStream in) throws IOException {
+    var run = run(in);
+    return new JobStatus.Run(
+        run.instance(), run.started(), run.duration(), run.exceptionType(), in.readBoolean());
   }
 
   private static JobStatus job(DataInputStream in) throws IOException {
@@ -176,6 +265,10 @@ final class ReportCodec {
 
   private static String text(DataInputStream in) throws IOException {
     return UntrustedText.escape(in.readUTF());
+  }
+
+  private static void instant(DataOutputStream out, Instant time) throws IOException {
+    out.writeLong(time.toEpochMilli());
   }
 
   private static Instant instant(DataInputStream in) throws IOException {

@@ -144,7 +144,7 @@ class OverviewTest {
             name(1) + " is 2,750 events behind, the oldest for 48 s");
     assertThat(view.get("jobs").toString().replace('"', '\''))
         .isEqualTo(
-            "[{'name':'Billing.run','schedule':'cron 0 0 2 * * *','instance':'%s','lastRun':{'instance':'%1$s','started':'2026-03-01T02:00:00.000Z','durationMillis':4200,'outcome':'FAILURE','exception':'java.sql.SQLException'}}]"
+            "[{'name':'Billing.run','schedule':'cron 0 0 2 * * *','instance':'%s','lastRun':{'instance':'%1$s','started':'2026-03-01T02:00:00.000Z','durationMillis':4200,'outcome':'FAILURE','exception':'java.sql.SQLException'},'lastFailure':{'instance':'%1$s','started':'2026-03-01T02:00:00.000Z','durationMillis':4200,'outcome':'FAILURE','exception':'java.sql.SQLException'}}]"
                 .formatted(name(1)));
     assertThat(all(view.get("instances"), "version")).containsExactly("1.4.0", "1.4.0", "1.3.2");
     assertThat(all(view.at("/caches/0/clears"), "instance")).containsExactly(name(2));

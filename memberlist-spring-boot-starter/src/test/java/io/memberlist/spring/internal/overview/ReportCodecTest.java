@@ -47,6 +47,38 @@ class ReportCodecTest {
     assertThat(ReportCodec.decode(HexFormat.of().parseHex(BYTES + "0102"))).isEqualTo(REPORT);
   }
 
+  private static InstanceReport withJob(JobStatus job) {
+    return new InstanceReport(
+        "2", "1", null, List.of(), List.of(job), List.of(), Map.of(), List.of(), false);
+  }
+
+  @Test
+  void theDetailsOfAJobFollowWhatTheFirstVersionReads() {
+    var lost = new JobStatus.Run("b", TIME, Duration.ZERO, null, true);
+    var report =
+        withJob(
+            new JobStatus(
+                "j",
+                "s",
+                "a",
+                lost,
+                lost,
+                JobStatus.Origin.FAILED_INSTANCE,
+                TIME.plusSeconds(1),
+                TIME.plusSeconds(2),
+                TIME.plusSeconds(3),
+                "k"));
+
+    var bytes = ReportCodec.encode(report);
+
+    assertThat(ReportCodec.decode(bytes)).isEqualTo(report);
+    assertThat(ReportCodec.decode(Arrays.copyOf(bytes, bytes.length + 2))).isEqualTo(report);
+    assertThat(ReportCodec.isTruncated(bytes)).isFalse();
+    assertThat(bytes)
+        .as("without the lost run, which the first version would take for a success")
+        .startsWith(ReportCodec.encode(withJob(new JobStatus("j", "s", "a", null))));
+  }
+
   @Test
   void aReportThatIsCutOffIsNone() {
     var bytes = HexFormat.of().parseHex(BYTES);

@@ -1,0 +1,126 @@
+package io.memberlist.spring.internal.overview;
+
+import io.memberlist.spring.internal.status.JobStatus;
+import io.memberlist.spring.internal.status.JobStatus.Origin;
+import io.memberlist.spring.internal.status.JobStatus.Run;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Merges what the instances know of each job. */
+final class MergedJobs {
+
+  /** One instance that knows who has a job outweighs all that do not. */
+  private static final List<Origin> BEST_KNOWN_FIRST =
+      List.of(Origin.RUNNING_INSTANCE, Origin.FAILED_INSTANCE, Origin.REMOVED, Origin.RUN_ONCE);
+
+  /** A run that began within this time after a due time is taken for the run that was due. */
+  private static final Duration SAME_RUN = Duration.ofSeconds(5);
+
+  private MergedJobs() {}
+
+  /** Returns one status for each job, by name. */
+  static List<JobStatus> of(Map<String, InstanceReport> reports) {
+    var accounts = new TreeMap<String, List<JobStatus>>();
+    reports.forEach(
+        (instance, report) -> {
+          for (var job : report.jobs()) {
+            var known = accounts.computeIfAbsent(job.name(), unused -> new ArrayList<>());
+            known.add(instance.equals(job.instance()) ? 0 : known.size(), job);
+          }
+        });
+    return accounts.values().stream().map(MergedJobs::merge).toList();
+  }
+
+  /** The instance that has the job comes first, and knows best except for the runs of others. */
+  private static JobStatus merge(List<JobStatus> accounts) {
+    var runs =
+        Stream.concat(all(accounts, JobStatus::lastRun), all(accounts, JobStatus::lastFailure))
+            .distinct()
+            .toList();
+    var running = all(accounts, JobStatus::runningSince).min(Comparator.naturalOrder());
+    var waiting =
+        running.isPresent()
+            ? Optional.<JobStatus>empty()
+            : accounts.stream().filter(job -> job.waitingSince() != null).findFirst();
+    return new JobStatus(
+        accounts.get(0).name(),
+        all(accounts, JobStatus::schedule).findFirst().orElse(null),
+        all(accounts, JobStatus::instance).findFirst().orElse(null),
+        latest(
+            runs.stream().filter(run -> !run.lost() || (running.isEmpty() && isLast(run, runs)))),
+        latest(runs.stream().filter(run -> !succeeded(run) && !hasOutcome(run, runs))),
+        all(accounts, JobStatus::origin)
+            .min(Comparator.comparing(BEST_KNOWN_FIRST::indexOf))
+            .orElseThrow(),
+        running.orElse(null),
+        all(accounts, JobStatus::nextRun).findFirst().orElse(null),
+        waiting.map(JobStatus::waitingSince).orElse(null),
+        waiting.map(JobStatus::blockedBy).orElse(null));
+  }
+
+  /** Of a lost run only the due time is known, so any run that has ended later supersedes it. */
+  private static boolean isLast(Run lost, List<Run> runs) {
+    return endedAfter(lost, runs).findAny().isEmpty();
+  }
+
+  /** An instance that was only cut off knows the outcome of a run that the others take for lost. */
+  private static boolean hasOutcome(Run run, List<Run> runs) {
+    return run.lost()
+        && endedAfter(run, runs)
+            .filter(other -> other.instance().equals(run.instance()))
+            .anyMatch(other -> other.started().isBefore(run.started().plus(SAME_RUN)));
+  }
+
+  private static Stream<Run> endedAfter(Run lost, List<Run> runs) {
+    return runs.stream()
+        .filter(run -> !run.lost() && !run.started().plus(run.duration()).isBefore(lost.started()));
+  }
+
+  static boolean succeeded(Run run) {
+    return !run.lost() && run.exceptionType() == null;
+  }
+
+  private static @Nullable Run latest(Stream<Run> runs) {
+    return runs.max(Comparator.comparing(Run::started)).orElse(null);
+  }
+
+  private static <T> Stream<T> all(
+      List<JobStatus> accounts, Function<JobStatus, @Nullable T> part) {
+    return accounts.stream().map(part).filter(Objects::nonNull);
+  }
+
+  static Map<String, Object> describe(JobStatus job) {
+    return Fields.of("name", job.name())
+        .and("schedule", job.schedule())
+        .and("instance", job.instance())
+        .and("lastRun", describe(job.lastRun()))
+        .and("lastFailure", describe(job.lastFailure()))
+        .and("runningSince", job.runningSince())
+        .and("nextRun", job.nextRun())
+        .and("waitingSince", job.waitingSince())
+        .and("blockedBy", job.blockedBy())
+        .and("removed", job.origin() == Origin.REMOVED ? true : null)
+        .toMap();
+  }
+
+  private static @Nullable Map<String, Object> describe(@Nullable Run run) {
+    if (run == null) {
+      return null;
+    }
+    return Fields.of("instance", run.instance())
+        .and("started", run.started())
+        .and("durationMillis", run.lost() ? null : run.duration())
+        .and("outcome", run.lost() ? "LOST" : succeeded(run) ? "SUCCESS" : "FAILURE")
+        .and("exception", run.exceptionType())
+        .toMap();
+  }
+}

@@ -1,0 +1,198 @@
+package io.memberlist.spring.internal.overview;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+
+import io.memberlist.Node;
+import io.memberlist.Problem.Code;
+import io.memberlist.UntrustedText;
+import io.memberlist.spring.internal.overview.InstanceReport.Trouble;
+import io.memberlist.spring.internal.overview.Reply.Outcome;
+import io.memberlist.spring.internal.status.EventBacklog;
+import io.memberlist.spring.internal.status.JobStatus;
+import io.memberlist.spring.internal.status.JobStatus.Origin;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides what is a problem, for the page, the endpoint and the command line alike. Each cause
+ * counts once. Versions and settings that differ are no problem, and neither is the advice.
+ */
+final class Problems {
+
+  /** An instance is behind once an event has waited this long, as in its own health. */
+  private static final Duration BEHIND = Duration.ofSeconds(10);
+
+  private static final Duration LATE = Duration.ofSeconds(30);
+
+  /** A name of {@code runOnce} may never be used again, so no success would end its failure. */
+  private static final Duration RUN_ONCE_FAILURE = Duration.ofDays(1);
+
+  private static final int JOBS_IN_A_SENTENCE = 5;
+
+  private static final Set<String> STUCK =
+      Set.of(Code.CALLBACK_BLOCKED.name(), Code.PROTOCOL_STALLED.name());
+
+  private static final Set<String> BACKLOG =
+      Set.of(Code.FALLING_BEHIND.name(), Code.QUEUE_FILLING.name());
+
+  /** Jobs that wait for the same scheduler have one cause. */
+  private record Wait(@Nullable String instance, @Nullable String blockedBy) {}
+
+  private final Instant now;
+  private final List<Fields> found = new ArrayList<>();
+
+  Problems(Instant now) {
+    this.now = now;
+  }
+
+  List<Map<String, Object>> toList() {
+    return found.stream().map(Fields::toMap).toList();
+  }
+
+  /**
+   * Describes a member that has failed and has not been replaced.
+   *
+   * @param instance whether it is an instance of this application
+   */
+  static Trouble failure(Node member, boolean instance) {
+    return new Trouble(
+        instance ? "INSTANCE_FAILED" : "MEMBER_FAILED",
+        UntrustedText.escape(member.name()) + " failed and has not been replaced",
+        member.stateChange());
+  }
+
+  void addFailure(Node member, boolean instance) {
+    var failure = failure(member, instance);
+    add(failure.code(), member.name(), failure.text());
+  }
+
+  void addJobs(List<JobStatus> jobs, String local) {
+    var current = jobs.stream().filter(job -> job.origin() != Origin.REMOVED).toList();
+    current.forEach(this::addLastRun);
+    current.stream()
+        .filter(job -> waited(job).compareTo(LATE) >= 0)
+        .collect(
+            groupingBy(
+                job -> new Wait(job.instance(), job.blockedBy()),
+                LinkedHashMap::new,
+                Collectors.toList()))
+        .forEach((wait, late) -> addLate(wait, late, local));
+  }
+
+  private void addLastRun(JobStatus job) {
+    var run = job.lastRun();
+    if (run == null || MergedJobs.succeeded(run)) {
+      return;
+    }
+    var age = Duration.between(run.started(), now).minus(run.duration());
+    if (job.origin() == Origin.RUN_ONCE && age.compareTo(RUN_ONCE_FAILURE) >= 0) {
+      return;
+    }
+    var text =
+        run.lost()
+            ? "The last run of job %s was lost when %s failed".formatted(job.name(), run.instance())
+            : "Job %s failed on %s with %s"
+                .formatted(job.name(), run.instance(), run.exceptionType());
+    add(run.lost() ? "JOB_LOST" : "JOB_FAILED", run.instance(), text)
+        .and("jobs", List.of(job.name()));
+  }
+
+  private Duration waited(JobStatus job) {
+    return job.waitingSince() == null ? Duration.ZERO : Duration.between(job.waitingSince(), now);
+  }
+
+  private void addLate(Wait wait, List<JobStatus> late, String local) {
+    var names = late.stream().map(JobStatus::name).toList();
+    var longest = late.stream().map(this::waited).max(Comparator.naturalOrder()).orElseThrow();
+    var text =
+        "%s not started%s %s after %s due%s"
+            .formatted(
+                names.size() == 1
+                    ? "Job " + names.get(0) + " has"
+                    : "Jobs " + some(names) + " have",
+                wait.instance() == null ? "" : " on " + wait.instance(),
+                longest.toMinutes() < 2 ? longest.toSeconds() + " s" : longest.toMinutes() + " min",
+                names.size() == 1 ? "it was" : "the first was",
+                wait.blockedBy() == null
+                    ? ""
+                    : ", because " + wait.blockedBy() + " holds the scheduler");
+    add("JOB_LATE", Objects.requireNonNullElse(wait.instance(), local), text).and("jobs", names);
+  }
+
+  private static String some(List<String> names) {
+    int shown = Math.min(names.size() - 1, JOBS_IN_A_SENTENCE - 1);
+    int rest = names.size() - shown;
+    return String.join(", ", names.subList(0, shown))
+        + " and "
+        + (rest == 1 ? names.get(shown) : rest + " more");
+  }
+
+  void addReply(String instance, Reply reply) {
+    var who = UntrustedText.escape(instance);
+    if (reply.outcome() == Outcome.SILENT || reply.outcome() == Outcome.UNREADABLE) {
+      add("NO_REPORT", instance, who + " sent no report");
+    } else if (reply.report() != null) {
+      for (var cause : byCause(troubles(who, reply.report()))) {
+        var text = cause.stream().map(Trouble::text).collect(joining(". "));
+        add(cause.get(0).code(), instance, text);
+      }
+    }
+  }
+
+  private List<Trouble> troubles(String who, InstanceReport report) {
+    var troubles = new ArrayList<Trouble>();
+    var behindCode = Code.FALLING_BEHIND.name();
+    var events = report.events();
+    boolean behind = events != null && isBehind(events);
+    if (events != null && behind) {
+      var text =
+          String.format(
+              Locale.ROOT,
+              "%s is %,d %s behind, the oldest for %d s",
+              who,
+              events.waiting(),
+              events.waiting() == 1 ? "event" : "events",
+              events.oldest().toSeconds());
+      troubles.add(new Trouble(behindCode, text, now.minus(events.oldest())));
+    }
+    report.problems().stream()
+        .filter(each -> !behind || !each.code().equals(behindCode))
+        .map(each -> new Trouble(each.code(), who + ": " + each.text(), each.since()))
+        .forEach(troubles::add);
+    return troubles;
+  }
+
+  /** A call that does not return and the backlog behind it are one cause. */
+  private static List<List<Trouble>> byCause(List<Trouble> troubles) {
+    var together = new ArrayList<Trouble>();
+    var stuck = troubles.stream().filter(each -> STUCK.contains(each.code())).findFirst();
+    if (stuck.isPresent()) {
+      troubles.stream().filter(each -> BACKLOG.contains(each.code())).forEach(together::add);
+      together.add(stuck.get());
+    }
+    var causes = new ArrayList<List<Trouble>>(together.isEmpty() ? List.of() : List.of(together));
+    troubles.stream().filter(each -> !together.contains(each)).map(List::of).forEach(causes::add);
+    return causes;
+  }
+
+  static boolean isBehind(EventBacklog events) {
+    return events.oldest().compareTo(BEHIND) >= 0;
+  }
+
+  private Fields add(String code, String instance, String text) {
+    var problem = Fields.of("code", code).and("instance", instance).and("text", text);
+    found.add(problem);
+    return problem;
+  }
+}
