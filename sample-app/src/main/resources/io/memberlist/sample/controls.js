@@ -179,7 +179,7 @@ export function start({ state, ui, changed, base }) {
   }
 
   const workPlace = Object.assign(document.createElement('div'), { id: 'work' });
-  document.getElementById('application').before(workPlace);
+  document.getElementById('lists').before(workPlace);
 
   ui.truth = (name) => (status(name) === 'running' ? undefined : status(name));
   ui.remark = (name) => {

@@ -98,7 +98,8 @@ class ApplicationsTest {
       assertThat(members(browser))
           .containsExactly("sample-1 Alive", "sample-2 Alive", "sample-3 Alive");
       assertThat(browser.text("#figures")).contains("Updates take");
-      assertThat(browser.cell(sample.memberlist().config().name(), "health")).isEqualTo("ok");
+      browser.click("#columns");
+      browser.await(() -> browser.cell(sample.memberlist().config().name(), "health").equals("ok"));
     }
     browser.clickMember("sample-1");
     browser.click("#detail a");

@@ -220,12 +220,12 @@ class BrokenClusterTest {
   void whenAMemberOfAnotherProcessEndedIsNotKnown(Browser browser) {
     join("elsewhere", new byte[0]);
     browser.awaitVerdict("6 members, all healthy");
-    assertThat(browser.content("#figures")).contains("nothing has failed yet");
+    assertThat(browser.content("#figures")).contains("no member is missing");
 
     others.get(0).shutdown();
 
     browser.awaitVerdict("5 of 6 here. elsewhere missing since ");
-    assertThat(browser.content("#figures")).doesNotContain("nothing has failed yet");
+    assertThat(browser.content("#figures")).doesNotContain("no member is missing");
     browser.assertQuiet();
   }
 

@@ -131,8 +131,8 @@ class OperatorTest {
     browser.awaitVerdict("2 problems: 1 job failed, 1 instance behind");
     assertThat(browser.all("#verdict.tone-alive")).isEmpty();
     assertThat(browser.text("#jobs"))
-        .contains("cron 0 0 2 * * *", "(7 h ago) on shop-2", "4.2 s", "java.sql.SQLException");
-    assertThat(browser.text("#instances"))
+        .contains("cron 0 0 2 * * *", "(7 h ago)", "on shop-2", "4.2 s", "java.sql.SQLException");
+    assertThat(browser.text("#members"))
         .contains("Behind", "2,750", "48 s", "1.4.0 on shop-1; 1.3.2 on shop-2");
     assertThat(browser.text("#caches")).contains("shop-3 has failed (sender_failed)", MARKUP);
     assertThat(browser.all("#application img")).isEmpty();
@@ -187,26 +187,37 @@ class OperatorTest {
                 == nodes);
   }
 
-  /** With {@code -Dscreenshots=true}, the whole page is also saved in {@code target}. */
-  private static void checkLayouts(Browser browser, String scene) throws IOException {
+  /** The page fits and is accessible: light and dark, wide and narrow. */
+  static void checkLayouts(Browser browser, String scene) throws IOException {
+    show(browser, "light", 1440, 1900);
+    browser.assertAccessible();
+    show(browser, "dark", 390, 3000);
+    browser.assertAccessible();
+    saveLayouts(browser, scene);
+  }
+
+  /** With {@code -Dscreenshots=true}, the page is saved in {@code target}. */
+  static void saveLayouts(Browser browser, String scene) throws IOException {
+    if (!Boolean.getBoolean("screenshots")) {
+      return;
+    }
     for (var scheme : List.of("light", "dark")) {
-      for (int width : List.of(1440, 390)) {
-        var media = Map.of("prefers-color-scheme", scheme, "prefers-reduced-motion", "reduce");
-        browser.screen(width, width > 1000 ? 1900 : 3000, media);
-        browser.await(() -> browser.all("#picture-head.hidden").isEmpty() == (width > 1000));
-        browser.await(
-            () ->
-                Boolean.TRUE.equals(
-                    browser.script("return document.documentElement.scrollWidth <= innerWidth")));
-        if (Boolean.getBoolean("screenshots")) {
-          browser.script("scrollTo(0, 0)");
-          var name = "%s-%s-%d.png".formatted(scene, scheme, width);
-          Files.write(Path.of("target", name), browser.screenshot());
-        }
-        if (scheme.equals("dark") == (width < 1000)) {
-          browser.assertAccessible();
-        }
+      for (var size : List.of(List.of(1440, 900), List.of(1024, 1900), List.of(390, 3000))) {
+        show(browser, scheme, size.get(0), size.get(1));
+        browser.script("scrollTo(0, 0)");
+        var name = "%s-%s-%d.png".formatted(scene, scheme, size.get(0));
+        Files.write(Path.of("target", name), browser.screenshot());
       }
     }
+  }
+
+  private static void show(Browser browser, String scheme, int width, int height) {
+    var media = Map.of("prefers-color-scheme", scheme, "prefers-reduced-motion", "reduce");
+    browser.screen(width, height, media);
+    browser.await(() -> browser.all("#picture-head.hidden").isEmpty() == (width > 1000));
+    browser.await(
+        () ->
+            Boolean.TRUE.equals(
+                browser.script("return document.documentElement.scrollWidth <= innerWidth")));
   }
 }

@@ -159,7 +159,7 @@ class PureModulesTest {
         const pods = ['orders-7d9f8b6c5d-b7zwn', 'orders-7d9f8b6c5d-x2k4q', 'orders-7d9f8b6c5d-m8vpt'];
         const hosts = ['a1.cluster.example.org', 'a2.cluster.example.org'];
         return [pods.map(m.distinct(pods)), hosts.map(m.distinct(hosts)), ['demo-10', 'demo-2', 'demo-1'].sort(m.natural),
-          m.fitted('orders-7d9f8b6c5d-b7zwn', 11)];\
+          m.fitted('orders-7d9f8b6c5d-b7zwn', 11), [pods[0], hosts[0], '10.0.0.7', 'order-service-1'].map(m.brief)];\
         """;
 
     assertThat(ask("names.js", body))
@@ -168,7 +168,8 @@ class PureModulesTest {
                 List.of("b7zwn", "x2k4q", "m8vpt"),
                 List.of("a1", "a2"),
                 List.of("demo-1", "demo-2", "demo-10"),
-                "order…b7zwn"));
+                "order…b7zwn",
+                List.of("orders…b7zwn", "a1", "10.0.0.7", "order-service-1")));
   }
 
   @ParameterizedTest

@@ -96,7 +96,7 @@ export function layout(all, narrow, groups) {
     if (other !== undefined) wall = across(places[2 * one + 1], places[2 * other + 1], width, height);
   }
   return {
-    width, height, dense, crowded, drawn: members, wall, groupOf,
+    width, height, small: narrow, dense, crowded, drawn: members, wall, groupOf,
     radius: dense ? (members.length <= 120 ? 9 : 6.2) : crowded ? (narrow ? 13 : 18) : (narrow ? 24 : 27),
     at: new Map(at),
     mesh: !dense && members.length <= 12,

@@ -6,6 +6,7 @@ const GLYPHS = {
   alive: 'M-7 0l5 6 9-11',
   suspect: 'M-5-5c0-7 11-7 11 0c0 4-5 4-5 8M1 10v.1',
   dead: 'M-7-7l14 14M7-7l-14 14',
+  problem: 'M0-9v11M0 9v.1',
   left: 'M-8 0h15M2-6l6 6-6 6',
 };
 
@@ -26,6 +27,10 @@ function frame(tone) {
 export function icon(tone) {
   return html`<svg class="icon tone-${tone}" viewBox="-13 -13 26 26" fill="none" stroke="currentColor"
     stroke-width="2.200" stroke-linecap="round" stroke-linejoin="round" aria-hidden="true">${frame(tone)}</svg>`;
+}
+
+export function marked(tone, words) {
+  return html`<span class="tone-${tone}"><span class="state">${icon(tone)} ${words}</span></span>`;
 }
 
 export function stateIcon(s) {

@@ -1,4 +1,4 @@
-/** Names as people read them: in natural order, and without what all of them share. */
+/** Names as people read them: in natural order, and shortened where there is no room. */
 
 const collator = new Intl.Collator('en', { numeric: true });
 const PARTS = /[-._:/]/;
@@ -24,16 +24,17 @@ function reversed(text) {
   return [...text].reverse().join('');
 }
 
-/** A function that cuts away what all these names share; its `text` does so with the names in a sentence. */
+/** A function that cuts away what all these names share. */
 export function distinct(names) {
-  const same = (text) => text;
-  if (names.length < 2 || names.every((name) => name.length <= SHORT)) return Object.assign((name) => name, { text: same });
+  if (names.length < 2 || names.every((name) => name.length <= SHORT)) return (name) => name;
   const begin = shared(names);
   const end = shared(names.map((name) => reversed(name.slice(begin))));
-  const parts = [names[0].slice(0, begin), names[0].slice(names[0].length - end)].filter((part) => part.length > 1);
-  return Object.assign((name) => name.slice(begin, name.length - end) || name, {
-    text: (text) => parts.reduce((rest, part) => rest.split(part).join(''), text),
-  });
+  return (name) => name.slice(begin, name.length - end) || name;
+}
+
+/** A name without a host's domain, and without the hash in the middle of a pod's name. */
+export function brief(name) {
+  return name.replace(/(?<=[a-z].*)\.[a-z][a-z\d.-]*$/i, '').replace(/-[a-z\d]{8,10}-(?=[a-z\d]{5}$)/, '…');
 }
 
 /** What there is room for: both ends, since names mostly differ there. */

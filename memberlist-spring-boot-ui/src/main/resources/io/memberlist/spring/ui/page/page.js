@@ -4,7 +4,6 @@ import { Charts } from './charts.js';
 import { Replay } from './replay.js';
 import { Stream, emptyState } from './stream.js';
 import { Traffic } from './traffic.js';
-import { distinct } from './names.js';
 import { title } from './words.js';
 import { application } from './view/application.js';
 import { bar, header } from './view/header.js';
@@ -35,7 +34,7 @@ const ui = {
   singleKeys: localStorage.getItem('memberlist.keys') !== 'off', sampled: false, seen: true, said: { at: -SAID_MS, words: '' }, plan: null,
   selected: null, detailAt: 'table', filter: '', kind: '', rows: ROWS, sort: { column: null, down: false },
   narrow: matchMedia('(max-width: 640px)').matches, held: false, order: null, defect: null, focus: null, extras: [],
-  menu: null, hover: null, story: null, replay: null, actors: [], shards: null, expanded: new Set(), owner: null,
+  menu: null, hover: null, story: null, replay: null, actors: [], shards: null, expanded: new Set(), owner: null, network: null,
 
   /** What was done to a member, where that is known: others may not know yet. */
   truth() { return undefined; },
@@ -153,6 +152,7 @@ const ui = {
   setShards(name) { ui.shards = name; changed(); },
   expand(id) { ui.expanded.add(id); changed(); },
   setOwner(answer) { ui.owner = answer; changed(); },
+  showNetwork(on) { ui.network = on; ui.sort = { column: null, down: false }; ui.order = null; changed(); },
   setKind(kind) { ui.kind = kind; changed(); },
   sortBy(column) {
     if (ui.sort.column === column && ui.sort.down) ui.sort = { column: null, down: false };
@@ -265,15 +265,26 @@ function changed() {
   });
 }
 
+/**
+ * An operator reads the instances and their jobs first, and the sample's visitor the picture. The elements move, so
+ * that a keyboard and a screen reader meet them in that order too.
+ */
+function arrange() {
+  if (state.hello.controls || document.body.classList.contains('operator')) return;
+  document.body.classList.add('operator');
+  place('picture').before(place('lists'));
+  place('lists').prepend(place('members'));
+}
+
 function draw() {
   document.body.classList.toggle('lost', state.connection === 'lost');
   document.body.classList.toggle('shared', showsMatrix(state));
   document.body.classList.toggle('ready', Boolean(state.ready));
   render(header(state, ui), place('header'));
   render(bar(state, ui), place('bar'));
-  ui.short = distinct([...state.everyone.keys()]);
   render(verdict(state, ui), place('verdict'));
   if (!state.ready) return;
+  arrange();
   const [mark, words] = title(state);
   document.title = words;
   const icon = `icon${mark === 'alive' ? '' : `-${mark}`}.svg`;

@@ -11,7 +11,8 @@ const SECONDS = 120;
 
 export function emptyState() {
   return {
-    connection: 'connecting', hello: null, members: new Map(), missing: [], everyone: new Map(), log: [], stories: [], rates: [], spreads: [], restless: null,
+    connection: 'connecting', hello: null, members: new Map(), missing: [], recorded: new Map(), replaced: [], everyone: new Map(),
+    log: [], stories: [], rates: [], spreads: [], restless: null,
     groups: null, matrix: null, spread: null, detection: null, join: null, healthScore: 0, status: null,
     clock: { server: Date.now(), local: performance.now() }, lastHeard: performance.now(), problem: null, retryAt: 0,
   };
@@ -34,10 +35,16 @@ function takeFields(state, data) {
   }
 }
 
-/** All who belong to the cluster: those on record, and those who are missing for longer than there is a record. */
+/**
+ * `recorded` has those on record, and those who are missing for longer than there is a record. `everyone` has those
+ * who belong to the cluster, which a failed member no longer does once it has been replaced.
+ */
 function gather(state) {
-  state.everyone = new Map(state.members);
-  (state.missing ?? []).forEach((m) => { if (!state.everyone.has(m.n)) state.everyone.set(m.n, m); });
+  state.recorded = new Map(state.members);
+  (state.missing ?? []).forEach((m) => { if (!state.recorded.has(m.n)) state.recorded.set(m.n, m); });
+  state.replaced = (state.overview?.replaced ?? []).filter((one) => state.recorded.get(one.name)?.s === 'DEAD');
+  state.everyone = new Map(state.recorded);
+  state.replaced.forEach((one) => state.everyone.delete(one.name));
 }
 
 function takeStory(state, story) {

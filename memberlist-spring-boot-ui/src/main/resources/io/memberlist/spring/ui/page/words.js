@@ -8,6 +8,9 @@ export const STATES = {
   LEFT: { tone: 'left', word: 'Left', order: 2 },
 };
 
+/** The worst first. */
+export const TONES = ['dead', 'suspect', 'info', 'alive'];
+
 const LATELY_MS = 60_000;
 const NAMED = 3;
 const DAY_MS = 86_400_000;
@@ -43,7 +46,7 @@ export function clock(t, millis = false) {
 export function since(t, now) {
   const d = new Date(t);
   const time = `${pad(d.getHours())}:${pad(d.getMinutes())}`;
-  const today = now - t < DAY_MS && d.getDate() === new Date(now).getDate();
+  const today = Math.abs(now - t) < DAY_MS && d.getDate() === new Date(now).getDate();
   return today ? time : `${d.toLocaleDateString('en-GB', { day: 'numeric', month: 'short' })}, ${time}`;
 }
 
@@ -79,6 +82,7 @@ function suspected(suspects, missing, state, now) {
       text: `${suspects.length} of ${state.everyone.size} members are suspected: ${list(suspects.map((m) => m.n))}`,
       reason: `They are not answering, and have a few seconds left.${also}`,
       key: `suspects ${suspects.length}`,
+      about: [...suspects, ...missing].map((m) => m.n),
     };
   }
   const [member] = suspects;
@@ -88,6 +92,7 @@ function suspected(suspects, missing, state, now) {
     text: `${member.n} does not answer – ${decision(member, now)}`,
     reason: `${by.length ? `${list(by)} could not reach it. ` : ''}Unless it answers in time, it counts as missing.${also}`,
     key: `suspect ${member.n}`,
+    about: [member, ...missing].map((m) => m.n),
   };
 }
 
@@ -106,7 +111,7 @@ function gone(missing, here, state, now) {
     const says = by.length ? `${list(by)} could not reach ${missing.length > 1 ? first.n : 'it'}. ` : '';
     reason = `${says}Next: is the process running, and can ${first.a} be reached from here, by UDP and TCP?`;
   }
-  return { tone: 'dead', text, reason, key: `missing ${names.join(' ')}` };
+  return { tone: 'dead', text, reason, key: `missing ${names.join(' ')}`, about: names };
 }
 
 function apart(state, now) {
@@ -117,6 +122,7 @@ function apart(state, now) {
     text: `${others.length === 1 ? 'Two' : state.groups.length} groups do not see each other${started ? ` since ${since(started, now)} (${age(now - started)})` : ''}`,
     reason: `${list(one)} | ${others.map(list).join(' | ')}. Each side reports the other as missing. They reconnect once the network is back.`,
     key: `groups ${state.groups.length}`,
+    about: state.groups.flat(),
   };
 }
 
@@ -141,6 +147,7 @@ function alone(state, now) {
       text: 'Alone so far – no seed has answered',
       reason: `${reasons.join('; ') || `trying ${join.seeds.join(', ')}`}.${next}`,
       key: 'alone',
+      about: [own?.n],
     };
   }
   return {
@@ -152,8 +159,9 @@ function alone(state, now) {
 }
 
 /**
- * The sentence, its reason, its tone, and a key that changes when it should be announced. The worst comes first:
- * a cut network, then many or fresh losses, a doubt, somebody who comes and goes, and losses of long ago.
+ * The sentence, its reason, its tone, and a key that changes when it should be announced. `about` has the members
+ * whose absence it reports. The worst comes first: a cut network, then many or fresh losses, a doubt, somebody
+ * who comes and goes, and losses of long ago.
  */
 function membership(state, now) {
   const members = [...state.everyone.values()];
@@ -196,12 +204,38 @@ function membership(state, now) {
   return { tone: 'alive', text: `${plural(here, 'member')}, all healthy`, reason: 'Every member answers.', key: `healthy ${here}` };
 }
 
-/** "1 job failed, 2 instances behind": the kinds of problems that the instances report, with their counts. */
+/** The codes of the server's problems: the tone, what has the problem, and how. Any other is a warning. */
+const PROBLEMS = new Map([
+  ['INSTANCE_FAILED', ['dead', 'instance', 'failed']], ['MEMBER_FAILED', ['dead', 'member', 'failed']],
+  ['JOB_FAILED', ['dead', 'job', 'failed']], ['JOB_LOST', ['dead', 'run', 'lost']], ['JOB_LATE', ['dead', 'job', 'late']],
+  ['FALLING_BEHIND', ['suspect', 'instance', 'behind']], ['NO_REPORT', ['suspect', 'instance', 'without a report']],
+]);
+
+/** The problems that a headline about an absent member already reports. */
+const ABSENCES = ['INSTANCE_FAILED', 'MEMBER_FAILED', 'NO_REPORT', 'NOT_JOINED'];
+
+export function problemTone(problems) {
+  return problems.some((p) => PROBLEMS.get(p.code)?.[0] === 'dead') ? 'dead' : 'suspect';
+}
+
+export function problemsOf(state, name) {
+  return (state.overview?.problems ?? []).filter((p) => p.instance === name);
+}
+
+/** "job failed": the first problem of a member, where there is room for two words. */
+export function problemLabel([problem]) {
+  const [, what, how = 'has a problem'] = PROBLEMS.get(problem.code) ?? [];
+  return problem.jobs ? `${what} ${how}` : how;
+}
+
+/** "1 job failed, 2 instances behind". Jobs that wait for one scheduler are one problem. */
 function problemKinds(problems) {
-  const kinds = { JOB_FAILED: ['job', 'failed'], FALLING_BEHIND: ['instance', 'behind'], NO_REPORT: ['instance', 'without a report'] };
-  const parts = Object.entries(kinds).map(([code, [what, how]]) => [problems.filter((p) => p.code === code).length, what, how]);
-  const others = problems.filter((p) => !Object.hasOwn(kinds, p.code)).length;
-  return [...parts.filter(([n]) => n).map(([n, what, how]) => `${plural(n, what)} ${how}`), ...(others ? [plural(others, 'warning')] : [])].join(', ');
+  const parts = [...PROBLEMS].flatMap(([code, [, what, how]]) => {
+    const some = problems.filter((p) => p.code === code);
+    return some.length ? [`${plural(some.flatMap((p) => p.jobs ?? [p]).length, what)} ${how}`] : [];
+  });
+  const others = problems.filter((p) => !PROBLEMS.has(p.code)).length;
+  return [...parts, ...(others ? [plural(others, 'warning')] : [])].join(', ');
 }
 
 /** What differs among the instances or is not known of them, which is shown but is no problem. */
@@ -215,28 +249,33 @@ function remarks(view) {
   ].filter(Boolean).join(' ');
 }
 
-/** The headline: trouble with members comes first, then what the instances report. It is green only if there is neither. */
+/**
+ * The headline: trouble with members comes first, then the problems as the server has decided them. It is green only
+ * if there is neither. `more` is the part of the page that has the details.
+ */
 export function verdict(state, now) {
   const members = membership(state, now);
   const view = state.overview;
-  if (!view || members.key === 'stopped' || members.key === 'left') return members;
+  if (!view) return members;
   if (!view.instances) {
+    // only the answer tells whether a missing member has been replaced
+    const undecided = members.tone === 'alive' || (view.pending && members.key.startsWith('missing '));
     const here = plural([...state.everyone.values()].filter((m) => m.s === 'ALIVE').length, 'member');
-    return members.tone === 'alive' ? { tone: 'info', text: here, reason: view.notice ?? 'Asking the instances about their jobs and events…', key: 'asking' } : members;
+    return undecided ? { tone: 'info', text: here, reason: view.notice ?? 'Asking the instances about their jobs and events…', key: 'asking' } : members;
   }
-  const troubled = members.tone === 'dead' || members.tone === 'suspect';
-  // the trouble with members already explains a missing report
-  const problems = view.problems.filter((p) => !troubled || !['NO_REPORT', 'NOT_JOINED'].includes(p.code));
-  if (!problems.length) {
+  const { problems } = view;
+  if (problems.every((p) => ABSENCES.includes(p.code) && members.about?.includes(p.instance))) {
     const more = members.tone === 'alive' && remarks(view);
-    return more ? { ...members, reason: `${members.reason} ${more}`, more: true } : members;
+    return more ? { ...members, reason: `${members.reason} ${more}`, more: view.settings.length ? 'settings' : 'members' } : members;
   }
   const counted = `${plural(problems.length, 'problem')}: ${problemKinds(problems)}`;
-  if (troubled) return { ...members, reason: `${members.reason} Also ${counted}.`, more: true };
-  const told = problems.slice(0, 2).map((p) => `${p.text.replace(/\.$/, '')}.`);
-  return {
-    tone: problems.some((p) => p.code === 'JOB_FAILED') ? 'dead' : 'suspect', text: counted, reason: [...told, remarks(view)].join(' '), key: counted, more: true,
-  };
+  const tone = problemTone(problems);
+  const more = problems.every((p) => p.jobs) ? 'jobs' : 'members';
+  if (members.tone === 'dead' || members.tone === 'suspect' || members.key === 'stopped' || members.key === 'left') {
+    return { ...members, tone: tone === 'dead' ? tone : members.tone, reason: `${members.reason} In all, ${counted}.`, more };
+  }
+  const told = problems.slice(0, 2).map((p) => `${p.text.split('. ')[0].replace(/\.$/, '')}.`);
+  return { tone, text: counted, reason: [...told, remarks(view)].join(' '), key: counted, more };
 }
 
 function differ(instances, field) {
@@ -264,28 +303,58 @@ const WITHOUT_REPORT = {
   UNREADABLE: ['suspect', 'Unreadable answer', 'Its log may say why.'],
 };
 
-/** An instance in the view of all: tone, word, and an explanation if it needs one. */
-export function instanceState(one) {
-  if (one.answer !== 'ANSWERED') return WITHOUT_REPORT[one.answer];
-  const note = one.truncated ? 'Its report is too large, so some jobs or caches are left out.' : '';
-  if (one.events?.behind || one.problems.some((p) => p.code === 'FALLING_BEHIND')) return ['suspect', 'Behind', note];
-  return one.problems.length ? ['suspect', 'Has problems', note] : ['alive', 'OK', note];
+/** A member in the table: tone, word, and an explanation if it needs one. `one` is its report, if it was asked. */
+export function memberState(m, one, problems) {
+  const { tone, word } = STATES[m.s] ?? { tone: 'left', word: m.s };
+  if (m.s !== 'ALIVE') return [tone, word, ''];
+  const note = WITHOUT_REPORT[one?.answer]?.[2] ?? (one?.truncated ? 'Its report is too large, so some jobs or caches are left out.' : '');
+  if (problems.length && !problems.every((p) => p.code === 'NO_REPORT')) {
+    return [problemTone(problems), problems.every((p) => p.code === 'FALLING_BEHIND') ? 'Behind' : 'Has problems', note];
+  }
+  return WITHOUT_REPORT[one?.answer] ?? [tone, word, note];
+}
+
+const JOB_PROBLEMS = { JOB_LATE: 'Late', JOB_LOST: 'Lost', JOB_FAILED: 'Failed' };
+
+/** A job in the table: tone and word. */
+export function jobState(job, problems) {
+  const words = problems.filter((p) => p.jobs?.includes(job.name)).map((p) => JOB_PROBLEMS[p.code]);
+  if (words.length) return ['dead', words.join(', ')];
+  if (job.removed) return ['left', 'Removed'];
+  if (job.runningSince) return ['info', 'Running'];
+  if (job.waitingSince) return ['info', 'Waiting'];
+  if (!job.lastRun) return ['info', 'No run yet'];
+  return job.lastRun.outcome === 'SUCCESS' ? ['alive', 'Succeeded'] : ['left', 'Failed long ago'];
+}
+
+export function took(ms) {
+  return ms < 90_000 ? seconds(ms) : age(ms);
+}
+
+function moment(t, now) {
+  return `${since(t, now)}:${pad(new Date(t).getSeconds())}`;
 }
 
 /** An ISO time as the reader's own, with its age. */
 export function ago(time, now) {
   const t = Date.parse(time);
-  return `${since(t, now)}:${pad(new Date(t).getSeconds())} (${age(now - t)} ago)`;
+  return `${moment(t, now)} (${age(now - t)} ago)`;
+}
+
+/** The same for a time that is to come, or has only just passed. */
+export function ahead(time, now) {
+  const t = Date.parse(time);
+  return `${moment(t, now)} (${t > now ? `in ${age(t - now)}` : 'due'})`;
 }
 
 /** What the tab shows: the mark of its icon, and its title. */
 export function title(state) {
   const n = counts([...state.everyone.values()]);
   const app = state.hello?.application ?? '';
-  if (n.DEAD) return ['dead', `✕ ${n.DEAD} missing – ${app}`];
+  if (n.DEAD && !state.overview?.pending) return ['dead', `✕ ${n.DEAD} missing – ${app}`];
   if (n.SUSPECT) return ['suspect', `⚠ ${n.SUSPECT} suspected – ${app}`];
-  const problems = state.overview?.problems?.length;
-  if (problems) return ['suspect', `⚠ ${plural(problems, 'problem')} – ${app}`];
+  const problems = state.overview?.problems ?? [];
+  if (problems.length) return [problemTone(problems), `⚠ ${plural(problems.length, 'problem')} – ${app}`];
   return ['alive', `${plural(n.ALIVE, 'member')} – ${app}`];
 }
 
@@ -326,9 +395,9 @@ export function step(s, several = false) {
 }
 
 /** An incident in a line: when, who, how it ended. */
-export function incident(story, now) {
+export function incident(story, now, replaced = []) {
   const names = Object.keys(story.members ?? {}).sort(natural);
-  const fates = Object.values(story.members ?? {});
+  const fates = Object.entries(story.members ?? {}).map(([name, fate]) => (fate === 'MISSING' && replaced.some((one) => one.name === name) ? 'REPLACED' : fate));
   const first = story.steps[0]?.t ?? now;
   const last = story.steps.at(-1)?.t ?? now;
   const who = names.length > NAMED ? `${names.length} members` : list(names.length ? names : [story.n ?? 'network']);
@@ -336,6 +405,7 @@ export function incident(story, now) {
   let end = 'not noticed yet';
   if (count('MISSING')) end = count('MISSING') === names.length ? 'missing' : `${count('MISSING')} missing`;
   else if (count('SUSPECT')) end = 'suspected';
+  else if (count('REPLACED')) end = 'replaced';
   else if (count('LEFT')) end = 'left';
   else if (count('DISMISSED')) end = 'no longer expected';
   else if (count('BACK')) end = `back after ${seconds(last - first)}`;
@@ -392,9 +462,10 @@ export function healthy(score) {
 export const kinds = Object.keys(KINDS);
 
 /** What a screen reader hears of a member of the picture. */
-export function memberLabel(m, now) {
+export function memberLabel(m, now, problems) {
   let text = `${m.n}, ${STATES[m.s]?.word.toLowerCase() ?? m.s}`;
   if (m.self) text += ', this node';
+  if (problems.length) text += `, ${problemLabel(problems)}`;
   if (m.suspicion) text += `, ${plural(m.suspicion.accusers.length, 'accuser')}, ${decision(m, now)}`;
   return text;
 }

@@ -1,69 +1,13 @@
 /** What all instances of the application say about themselves: one card for each question of an operator. */
 import { html, nothing } from '../lib/lit-html/lit-html.js';
-import { icon, safe } from '../icons.js';
-import { natural } from '../names.js';
+import { marked, safe } from '../icons.js';
 import { now } from '../stream.js';
-import { ago, age, instanceState, plural, seconds, versions } from '../words.js';
+import { ago, plural } from '../words.js';
+import { card, more, table } from './card.js';
+import { jobs } from './jobs.js';
 
-const ROWS = 12;
 const CLEARS = 3;
 const NAMES = 6;
-
-function card(id, title, note, body, wide = true) {
-  return html`<section id=${id} class="card ${wide ? '' : 'half'}" aria-labelledby="${id}-head">
-    <div class="head"><h2 id="${id}-head">${title}</h2><span class="soft">${safe(note)}</span></div>${body}</section>`;
-}
-
-/** On a narrow screen each row becomes a block, which needs the roles to stay a table. Empty cells are left out there. */
-function table(id, heads, rows, ui) {
-  const shown = ui.expanded.has(id) ? rows : rows.slice(0, ROWS);
-  return html`<table role="table" class="stacked" aria-labelledby="${id}-head">
-    <thead role="rowgroup"><tr role="row">${heads.map((head) => html`<th scope="col">${head}</th>`)}</tr></thead>
-    <tbody role="rowgroup">${shown.map((cells) => html`<tr role="row">${heads.map((head, i) => html`
-      <td role="cell" class=${cells[i] === undefined ? 'empty' : nothing} data-label=${i ? head : nothing}><div>${cells[i] ?? '–'}</div></td>`)}</tr>`)}</tbody></table>
-    ${more(id, rows.length - shown.length, ui)}`;
-}
-
-function more(id, hidden, ui) {
-  return hidden > 0 ? html`<button type="button" class="more" @click=${() => ui.expand(id)}>show ${hidden} more</button>` : nothing;
-}
-
-function marked(tone, words) {
-  return html`<span class="tone-${tone}"><span class="state">${icon(tone)} ${words}</span></span>`;
-}
-
-const text = (value) => (value === undefined ? undefined : safe(value));
-
-function instances(view, state, ui) {
-  const rank = (one) => ['dead', 'suspect', 'info', 'alive'].indexOf(instanceState(one)[0]);
-  const rows = [...view.instances].sort((a, b) => rank(a) - rank(b) || natural(a.name, b.name)).map((one) => {
-    const [tone, word, why] = instanceState(one);
-    const notes = [...(one.problems ?? []).map((problem) => problem.text), why].filter(Boolean);
-    return [
-      html`<b>${safe(one.name)}</b>`, marked(tone, word), text(one.version), text(one.library), one.events?.waiting.toLocaleString('en'),
-      one.events?.waiting ? age(one.events.oldestMillis) : undefined, notes.length ? notes.map((note) => html`<p>${safe(note)}</p>`) : undefined,
-    ];
-  });
-  const others = view.notice ? 0 : [...state.everyone.values()].filter((m) => m.s === 'ALIVE' && !view.instances.some((one) => one.name === m.n)).length;
-  const note = `${versions(view.instances)}${others ? ` Not asked: ${plural(others, 'other member')}.` : ''}`;
-  return card('instances', 'Instances', note, html`
-    ${view.notice ? html`<p class="notice">${icon('info')} ${safe(view.notice)}</p>` : nothing}
-    ${table('instances', ['Instance', 'State', 'Application', 'Memberlist', 'Events waiting', 'Oldest', 'Problems'], rows, ui)}`);
-}
-
-function jobs(view, ui, t) {
-  if (!view.jobs.length) return nothing;
-  const failed = (job) => Number(job.lastRun?.outcome === 'FAILURE');
-  const rows = [...view.jobs].sort((a, b) => failed(b) - failed(a)).map((job) => {
-    const run = job.lastRun;
-    const known = [html`<b>${safe(job.name)}</b>`, text(job.schedule), job.instance === undefined ? 'nobody' : safe(job.instance)];
-    if (!run) return [...known, 'none known'];
-    const outcome = failed(job) ? html`${marked('dead', 'Failed')} <div class="mono">${safe(run.exception)}</div>` : marked('alive', 'Succeeded');
-    const took = run.durationMillis < 90_000 ? seconds(run.durationMillis) : age(run.durationMillis);
-    return [...known, html`${ago(run.started, t)} on ${safe(run.instance)}`, took, outcome];
-  });
-  return card('jobs', 'Jobs', '', table('jobs', ['Job', 'Schedule', 'Now on', 'Last run', 'Took', 'Outcome'], rows, ui));
-}
 
 function caches(view, ui, t) {
   if (!view.caches.length) return nothing;
@@ -123,15 +67,21 @@ function owner(view, ui) {
       <button>Look up</button></form><div role="status">${found(ui.owner)}</div>`, false) : nothing;
 }
 
+function hint(item) {
+  const all = html`<span class="mono">${item.property}=false</span>`;
+  return item.names?.length ? html`To hide a name, add it to <span class="mono">memberlist.advice.ignore</span>. To hide all: ${all}` : html`To hide this: ${all}`;
+}
+
 function advice(view) {
-  return view.advice.length ? card('advice', 'Still per instance', 'Advice; not counted as a problem', html`<ul>${view.advice.map((item) => html`
-    <li><p>${safe(item.text)} <b>${safe(item.remedy)}</b></p><p class="soft">To hide this: <span class="mono">${item.property}=false</span></p></li>`)}</ul>`, false) : nothing;
+  if (!view.advice.length && !view.adviceUnseen) return nothing;
+  return card('advice', 'Still per instance', 'Advice; not counted as a problem', html`<ul>${view.advice.map((item) => html`
+    <li><p>${safe(item.text)} <b>${safe(item.remedy)}</b></p><p class="soft">${hint(item)}</p></li>`)}
+    ${view.adviceUnseen ? html`<li class="soft">${safe(view.adviceUnseen)}</li>` : nothing}</ul>`, false);
 }
 
 export function application(state, ui) {
   const view = state.overview;
-  if (!view) return nothing;
-  if (!view.instances) return card('instances', 'Instances', view.notice ?? 'Asking…', nothing);
+  if (!view?.instances) return nothing;
   const t = now(state);
-  return [instances(view, state, ui), jobs(view, ui, t), caches(view, ui, t), settings(view, ui), owner(view, ui), advice(view)];
+  return [jobs(view, ui, t), caches(view, ui, t), settings(view, ui), owner(view, ui), advice(view)];
 }

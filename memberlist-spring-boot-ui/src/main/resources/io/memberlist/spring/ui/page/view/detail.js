@@ -1,7 +1,7 @@
 import { html, nothing } from '../lib/lit-html/lit-html.js';
 import { safe, stateIcon } from '../icons.js';
 import { now } from '../stream.js';
-import { STATES, age, clock, entry, seconds } from '../words.js';
+import { STATES, age, clock, entry, problemsOf, seconds } from '../words.js';
 import { shardLines } from './shards.js';
 
 const EVENTS = 10;
@@ -52,9 +52,13 @@ export function detail(state, ui) {
   const m = state.everyone.get(ui.selected);
   if (!m) return nothing;
   const t = now(state);
+  const one = state.overview?.instances?.find((each) => each.name === m.n);
+  const problems = problemsOf(state, m.n);
   return html`<div @keydown=${ui.detailKey}><h3 class="detail-head" tabindex="-1" id="detail-head">${stateIcon(m.s)} ${safe(m.n)}
       <button type="button" @click=${ui.close}>Close</button></h3><dl class="detail">
     ${pair('state', html`${STATES[m.s]?.word ?? m.s} since ${clock(m.c)}, ${age(t - m.c)}`)}
+    ${pair('problems', problems.length ? problems.map((p) => html`<p>${safe(p.text)}</p>`) : nothing)}
+    ${pair('application', one?.version ? safe(one.version) : nothing)}${pair('Memberlist', one?.library ? safe(one.library) : nothing)}
     ${pair('address', html`<span class="mono">${m.a}</span>`)}
     ${pair('incarnation', m.i)}
     ${pair('protocol version', m.v)}

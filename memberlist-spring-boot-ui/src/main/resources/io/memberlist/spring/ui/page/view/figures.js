@@ -1,6 +1,6 @@
 import { html } from '../lib/lit-html/lit-html.js';
 import { safe } from '../icons.js';
-import { change, counts, seconds } from '../words.js';
+import { change, counts, plural, problemsOf, seconds } from '../words.js';
 
 function figure(id, head, value, more) {
   return html`<div class="figure" id=${id} title=${more}><dt>${head}</dt><dd>${value}<span class="hidden"> ${safe(more)}</span></dd></div>`;
@@ -28,12 +28,14 @@ function failure(state) {
   const d = state.detection;
   if (d) return figure('figure-failure', 'Failure noticed in', seconds(d.took), `${d.node}, from when it stopped until the first member knew`);
   if (last?.lastHeard) return figure('figure-failure', 'Failure noticed in', `≤ ${seconds(last.c - last.lastHeard)}`, `${last.n}, since its last answer`);
-  return figure('figure-failure', 'Failure noticed in', '–', last ? `this node cannot tell when ${last.n} stopped` : 'nothing has failed yet');
+  return figure('figure-failure', 'Failure noticed in', '–', last ? `this node cannot tell when ${last.n} stopped` : 'no member is missing');
 }
 
 function health(state) {
   const score = state.healthScore ?? 0;
   const interval = state.hello?.config.probeInterval ?? 1000;
+  const problems = problemsOf(state, state.view).length;
+  if (score === 0 && problems) return figure('figure-health', 'This node has', plural(problems, 'problem'), 'its row in the table says more');
   return figure('figure-health', 'This node is', score === 0 ? 'fine' : score < 3 ? 'a little slow' : 'too slow',
     score === 0 ? `it pings somebody every ${seconds(interval)}` : `it pings somebody every ${seconds(interval * (score + 1))} instead of ${seconds(interval)}`);
 }

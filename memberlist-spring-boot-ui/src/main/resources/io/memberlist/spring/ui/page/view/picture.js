@@ -2,9 +2,9 @@ import { html, nothing, svg } from '../lib/lit-html/lit-html.js';
 import { repeat } from '../lib/lit-html/directives/repeat.js';
 import { arc, labels, layout, MOST, seedPlaces } from '../geometry.js';
 import { glyph, icon } from '../icons.js';
-import { fitted, natural } from '../names.js';
+import { brief, distinct, fitted, natural } from '../names.js';
 import { now } from '../stream.js';
-import { STATES, age, lastSecond, memberLabel, seconds } from '../words.js';
+import { STATES, age, lastSecond, memberLabel, problemLabel, problemTone, problemsOf, seconds } from '../words.js';
 import { menu } from './menu.js';
 import { replayBar } from './replay.js';
 import { shardLegend, tileLayer, tiles } from './shards.js';
@@ -12,6 +12,8 @@ import { shardLegend, tileLayer, tiles } from './shards.js';
 const KNOWS_MS = 5000;
 const SEEDS = 8;
 const LABEL = 16;
+const BRIEF_LABEL = 22;
+const LONG_LABEL = 36;
 const WHOLE_LABEL = 64;
 const REASON_LENGTH = 30;
 const MESSAGES = [
@@ -52,25 +54,41 @@ function knows(m, state, plan, t, ui) {
   return svg`<circle class="knows" cx=${d} cy=${-d} r="6.5" />`;
 }
 
-/** What is true of a member, where that is more than the others know: its name has a second line. */
-function truth(m, ui, t) {
+/** The problems of a member that answers, which its state alone would not show. A replay shows the past. */
+function problems(m, state, ui) {
+  return m.s === 'ALIVE' && !ui.replay ? problemsOf(state, m.n) : [];
+}
+
+/** What is true of a member, where that is more than its state says: its name has a second line. */
+function truth(m, state, ui, t) {
   if (m.s === 'DEAD') return ui.replay ? 'missing' : `missing ${age(t - m.c)}`;
   if (m.s === 'LEFT') return 'left';
   const real = ui.replay ? undefined : ui.truth(m.n);
   if (real === 'killed') return m.s === 'ALIVE' ? 'stopped; nobody knows yet' : 'stopped; now suspected';
+  const own = problems(m, state, ui);
+  if (own.length) return problemLabel(own);
   return { paused: 'paused', slow: 'slow' }[real] ?? (ui.replay ? undefined : ui.remark(m.n));
 }
 
-/** Names by place: those with a problem and the one in focus first; who finds no room has none. */
-function names(plan, ui, t, shards) {
+/**
+ * Names by place: those with a problem and the one in focus first; who finds no room has none. They have the longest
+ * form in which all differ and find room.
+ */
+function names(plan, state, ui, t, shards) {
   const marked = (m) => m.n === ui.hover || m.n === ui.selected || m.n === ui.menu;
-  const rank = (m) => (marked(m) ? 0 : m.s !== 'ALIVE' || ui.truth(m.n) ? 1 : m.self ? 2 : 3);
+  const rank = (m) => (marked(m) ? 0 : m.s !== 'ALIVE' || ui.truth(m.n) || problems(m, state, ui).length ? 1 : m.self ? 2 : 3);
   const wanted = plan.drawn.filter((m) => !plan.dense || rank(m) < 3).sort((a, b) => rank(a) - rank(b) || natural(a.n, b.n));
-  const texts = wanted.map((m) => ({
-    n: m.n, lines: [marked(m) && plan.dense ? fitted(m.n, WHOLE_LABEL) : fitted(ui.short(m.n), LABEL), plan.dense ? null : truth(m, ui, t)].filter(Boolean),
-  }));
-  const places = labels(plan, texts, shards);
-  return new Map(texts.filter((text) => places.has(text.n)).map((text) => [text.n, { ...places.get(text.n), lines: text.lines }]));
+  const short = distinct(plan.drawn.map((m) => m.n));
+  let found;
+  for (const form of [(n) => fitted(n, LONG_LABEL), (n) => fitted(brief(n), BRIEF_LABEL), (n) => fitted(short(n), LABEL)]) {
+    const texts = wanted.map((m) => ({
+      n: m.n, lines: [marked(m) && plan.dense ? fitted(m.n, WHOLE_LABEL) : form(m.n), plan.dense ? null : truth(m, state, ui, t)].filter(Boolean),
+    }));
+    const places = labels(plan, texts, shards);
+    found = new Map(texts.filter((text) => places.has(text.n)).map((text) => [text.n, { ...places.get(text.n), lines: text.lines }]));
+    if (new Set([...found.values()].map((place) => place.lines[0])).size === wanted.length) break;
+  }
+  return found;
 }
 
 function label(place) {
@@ -80,18 +98,20 @@ function label(place) {
 
 function node(m, state, plan, ui, t, place) {
   const at = plan.at.get(m.n);
-  const tone = STATES[m.s]?.tone ?? 'left';
+  const own = problems(m, state, ui);
+  const kind = own.length ? 'problem' : STATES[m.s]?.tone ?? 'left';
+  const tone = own.length ? problemTone(own) : kind;
   const dark = !ui.replay && ui.truth(m.n) === 'killed' && m.s !== 'DEAD' ? ' stopped' : '';
   const faded = ui.replay && !ui.replay.frame().bright.includes(m.n) ? ' faded' : '';
-  const classes = `node ${tone} tone-${tone}${plan.dense ? ' dense' : ''}${ui.selected === m.n || ui.menu === m.n ? ' selected' : ''}${dark}${faded}`;
+  const classes = `node ${kind} tone-${tone}${plan.dense ? ' dense' : ''}${ui.selected === m.n || ui.menu === m.n ? ' selected' : ''}${dark}${faded}`;
   return svg`<g class=${classes} transform="translate(${at.x.toFixed(1)} ${at.y.toFixed(1)})" role="button"
-      tabindex=${ui.focusName(plan) === m.n ? 0 : -1} data-name=${m.n} aria-label=${memberLabel(m, t)}
+      tabindex=${ui.focusName(plan) === m.n ? 0 : -1} data-name=${m.n} aria-label=${memberLabel(m, t, own)}
       aria-expanded=${ui.menu === m.n || ui.selected === m.n}
       @click=${() => ui.choose(m.n)} @keydown=${(e) => ui.pictureKey(e, plan)} @focus=${() => ui.focused(m.n)} @blur=${() => ui.hovered(null)}
       @pointerenter=${() => ui.hovered(m.n)} @pointerleave=${() => ui.hovered(null)}>
     <circle class="ring" r=${plan.radius + (plan.dense ? 5 : 10)} />
     ${ui.replay ? nothing : suspicionArc(m, plan, t)}${shape(m, plan)}
-    ${plan.dense ? nothing : svg`<path class="glyph" transform="scale(${plan.radius / 24})" d=${glyph(tone)} />`}
+    ${plan.dense ? nothing : svg`<path class="glyph" transform="scale(${plan.radius / 24})" d=${glyph(kind)} />`}
     ${m.self ? svg`<circle class="own" r=${plan.radius + 4.5} />` : nothing}
     ${knows(m, state, plan, t, ui)}${label(place)}</g>`;
 }
@@ -149,12 +169,12 @@ function legend(state, ui, plan) {
 }
 
 export function picture(state, ui) {
-  const all = [...(ui.replay ? ui.replay.members(state.everyone) : state.everyone).values()];
-  const plan = layout(all, ui.narrow, ui.cut() ?? state.groups);
+  const all = [...(ui.replay ? ui.replay.members(state.recorded) : state.everyone).values()];
+  const plan = layout(all, ui.narrow || !state.hello.controls, ui.cut() ?? state.groups);
   ui.plan = plan;
   const t = now(state);
   const shards = tiles(state, ui, plan);
-  const places = names(plan, ui, t, shards);
+  const places = names(plan, state, ui, t, shards);
   return html`<div class="head"><h2 id="picture-head" class=${ui.narrow ? 'hidden' : ''}>Cluster</h2><span class=${ui.narrow ? 'hidden' : 'soft'}>${caption(ui, plan, all)}</span><div id="controls"></div></div>
     <div class="stage"><svg viewBox="0 0 ${plan.width} ${plan.height}" role="group" aria-label="Members of the cluster">
       ${mesh(plan)}${wall(plan)}${seeds(state, plan, t)}${tileLayer(shards)}

@@ -8,7 +8,7 @@ export function replayBar(ui) {
   const r = ui.replay;
   const frame = r.frame();
   return html`<div id="replay" role="group" aria-label="Replay">
-    <p role="status"><time>${clock(frame.t, true)}</time> <b>${safe(ui.short.text(frame.text))}</b> ${safe(ui.short.text(frame.reason))}</p>
+    <p role="status"><time>${clock(frame.t, true)}</time> <b>${safe(frame.text)}</b> ${safe(frame.reason)}</p>
     <button type="button" aria-label="Step back" @click=${() => r.step(-1)}>◀</button>
     <button type="button" id="replay-play" @click=${() => r.toggle()}>${r.playing ? 'Pause' : 'Play'}</button>
     <button type="button" aria-label="Step forward" @click=${() => r.step(1)}>▶</button>

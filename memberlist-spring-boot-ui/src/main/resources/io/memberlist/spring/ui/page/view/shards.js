@@ -21,7 +21,7 @@ function shown(state, ui) {
 export function tiles(state, ui, plan) {
   const table = shown(state, ui);
   if (!table || ui.replay || plan.dense) return [];
-  const most = plan.crowded ? 2 : ui.narrow ? 6 : 12;
+  const most = plan.crowded ? 2 : plan.small ? 6 : 12;
   const numbered = table.owners.every((owner) => owner.numbers && owner.count <= most);
   return table.owners.filter((owner) => plan.at.has(owner.n)).flatMap((owner) => {
     const texts = numbered ? owner.numbers.map(String) : [`×${owner.count}`];

@@ -20,31 +20,31 @@ function asText(story, t) {
   })].join('\n');
 }
 
-function steps(story, ui) {
+function steps(story) {
   return html`<ol class="steps">${story.steps.map((s) => {
     const [tone, sentence, reason] = step(s, several(story));
-    return html`<li class="tone-${tone}"><time>${clock(s.t, true)}</time> <b>${safe(ui.short.text(sentence))}</b>
-      ${reason ? html`<div class="soft">${safe(ui.short.text(reason))}</div>` : nothing}</li>`;
+    return html`<li class="tone-${tone}"><time>${clock(s.t, true)}</time> <b>${safe(sentence)}</b>
+      ${reason ? html`<div class="soft">${safe(reason)}</div>` : nothing}</li>`;
   })}</ol>`;
 }
 
 function incident(state, ui) {
   const story = shownStory(state, ui);
   if (!story) {
-    return html`<p class="soft">No failures so far. When a member stops answering, you can follow how the others react here.</p>`;
+    return html`<p class="soft">When a member stops answering, you can follow how the others react here.</p>`;
   }
   const t = now(state);
   return html`<div class="head"><label class="hidden" for="incident">Incident</label>
       <select id="incident" @change=${(e) => ui.setStory(Number(e.target.value))}>
-        ${repeat(state.stories, (s) => s.id, (s) => html`<option value=${s.id} .selected=${s === story}>${ui.short.text(inALine(s, t))}</option>`)}</select>
+        ${repeat(state.stories, (s) => s.id, (s) => html`<option value=${s.id} .selected=${s === story}>${inALine(s, t, state.replaced)}</option>`)}</select>
       <button type="button" id="replay-start" @click=${() => ui.startReplay(story)}>Replay</button>
       <button type="button" @click=${() => ui.copy(asText(story, t))}>Copy</button></div>
-    ${steps(story, ui)}`;
+    ${steps(story)}`;
 }
 
-function line(e, ui) {
+function line(e) {
   const [tone, subject, sentence] = entry(e);
-  return html`<li class="tone-${tone}"><time>${clock(e.t)}</time>${icon(tone)}<span>${subject ? html`${safe(ui.short.text(subject))} ` : nothing}${safe(ui.short.text(sentence))}</span></li>`;
+  return html`<li class="tone-${tone}"><time>${clock(e.t)}</time>${icon(tone)}<span>${subject ? html`${safe(subject)} ` : nothing}${safe(sentence)}</span></li>`;
 }
 
 export function story(state, ui) {
@@ -56,5 +56,5 @@ export function story(state, ui) {
       <select id="kind" @change=${(e) => ui.setKind(e.target.value)}>
         <option value="">all</option>
         ${present.map((k) => html`<option value=${k} ?selected=${k === ui.kind}>${KIND_NAMES[k] ?? k}</option>`)}</select></div>
-    <ol class="feed" tabindex="0" aria-label="Events, newest first">${repeat(log, (e) => `${e.view}${e.q}`, (e) => line(e, ui))}</ol>`;
+    <ol class="feed" tabindex="0" aria-label="Events, newest first">${repeat(log, (e) => `${e.view}${e.q}`, line)}</ol>`;
 }

@@ -22,7 +22,7 @@ export function linked(text, state, ui) {
     const found = names.map((n) => [rest.indexOf(n), n]).filter(([i, n]) => i >= 0 && !/[\p{L}\d]/u.test(`${rest[i - 1] ?? ''}${rest[i + n.length] ?? ''}`));
     if (!found.length) break;
     const [at, name] = found.reduce((a, b) => (b[0] < a[0] ? b : a));
-    parts.push(safe(rest.slice(0, at)), html`<a href="#m=${encodeURIComponent(name)}" @click=${(e) => { e.preventDefault(); ui.show(name); }} title=${name}>${safe(ui.short(name))}</a>`);
+    parts.push(safe(rest.slice(0, at)), html`<a href="#m=${encodeURIComponent(name)}" @click=${(e) => { e.preventDefault(); ui.show(name); }}>${safe(name)}</a>`);
     rest = rest.slice(at + name.length);
   }
   return [...parts, safe(rest)];
@@ -34,5 +34,5 @@ export function verdict(state, ui) {
   }
   const v = current(state);
   return html`${icon(v.tone)}<div><h2 id="verdict-text">${linked(v.text, state, ui)}</h2>
-    <p class="soft">${linked(v.reason, state, ui)}${v.more ? html` <a href="#application">Details</a>` : nothing}</p></div>`;
+    <p class="soft">${linked(v.reason, state, ui)}${v.more ? html` <a href="#${v.more}">Details</a>` : nothing}</p></div>`;
 }
