@@ -26,6 +26,7 @@ groups:
           summary: "{{ $labels.instance }} saw a scheduled job being skipped; its log names the job"
 
       - alert: MemberlistJobNotSucceeding
+        # An instance whose node has left or stopped reports 0, so the minimum would hide a failure.
         expr: max by (job, job_name) (memberlist_job_overdue_seconds) > 900
         labels:
           severity: warning

@@ -171,6 +171,24 @@ tests:
           - exp_labels: {job: shop, job_name: billing, severity: warning}
             exp_annotations: {summary: The job billing has not succeeded since it was due}
 
+  - name: an instance that has left reports 0, which neither raises the alert on jobs nor hides it
+    interval: 1m
+    input_series:
+      - series: memberlist_job_overdue_seconds{instance="a",job="shop",job_name="billing"}
+        values: 840 900 960
+      - series: memberlist_job_overdue_seconds{instance="left",job="shop",job_name="billing"}
+        values: 840 0 0
+      - series: memberlist_job_overdue_seconds{instance="a",job="shop",job_name="mail"}
+        values: 0 0 0
+      - series: memberlist_job_overdue_seconds{instance="left",job="shop",job_name="mail"}
+        values: 0 0 0
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: MemberlistJobNotSucceeding
+        exp_alerts:
+          - exp_labels: {job: shop, job_name: billing, severity: warning}
+            exp_annotations: {summary: The job billing has not succeeded since it was due}
+
   - name: listeners that stay behind raise an alert, and a burst does not
     interval: 1m
     input_series:
