@@ -59,6 +59,9 @@ class EvictionCostTest {
         disturb(fleet.cluster, disturbance);
         fleet.cluster.advance(ofSeconds(10));
         packets.put(disturbance, fleet.packets() - before);
+        if (disturbance == Disturbance.LEAVE) {
+          assertThat(fleet.clears()).as("a leave is no failure, seed %d", SEED).isEmpty();
+        }
       }
     }
     return packets;
@@ -67,7 +70,10 @@ class EvictionCostTest {
   private static void disturb(VirtualCluster cluster, Disturbance disturbance) {
     var victim = cluster.nodes().get(MEMBERS - 1 - disturbance.ordinal());
     switch (disturbance) {
-      case LEAVE -> victim.memberlist().close();
+      case LEAVE -> {
+        victim.memberlist().leave(ofSeconds(5));
+        victim.memberlist().shutdown();
+      }
       case CRASH -> victim.kill();
       case PAUSE -> {
         victim.pause(ofSeconds(10));
