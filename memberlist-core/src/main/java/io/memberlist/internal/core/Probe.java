@@ -52,8 +52,11 @@ final class Probe implements AckHandlers.AckHandler {
 
   private static final int STUCK_FACTOR = 2;
 
-  /** A busy member also answers only over TCP now and then, but rarely this often in a row. */
+  /** Packets get lost now and then, but rarely those of this many probes in a row. */
   private static final int STREAM_ONLY_PROBES_TO_WARN = 3;
+
+  /** An ack that is later than this counts as blocked. */
+  private static final long LATEST_ACK_NANOS = Duration.ofSeconds(5).toNanos();
 
   private final Prober prober;
   private final ProtocolContext context;
@@ -242,12 +245,17 @@ final class Probe implements AckHandlers.AckHandler {
     boolean answered = streamPing == StreamPing.ANSWERED;
     if (member != null) {
       if (answered) {
-        countStreamOnlyProbe(member);
+        int before = member.probeStats().streamOnly() ? member.streamOnlyProbes : 0;
+        member.streamOnlyProbes = before + 1;
       }
       updateStats(member, member.probeStats().withoutAck(answered));
     }
     if (answered) {
+      log(Level.DEBUG, "Only the stream ping of " + target.name() + " was answered in time");
       end(Outcome.REACHED_BY_STREAM, now);
+      if (member != null) {
+        warnIfAckNeverComes(member, now);
+      }
       return;
     }
     // a missing nack suggests that the fault lies with this node (Lifeguard)
@@ -259,13 +267,29 @@ final class Probe implements AckHandlers.AckHandler {
     finish(now);
   }
 
-  private void countStreamOnlyProbe(MemberRecord member) {
-    member.streamOnlyProbes = member.probeStats().streamOnly() ? member.streamOnlyProbes + 1 : 1;
-    if (member.streamOnlyProbes >= STREAM_ONLY_PROBES_TO_WARN) {
-      log(Level.WARN, "Reached " + target.name() + " over TCP but not over UDP; is UDP blocked?");
-    } else {
-      log(Level.DEBUG, "Only the stream ping of " + target.name() + " was answered in time");
-    }
+  /**
+   * A member that is short of CPU may also answer the stream first. Its ack then comes late,
+   * whereas a blocked one never comes.
+   */
+  private void warnIfAckNeverComes(MemberRecord member, long now) {
+    context.acks.await(
+        ping.seqNo(),
+        now + LATEST_ACK_NANOS,
+        new AckHandlers.AckHandler() {
+          @Override
+          public void acked(byte @Nullable [] payload, long receivedNanos, long then) {
+            member.streamOnlyProbes = 0;
+          }
+
+          @Override
+          public void expired(long then) {
+            if (member.probeStats().streamOnly()
+                && member.streamOnlyProbes >= STREAM_ONLY_PROBES_TO_WARN) {
+              var text = "Reached " + target.name() + " over TCP but not over UDP; is UDP blocked?";
+              log(Level.WARN, text);
+            }
+          }
+        });
   }
 
   private void suspect(long now) {

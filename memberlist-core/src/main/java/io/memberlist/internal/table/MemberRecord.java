@@ -53,7 +53,7 @@ public final class MemberRecord {
 
   ProbeStats probeStats = ProbeStats.NONE;
 
-  /** The length of the latest series of probes that only the TCP fallback ping has answered. */
+  /** How many probes in a row were answered over TCP and got no ack over UDP, not even late. */
   public int streamOnlyProbes;
 
   /** The burst of joins that added this record, or 0. A forged burst is dropped as a whole. */

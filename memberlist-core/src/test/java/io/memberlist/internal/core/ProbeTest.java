@@ -18,6 +18,7 @@ import io.memberlist.internal.wire.Ping;
 import io.memberlist.internal.wire.Suspect;
 import io.memberlist.metrics.Metric;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -278,6 +279,27 @@ class ProbeTest {
     node.streamFails();
     node.passMillis(190);
     assertThat(node.state("m4")).isEqualTo(NodeState.SUSPECT);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, false", "false, true"})
+  void udpIsCalledBlockedOnlyIfTheAcksDoNotEvenComeLate(boolean lateAcks, boolean warned) {
+    var node = ProtocolFixture.probing(c -> c).knowing("m4");
+    var unanswered = new ArrayDeque<Ping>();
+
+    for (int i = 0; i < 40; i++) {
+      unanswered.add(node.awaitPing("m4"));
+      node.passMillis(10);
+      var stream = node.output.streamPings.get(node.output.streamPings.size() - 1);
+      node.protocol.onStreamEnded(stream.streamId(), StreamResult.SUCCESS, node.now);
+      if (lateAcks && unanswered.size() > 10) {
+        node.hears(new Ack(unanswered.remove().seqNo(), null));
+      }
+    }
+
+    assertThat(node.output.logs.stream().anyMatch(line -> line.text().endsWith("UDP blocked?")))
+        .isEqualTo(warned);
+    assertThat(node.output.gauge(Metric.MEMBERS_STREAM_ONLY)).isOne();
   }
 
   @Test

@@ -223,7 +223,7 @@ class LogLevelsTest {
     assertThat(warnings()).isEmpty();
 
     cluster.network().firewall(0, 1, Firewall.DROP_UDP);
-    cluster.run(ofSeconds(6));
+    cluster.run(ofSeconds(8));
     assertThat(logged(Level.WARN, List.of(first)))
         .singleElement()
         .asString()
