@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,7 +26,14 @@ final class JoinLoop implements Runnable {
   /** How often a pause checks whether another member has joined this node. */
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-  record Settings(Backoff backoff, long maxRetries, int minSeeds, @Nullable Duration timeout) {}
+  private static final Duration URGENT_PAUSE = Duration.ofSeconds(3);
+
+  record Settings(
+      Backoff backoff,
+      long maxRetries,
+      int minSeeds,
+      @Nullable Duration timeout,
+      BooleanSupplier urgent) {}
 
   /** The passing of time, which tests replace. */
   interface Clock {
@@ -179,6 +187,7 @@ final class JoinLoop implements Runnable {
       return null;
     }
     var pause = settings.backoff.pauseAfter(attempt, ThreadLocalRandom.current());
+    pause = settings.urgent.getAsBoolean() ? min(pause, URGENT_PAUSE) : pause;
     var remaining = remaining();
     if (remaining == null || settings.timeout == null) {
       return pause;
@@ -192,11 +201,12 @@ final class JoinLoop implements Runnable {
   }
 
   private void sleepUnlessJoined(Duration pause) throws InterruptedException {
-    long end = clock.nanoTime() + pause.toNanos();
+    long start = clock.nanoTime();
     long left = pause.toNanos();
     while (left > 0 && !cancelled && !hasJoined()) {
       clock.sleep(Math.min(left, POLL_NANOS));
-      left = end - clock.nanoTime();
+      var allowed = settings.urgent.getAsBoolean() ? min(pause, URGENT_PAUSE) : pause;
+      left = start + allowed.toNanos() - clock.nanoTime();
     }
   }
 }
