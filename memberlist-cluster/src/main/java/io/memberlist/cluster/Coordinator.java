@@ -3,6 +3,7 @@ package io.memberlist.cluster;
 import io.memberlist.Memberlist;
 import io.memberlist.cluster.internal.coordinator.CoordinatorSettings;
 import io.memberlist.cluster.internal.coordinator.Election;
+import io.memberlist.cluster.internal.coordinator.JobView;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -135,7 +136,7 @@ public final class Coordinator implements AutoCloseable {
    *     not block
    */
   public Optional<Turn> call(Object call, Consumer<Turn> later) {
-    return election.call(call, later);
+    return election.call(call, later, () -> {});
   }
 
   /**
@@ -147,7 +148,7 @@ public final class Coordinator implements AutoCloseable {
    * @param later gets the turn of a call that was kept; it must not block
    */
   public Optional<Turn> periodic(String job, Duration period, Consumer<Turn> later) {
-    return election.periodic(job, period, later);
+    return election.periodic(job, period, later, () -> {});
   }
 
   /**
@@ -161,7 +162,7 @@ public final class Coordinator implements AutoCloseable {
 
   /** Returns the jobs that any instance has added or run, sorted by name. */
   public List<Job> jobs() {
-    return election.jobs();
+    return election.jobs().stream().map(JobView::job).toList();
   }
 
   /**
@@ -189,6 +190,15 @@ public final class Coordinator implements AutoCloseable {
     return election.vacancy();
   }
 
+  /**
+   * Returns the implementation. This is for the starter, and may change in any release.
+   *
+   * @hidden
+   */
+  public Election election() {
+    return election;
+  }
+
   /** Gives up the role without waiting for open turns, and closes the channel. */
   @Override
   public void close() {
@@ -205,6 +215,8 @@ public final class Coordinator implements AutoCloseable {
     private int minMembers = 1;
     private Duration handOverTimeout = Duration.ofSeconds(15);
     private Duration maxLateness = Duration.ofMinutes(10);
+    private Duration joinWait = Duration.ZERO;
+    private BooleanSupplier joining = () -> false;
     private Roster roster = (local, member) -> true;
     private BooleanSupplier ready = () -> true;
     private @Nullable InstantSource clock;
@@ -238,6 +250,21 @@ public final class Coordinator implements AutoCloseable {
     /** Sets how late a due time or a deferred call may still run; 10 minutes by default. */
     public Builder maxLateness(Duration time) {
       maxLateness = notNegative("maxLateness", time);
+      return this;
+    }
+
+    /**
+     * Holds due times and periodic jobs back while the node is still looking for the others after
+     * its start, so that instances which start together do not each run them. Afterwards the latest
+     * due time of each job is caught up. Other calls do not wait. By default nothing is held back.
+     *
+     * @param limit the longest wait, from the start of the node
+     * @param searching whether the node has reached nobody although its seeds name others. It is
+     *     asked several times a second, and must neither block nor throw.
+     */
+    public Builder joinWait(Duration limit, BooleanSupplier searching) {
+      joinWait = notNegative("joinWait", limit);
+      joining = Objects.requireNonNull(searching, "searching");
       return this;
     }
 
@@ -304,7 +331,16 @@ public final class Coordinator implements AutoCloseable {
     public Coordinator build() {
       var settings =
           new CoordinatorSettings(
-              name, settleTime, minMembers, handOverTimeout, maxLateness, missed, ready, clock);
+              name,
+              settleTime,
+              minMembers,
+              handOverTimeout,
+              maxLateness,
+              joinWait,
+              joining,
+              missed,
+              ready,
+              clock);
       return new Coordinator(Election.open(node, settings, roster, listener));
     }
 

@@ -14,6 +14,8 @@ public record CoordinatorSettings(
     int minMembers,
     Duration handOverTimeout,
     Duration maxLateness,
+    Duration joinWait,
+    BooleanSupplier joining,
     @Nullable BiConsumer<String, Instant> missed,
     BooleanSupplier ready,
     @Nullable InstantSource clock) {

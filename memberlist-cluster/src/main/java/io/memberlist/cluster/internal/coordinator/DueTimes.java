@@ -273,6 +273,15 @@ final class DueTimes {
     }
   }
 
+  boolean hasWaiting() {
+    return pendingRuns.all().findAny().isPresent();
+  }
+
+  /** The time behind a run on demand does not count as lateness, however long that run takes. */
+  void waitForManualRun(long now) {
+    pendingRuns.all().forEach(time -> time.since = now);
+  }
+
   /** Notes a hand-over, which can be complete before an update sees its phase. */
   void handedOver() {
     handedOver = phase != Phase.VACANT && phase != Phase.CUT_OFF;

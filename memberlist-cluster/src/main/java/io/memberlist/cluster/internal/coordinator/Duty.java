@@ -126,8 +126,16 @@ final class Duty {
   /** Starts, keeps or drops the calls and due times that are waiting. */
   void grantTurns(long now, Candidates.UnheardLoss loss) {
     turns.update(now);
-    boolean mayStart = role().occupies() && shared.quorum().isGood();
-    dueTimes.update(phase, mayStart, vacancy.isLong(), loss);
+    if (phase == Phase.HERE) {
+      shared.joinWait().hasDuty(line.job() != null || dueTimes.hasWaiting(), now);
+    }
+    if (turns.isManual()) {
+      dueTimes.waitForManualRun(now);
+    }
+    boolean mayStart = role().occupies() && shared.quorum().isGood() && !turns.holdsScheduledRuns();
+    // For its due times, an instance that awaits its join has not yet seen a coordinator.
+    boolean unjoined = phase == Phase.HERE && shared.joinWait().isHolding();
+    dueTimes.update(unjoined ? Phase.STARTING : phase, mayStart, vacancy.isLong(), loss);
   }
 
   /** Returns whether this instance has stepped down, and work of this duty is still running. */

@@ -12,6 +12,8 @@ import io.memberlist.channel.Refusal;
 import io.memberlist.cluster.Coordinator.Turn;
 import io.memberlist.cluster.Job;
 import io.memberlist.cluster.Roster;
+import io.memberlist.cluster.RunNowException;
+import io.memberlist.cluster.RunNowException.Reason;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Answer;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Outcomes;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Run;
@@ -80,12 +82,13 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
             candidates,
             quorum,
             new BlindPeriods(channel, clocks, candidates, quorum),
+            new JoinWait(settings, candidates),
             new RunHistory(clocks),
             new JobRecords(channel, clocks),
             new Skips());
     duties = new Duties(shared, this::askAll);
     statusExchange = new StatusExchange(node, shared, duties);
-    jobList = new JobList(duties, shared.records());
+    jobList = new JobList(node, duties, shared);
   }
 
   /** One question serves all duties, and each would carry the claims to all of them. */
@@ -109,6 +112,11 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
         });
   }
 
+  /** Returns the name that sets this election apart from others of the node; usually empty. */
+  public String name() {
+    return settings.name();
+  }
+
   /** Returns whether this instance has the role and may act on it. */
   public boolean isActing() {
     return holding && mayAct();
@@ -125,15 +133,56 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
         .filter(name -> isActing() || !name.equals(candidates.localName()));
   }
 
-  /** Returns a turn for a call, unless it is deferred or dropped. */
-  public Optional<Turn> call(Object call, Consumer<Turn> later) {
-    return duties.role().turns.call(call, 0, later, mayAct());
+  /**
+   * Returns a turn for a call, unless it is deferred or dropped.
+   *
+   * @param leftToAnother is told, now or later, if the call is dropped because another instance has
+   *     the role; it must not block
+   */
+  public Optional<Turn> call(Object call, Consumer<Turn> later, Runnable leftToAnother) {
+    return duties.role().turns.call(call, new Turns.Call(false, 0, later, leftToAnother), mayAct());
   }
 
   /** Returns a turn for a periodic job, unless the call is kept for later. */
-  public Optional<Turn> periodic(String job, Duration period, Consumer<Turn> later) {
+  public Optional<Turn> periodic(
+      String job, Duration period, Consumer<Turn> later, Runnable leftToAnother) {
     long nanos = Math.max(0, CoordinatorSettings.nanos(period));
-    return duties.of(checked(job)).turns.call(job, nanos, later, mayAct());
+    return duties
+        .of(checked(job))
+        .turns
+        .call(job, new Turns.Call(true, nanos, later, leftToAnother), mayAct());
+  }
+
+  /**
+   * Gives a turn for a run on demand of a job that was added here, or fails with a {@link
+   * RunNowException}. The job's scheduled runs wait until it is closed. The future's dependent
+   * stages must not block. It stays open if the node stops first.
+   */
+  public CompletableFuture<Turn> manualTurn(String job) {
+    var result = new CompletableFuture<Turn>();
+    inTurn(
+        () -> {
+          var duty = duties.added(job);
+          if (duty == null || duty.role() != Role.HOLDING || !mayAct()) {
+            result.completeExceptionally(new RunNowException(Reason.NO_INSTANCE, job));
+            return;
+          }
+          var turn = duty.dueTimes.isBusy(true) ? Optional.<Turn>empty() : duty.turns.openManual();
+          turn.ifPresentOrElse(
+              result::complete,
+              () -> result.completeExceptionally(new RunNowException(Reason.ALREADY_RUNNING, job)));
+        });
+    return result;
+  }
+
+  /** Returns for how long the waits at the node's start have been over; negative until they are. */
+  public Duration sinceStartWait() {
+    return shared.joinWait().sinceEnd();
+  }
+
+  /** Returns whether scheduled runs are held back until the node has joined. */
+  public boolean awaitsJoin() {
+    return shared.joinWait().isHolding();
   }
 
   /** Gets in line for a job, or changes its schedule. */
@@ -150,8 +199,8 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
   }
 
   /** Records a run that has just ended. The others hear of it at the next tick. */
-  public void ran(String job, Duration duration, @Nullable Throwable failure) {
-    shared
+  public Job.Run ran(String job, Duration duration, @Nullable Throwable failure) {
+    return shared
         .records()
         .ran(
             checked(job),
@@ -176,8 +225,13 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
   }
 
   /** Returns the jobs that this instance has or has heard of. */
-  public List<Job> jobs() {
+  public List<JobView> jobs() {
     return jobList.all(current().orElse(null));
+  }
+
+  /** Describes one name, whether or not it is known. */
+  public JobView job(String job) {
+    return jobList.one(job, current().orElse(null));
   }
 
   /** Gives the turn for a due time to {@code caller} or else to {@code later}, or to neither. */
@@ -187,7 +241,7 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
     if (channel.isRunning()) {
       inTurn(() -> duties.of(job).dueTimes.add(time));
     } else {
-      duties.of(job).turns.call(job, 0, later, false);
+      duties.of(job).turns.call(job, new Turns.Call(true, 0, later, () -> {}), false);
       time.releaseCaller();
     }
   }
@@ -275,6 +329,8 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
     statusExchange.reset();
     quorum.started();
     shared.blindPeriods().reset();
+    shared.joinWait().reset();
+    jobList.reset();
     running = true;
     beginNewDuties();
     membersChanged();
@@ -424,6 +480,7 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
     if (shared.blindPeriods().update(now) || clockWasSet) {
       statusExchange.askAll();
     }
+    shared.joinWait().update(now);
     followLegacy(now);
   }
 

@@ -3,14 +3,17 @@ package io.memberlist.cluster.internal.coordinator;
 import io.memberlist.channel.Channel;
 import io.memberlist.cluster.Job;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Outcome;
+import io.memberlist.cluster.internal.coordinator.JobView.AddedBy;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The latest run of each job that has ended on any instance. Thread-safe. */
@@ -26,6 +29,8 @@ final class JobRecords {
   private final Channel channel;
   private final Clocks clocks;
   private final Map<String, Entry> entries = new LinkedHashMap<>();
+  private final Map<String, Job.Run> lostRuns = new HashMap<>();
+  private final Map<String, Job.Run> lastFailures = new HashMap<>();
   private final Set<String> untold = new LinkedHashSet<>();
   private boolean warned;
 
@@ -35,7 +40,7 @@ final class JobRecords {
   }
 
   /** Notes a run that has just ended on this instance. */
-  synchronized void ran(
+  synchronized Job.Run ran(
       String job, String schedule, String local, Duration duration, @Nullable Throwable failure) {
     var known = entries.get(job);
     long end = clocks.millis();
@@ -53,6 +58,7 @@ final class JobRecords {
             0);
     untold.add(job);
     put(outcome);
+    return runOf(outcome);
   }
 
   synchronized void heard(Outcome outcome) {
@@ -62,7 +68,34 @@ final class JobRecords {
     }
   }
 
+  /** Notes that an instance has gone away during the run of a due time. */
+  synchronized void lost(String job, String instance, long due) {
+    var known = entries.get(job);
+    if ((known == null || known.outcome.version() < due)
+        && lostRuns.size() < RunHistory.MOST_JOBS) {
+      var duration = Duration.ofMillis(Math.max(0, clocks.millis() - due));
+      lostRuns.put(job, new Job.Run(instance, Instant.ofEpochMilli(due), duration, null));
+    }
+  }
+
+  /** An instance that was only out of reach reports the end of a run that seemed lost. */
+  private void noteFailures(Outcome outcome) {
+    var run = runOf(outcome);
+    var lost = lostRuns.get(outcome.job());
+    if (lost != null && outcome.version() >= lost.started().toEpochMilli()) {
+      lostRuns.remove(outcome.job());
+      if (run.started().isAfter(lost.started().plus(lost.duration()))
+          || !run.instance().equals(lost.instance())) {
+        lastFailures.put(outcome.job(), lost);
+      }
+    }
+    if (run.exceptionType() != null) {
+      lastFailures.put(outcome.job(), run);
+    }
+  }
+
   private void put(Outcome outcome) {
+    noteFailures(outcome);
     entries.remove(outcome.job());
     entries.put(outcome.job(), new Entry(outcome, channel.nanoTime()));
     if (entries.size() <= RunHistory.MOST_JOBS) {
@@ -78,6 +111,7 @@ final class JobRecords {
             .job();
     entries.remove(oldest);
     untold.remove(oldest);
+    lastFailures.remove(oldest);
     if (!warned) {
       warned = true;
       Election.LOG.warn(
@@ -99,8 +133,10 @@ final class JobRecords {
     return entries.values().stream().map(entry -> entry.asOf(now)).toList();
   }
 
-  synchronized List<String> names() {
-    return List.copyOf(entries.keySet());
+  synchronized Set<String> names() {
+    var names = new TreeSet<>(entries.keySet());
+    names.addAll(lostRuns.keySet());
+    return names;
   }
 
   /** Returns whether a run of the job is known to have ended within the given time. */
@@ -115,19 +151,25 @@ final class JobRecords {
     return entry == null || entry.outcome.schedule().isEmpty() ? null : entry.outcome.schedule();
   }
 
-  synchronized Job describe(String job, @Nullable String schedule, @Nullable String instance) {
+  synchronized JobView describe(
+      String job, @Nullable String schedule, @Nullable String instance, AddedBy addedBy) {
     var entry = entries.get(job);
-    if (entry == null) {
-      return new Job(job, schedule, instance, null, null);
-    }
-    var last = entry.outcome;
-    var run =
-        new Job.Run(
-            last.instance(),
-            Instant.ofEpochMilli(last.started()),
-            Duration.ofNanos(last.durationNanos()),
-            last.failure().isEmpty() ? null : last.failure());
-    var success = last.succeeded() == 0 ? null : Instant.ofEpochMilli(last.succeeded());
-    return new Job(job, schedule, instance, run, success);
+    var run = entry == null ? null : runOf(entry.outcome);
+    long succeeded = entry == null ? 0 : entry.outcome.succeeded();
+    var success = succeeded == 0 ? null : Instant.ofEpochMilli(succeeded);
+    var lost = lostRuns.get(job);
+    return new JobView(
+        new Job(job, schedule, instance, run, success),
+        addedBy,
+        lost,
+        lost != null ? lost : lastFailures.get(job));
+  }
+
+  private static Job.Run runOf(Outcome outcome) {
+    return new Job.Run(
+        outcome.instance(),
+        Instant.ofEpochMilli(outcome.started()),
+        Duration.ofNanos(outcome.durationNanos()),
+        outcome.failure().isEmpty() ? null : outcome.failure());
   }
 }

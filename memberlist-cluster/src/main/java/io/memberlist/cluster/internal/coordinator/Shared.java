@@ -17,6 +17,7 @@ record Shared(
     Candidates candidates,
     QuorumGuard quorum,
     BlindPeriods blindPeriods,
+    JoinWait joinWait,
     RunHistory history,
     JobRecords records,
     Skips skips) {}

@@ -22,18 +22,28 @@ final class Turns {
 
   static final int MOST_DEFERRED = 1000;
 
-  private static final class Deferred {
-    final Consumer<Turn> later;
+  /**
+   * A request for a turn.
+   *
+   * @param scheduled whether a scheduler makes the call
+   * @param periodNanos zero unless the call is that of a periodic job
+   * @param later gets the turn if the call is made after it was deferred
+   * @param leftToAnother is told if the call is dropped because another instance has the duty
+   */
+  record Call(boolean scheduled, long periodNanos, Consumer<Turn> later, Runnable leftToAnother) {}
 
-    /** Zero unless the call is that of a periodic job. */
-    final long periodNanos;
+  private static final class Deferred {
+    final Call call;
+
+    /** Whether it came during a run on demand, which must not count as the run of its period. */
+    final boolean behindManualRun;
 
     boolean dated;
     long since;
 
-    Deferred(Consumer<Turn> later, long periodNanos) {
-      this.later = later;
-      this.periodNanos = periodNanos;
+    Deferred(Call call, boolean behindManualRun) {
+      this.call = call;
+      this.behindManualRun = behindManualRun;
     }
   }
 
@@ -52,6 +62,7 @@ final class Turns {
   private Phase phase = Phase.STARTING;
   private boolean holderIsIdle;
   private int open;
+  private volatile boolean manual;
 
   /** Creates an instance that runs {@code drained} when the last turn after a step down closes. */
   Turns(Shared shared, Runnable drained) {
@@ -62,7 +73,8 @@ final class Turns {
   }
 
   /** Grants, defers or drops a call. After a pause, the coordinator lacks its quorum. */
-  Optional<Turn> call(Object call, long periodNanos, Consumer<Turn> later, boolean goodStanding) {
+  Optional<Turn> call(Object call, Call request, boolean goodStanding) {
+    long periodNanos = request.periodNanos;
     long now = shared.channel().nanoTime();
     Phase seen;
     boolean idleHolder;
@@ -71,13 +83,13 @@ final class Turns {
       if (beingMade.contains(call) || (caughtUpAt != null && now - caughtUpAt < periodNanos / 2)) {
         return Optional.empty();
       }
-      if (phase == Phase.HERE && goodStanding) {
+      if (phase == Phase.HERE && goodStanding && !mustWait(request)) {
         deferred.remove(call);
         return Optional.of(open(() -> {}));
       }
       boolean hasRoom = deferred.size() < MOST_DEFERRED || deferred.containsKey(call);
       if (hasRoom && (defers() || periodNanos > 0)) {
-        deferred.putIfAbsent(call, new Deferred(later, periodNanos));
+        deferred.merge(call, new Deferred(request, manual), (old, next) -> manual ? next : old);
         return Optional.empty();
       }
       seen = phase;
@@ -87,7 +99,10 @@ final class Turns {
       dropped.leftToIdle(call.toString());
     }
     switch (seen) {
-      case ELSEWHERE, UNANNOUNCED -> dropped.leftToAnother(call.toString(), now);
+      case ELSEWHERE, UNANNOUNCED -> {
+        dropped.leftToAnother(call.toString(), now);
+        request.leftToAnother.run();
+      }
       case VACANT, CUT_OFF -> dropped.dropped(call.toString());
       case STARTING, HAND_OVER, HERE ->
           skips.call(call, MOST_DEFERRED + " calls are already waiting for a coordinator");
@@ -101,6 +116,34 @@ final class Turns {
 
   private boolean defers() {
     return phase == Phase.STARTING || phase == Phase.HAND_OVER || phase == Phase.HERE;
+  }
+
+  private boolean mustWait(Call request) {
+    return request.scheduled && holdsScheduledRuns();
+  }
+
+  /** Returns whether scheduled runs must wait, even if this instance has the duty. */
+  boolean holdsScheduledRuns() {
+    return manual || shared.joinWait().isHolding();
+  }
+
+  /** Returns whether a run on demand is in progress. */
+  boolean isManual() {
+    return manual;
+  }
+
+  /** Returns the turn of a run on demand, or empty if another turn is open. */
+  synchronized Optional<Turn> openManual() {
+    if (open > 0) {
+      return Optional.empty();
+    }
+    manual = true;
+    return Optional.of(
+        open(
+            () -> {
+              manual = false;
+              shared.inTurn().execute(() -> {});
+            }));
   }
 
   /** Returns a turn that runs {@code ended} when it is closed. */
@@ -127,7 +170,9 @@ final class Turns {
 
   /** Forgets the deferred calls, because another instance has had the role and made its own. */
   synchronized void forget() {
-    deferred.values().removeIf(each -> each.periodNanos == 0);
+    var forgotten = deferred.values().stream().filter(each -> each.call.periodNanos == 0).toList();
+    forgotten.forEach(each -> each.call.leftToAnother.run());
+    deferred.values().removeAll(forgotten);
   }
 
   /** Forgets the call of a job that has been removed. */
@@ -159,12 +204,23 @@ final class Turns {
   private boolean keeps(Object call, Deferred each, long now, List<Runnable> actions) {
     each.since = each.dated ? each.since : now;
     each.dated = true;
-    if (each.periodNanos > 0) {
-      if (phase != Phase.HERE || shared.records().ranWithin(call.toString(), each.periodNanos)) {
+    long periodNanos = each.call.periodNanos;
+    if (phase == Phase.HERE && mustWait(each.call)) {
+      each.dated = false;
+      return true;
+    }
+    if (periodNanos > 0) {
+      if (phase != Phase.HERE) {
         return true;
       }
-      caughtUp.put(call, now);
+      if (!each.behindManualRun) {
+        if (shared.records().ranWithin(call.toString(), periodNanos)) {
+          return true;
+        }
+        caughtUp.put(call, now);
+      }
     } else if (phase == Phase.ELSEWHERE || phase == Phase.UNANNOUNCED) {
+      actions.add(each.call.leftToAnother);
       return false;
     } else if (!defers() || now - each.since > shared.settings().latenessNanos()) {
       actions.add(() -> skips.call(call, "there was no coordinator in time"));
@@ -173,7 +229,7 @@ final class Turns {
     if (phase == Phase.HERE) {
       beingMade.add(call);
       var turn = open(() -> made(call));
-      actions.add(() -> give(turn, each.later, why -> skips.call(call, why)));
+      actions.add(() -> give(turn, each.call.later, why -> skips.call(call, why)));
     }
     return phase != Phase.HERE;
   }

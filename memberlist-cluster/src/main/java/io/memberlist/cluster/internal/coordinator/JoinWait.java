@@ -1,0 +1,79 @@
+package io.memberlist.cluster.internal.coordinator;
+
+import java.time.Duration;
+
+/**
+ * Holds scheduled runs back while an instance that has just started is still looking for the
+ * others. It takes its duties as usual, so that other calls do not wait.
+ */
+final class JoinWait {
+
+  /** Instances that have each taken the duties alone need this long to agree on who keeps them. */
+  private static final long AGREEMENT_NANOS = Duration.ofSeconds(2).toNanos();
+
+  private final CoordinatorSettings settings;
+  private final Candidates candidates;
+
+  private boolean tookDutiesAlone;
+  private long joiningAt;
+  private boolean logged;
+  private long heldUntilUptime;
+  private volatile boolean holding;
+  private volatile long sinceEndNanos = -1;
+
+  JoinWait(CoordinatorSettings settings, Candidates candidates) {
+    this.settings = settings;
+    this.candidates = candidates;
+  }
+
+  /** Begins anew, at a start of the node. */
+  void reset() {
+    tookDutiesAlone = false;
+    logged = false;
+    heldUntilUptime = 0;
+  }
+
+  /** Decides anew, before any duty does. */
+  void update(long now) {
+    boolean joining = settings.joining().getAsBoolean();
+    long uptime = candidates.uptimeNanos();
+    boolean expired = uptime >= CoordinatorSettings.nanos(settings.joinWait());
+    joiningAt = joining ? now : joiningAt;
+    tookDutiesAlone &= now - joiningAt < AGREEMENT_NANOS || candidates.awaitsFirstWord();
+    if (holding && logged && joining && expired) {
+      Election.LOG.warn(
+          "{} has reached no other member within the join-wait of {}, and now runs all jobs itself",
+          candidates.localName(),
+          settings.joinWait());
+    }
+    holding = !expired && (joining || tookDutiesAlone);
+    heldUntilUptime = holding ? uptime + 1 : heldUntilUptime;
+    sinceEndNanos = uptime - Math.max(heldUntilUptime, settings.settleNanos());
+  }
+
+  /** Returns the time since both this wait and the settle time ended. Any thread may ask. */
+  Duration sinceEnd() {
+    return Duration.ofNanos(sinceEndNanos);
+  }
+
+  /** Notes that this instance has a duty, and whether any scheduled run depends on that. */
+  void hasDuty(boolean withRuns, long now) {
+    if (!holding || now != joiningAt) {
+      return;
+    }
+    tookDutiesAlone = true;
+    if (withRuns && !logged) {
+      logged = true;
+      Election.LOG.info(
+          "{} holds its scheduled jobs back until it has joined the others that its seeds name, but"
+              + " for at most {} after its start (join-wait)",
+          candidates.localName(),
+          settings.joinWait());
+    }
+  }
+
+  /** Returns whether scheduled runs must wait. May be called from any thread. */
+  boolean isHolding() {
+    return holding;
+  }
+}

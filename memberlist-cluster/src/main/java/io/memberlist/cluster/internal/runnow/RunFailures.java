@@ -1,0 +1,37 @@
+package io.memberlist.cluster.internal.runnow;
+
+import static io.memberlist.UntrustedText.escape;
+
+import io.memberlist.cluster.RunNowException;
+import io.memberlist.cluster.RunNowException.Reason;
+
+/** Puts the reasons for which a run on demand fails into words. */
+public final class RunFailures {
+
+  private RunFailures() {}
+
+  /** Returns the exception for a job and the instance that was to run it, if there is one. */
+  public static RunNowException of(Reason reason, String job, String instance) {
+    var text =
+        switch (reason) {
+          case UNKNOWN_JOB ->
+              "No instance has a scheduled job '%s'. Its name is 'bean.method', or the one given in"
+                  + " @RunOnCoordinator";
+          case NO_INSTANCE ->
+              "No instance can run the job '%s' at the moment. Try again once one has taken it";
+          case ALREADY_RUNNING -> "The job '%s' is already running on %s";
+          case NOT_TRUSTED ->
+              "The job '%s' is on %s, which starts no job for another instance, because anybody who"
+                  + " reaches its gossip port could ask. Give all instances a memberlist.secret-key"
+                  + " and leave memberlist.gossip-verify-incoming on, or set"
+                  + " memberlist.trusted-network=true if only members can reach the port";
+          case TOO_OLD ->
+              "The job '%s' is on %s, whose version is too old to start a job on demand. Finish the"
+                  + " upgrade";
+          case INSTANCE_GONE ->
+              "The outcome of the job '%s' is unknown, because %s has gone away. The job may have"
+                  + " run wholly, partly or not at all";
+        };
+    return new RunNowException(reason, text.formatted(escape(job), escape(instance)));
+  }
+}

@@ -1,0 +1,56 @@
+package io.memberlist.cluster.internal.runnow;
+
+import io.memberlist.cluster.RunNowException.Reason;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+
+/**
+ * A request for a run, or an answer to it. Unknown types and trailing bytes are left to later
+ * versions.
+ *
+ * @param id a random number that the caller has chosen
+ * @param text the job in a request, the class of the exception or nothing at the end, and the name
+ *     of a {@link Reason} in a refusal
+ * @param started at the end, when the run began, in milliseconds since 1970
+ */
+record RunMessage(byte type, long id, String text, long started, long durationNanos) {
+
+  static final byte REQUEST = 1;
+  static final byte RUNNING = 2;
+  static final byte ENDED = 3;
+  static final byte REFUSED = 4;
+
+  RunMessage(byte type, long id, String text) {
+    this(type, id, text, 0, 0);
+  }
+
+  byte[] encode() {
+    var bytes = new ByteArrayOutputStream();
+    try (var out = new DataOutputStream(bytes)) {
+      out.writeByte(type);
+      out.writeLong(id);
+      out.writeUTF(text);
+      out.writeLong(started);
+      out.writeLong(durationNanos);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return bytes.toByteArray();
+  }
+
+  /** Returns the message, or empty if it is malformed. */
+  static Optional<RunMessage> decode(byte[] bytes) {
+    var in = new DataInputStream(new ByteArrayInputStream(bytes));
+    try {
+      return Optional.of(
+          new RunMessage(in.readByte(), in.readLong(), in.readUTF(), in.readLong(), in.readLong()));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,289 @@
+package io.memberlist.cluster.internal.runnow;
+
+import static io.memberlist.UntrustedText.escape;
+
+import io.memberlist.Memberlist;
+import io.memberlist.Node;
+import io.memberlist.channel.Channel;
+import io.memberlist.channel.ChannelHandler;
+import io.memberlist.channel.NodeWatcher;
+import io.memberlist.channel.Refusal;
+import io.memberlist.cluster.Coordinator.Turn;
+import io.memberlist.cluster.Job;
+import io.memberlist.cluster.RunNowException;
+import io.memberlist.cluster.RunNowException.Reason;
+import io.memberlist.cluster.internal.coordinator.Election;
+import io.memberlist.cluster.internal.coordinator.JobView.AddedBy;
+import io.memberlist.cluster.internal.standing.Channels;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Asks for runs on demand, and answers the others' requests for them. */
+public final class RunRequests implements ChannelHandler, NodeWatcher {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.cluster.coordinator");
+
+  /** A hand-over, or the first exchange of an instance's jobs, is over within this time. */
+  private static final Duration SEARCH = Duration.ofSeconds(1);
+
+  private static final Duration SEARCH_STEP = Duration.ofMillis(50);
+  private static final Duration HEARTBEAT = Duration.ofSeconds(5);
+  private static final Duration SILENCE = Duration.ofSeconds(30);
+
+  /** The news of a leave can overtake the last messages of its instance by this much. */
+  private static final Duration LAST_MESSAGES = Duration.ofSeconds(1);
+
+  /** A call on this instance. It has an instance once it has been sent. */
+  private static final class Call {
+    final String job;
+    final CompletableFuture<Job.Run> result = new CompletableFuture<>();
+    @Nullable String instance;
+    long id;
+    long heardAt;
+
+    Call(String job) {
+      this.job = job;
+    }
+  }
+
+  private final Memberlist node;
+  private final Channel channel;
+  private final Election election;
+  private final BiFunction<String, Turn, CompletableFuture<Job.Run>> jobs;
+  private final BooleanSupplier trusted;
+  private final Set<Call> calls = ConcurrentHashMap.newKeySet();
+
+  private RunRequests(
+      Memberlist node,
+      Channel channel,
+      Election election,
+      BiFunction<String, Turn, CompletableFuture<Job.Run>> jobs,
+      BooleanSupplier trusted) {
+    this.node = node;
+    this.channel = channel;
+    this.election = election;
+    this.jobs = jobs;
+    this.trusted = trusted;
+  }
+
+  /**
+   * Opens the channel that goes with an election.
+   *
+   * @param jobs starts a job of this instance without blocking, and closes the turn at its end
+   * @param trusted whether only members can send to the node
+   */
+  public static RunRequests open(
+      Memberlist node,
+      Election election,
+      BiFunction<String, Turn, CompletableFuture<Job.Run>> jobs,
+      BooleanSupplier trusted) {
+    return Channel.open(
+        node,
+        "memberlist.run-now" + (election.name().isEmpty() ? "" : "." + election.name()),
+        channel -> {
+          var requests = new RunRequests(node, channel, election, jobs, trusted);
+          channel.watch(requests);
+          return requests;
+        });
+  }
+
+  /** Runs a job once. The future's dependent stages must not block. */
+  public CompletableFuture<Job.Run> runNow(String job) {
+    var call = new Call(job);
+    calls.add(call);
+    var unused = call.result.whenComplete((run, failure) -> calls.remove(call));
+    channel.execute(() -> search(call, channel.nanoTime()));
+    if (!channel.isRunning()) {
+      fail(call, Reason.NO_INSTANCE, node.config().name());
+    }
+    return call.result;
+  }
+
+  private void search(Call call, long since) {
+    var view = election.job(call.job);
+    var instance = view.addedBy() == AddedBy.RUNNING_INSTANCE ? view.job().instance() : null;
+    if (instance != null) {
+      send(call, instance);
+    } else if (channel.nanoTime() - since < SEARCH.toNanos()) {
+      channel.schedule(SEARCH_STEP, () -> search(call, since));
+    } else {
+      fail(call, view.job().schedule() == null ? Reason.UNKNOWN_JOB : Reason.NO_INSTANCE, "");
+    }
+  }
+
+  /** A run on this instance takes no message, because anybody could claim to be its sender. */
+  private void send(Call call, String instance) {
+    if (instance.equals(node.config().name())) {
+      var unused =
+          runHere(call.job)
+              .whenComplete(
+                  (run, failure) -> {
+                    if (failure == null) {
+                      call.result.complete(run);
+                    } else {
+                      fail(call, reasonOf(failure), instance);
+                    }
+                  });
+      return;
+    }
+    call.instance = instance;
+    call.id = channel.random().nextLong();
+    call.heardAt = channel.nanoTime();
+    tell(instance, new RunMessage(RunMessage.REQUEST, call.id, call.job));
+    watchForSilence(call);
+  }
+
+  private CompletableFuture<Job.Run> runHere(String job) {
+    return election.manualTurn(job).thenCompose(turn -> jobs.apply(job, turn));
+  }
+
+  private static Reason reasonOf(Throwable failure) {
+    return failure.getCause() instanceof RunNowException refusal
+        ? refusal.reason()
+        : Reason.INSTANCE_GONE;
+  }
+
+  /** A process that is replaced at once, under the same name, never leaves the member list. */
+  private void watchForSilence(Call call) {
+    if (channel.nanoTime() - call.heardAt >= SILENCE.toNanos()) {
+      failSent(call, Reason.INSTANCE_GONE);
+    } else if (!call.result.isDone()) {
+      channel.schedule(HEARTBEAT, () -> watchForSilence(call));
+    }
+  }
+
+  @Override
+  public void received(String sender, byte[] bytes) {
+    var message = RunMessage.decode(bytes).orElse(null);
+    if (message == null) {
+      log.debug("Ignored a message from {} that this version cannot read", escape(sender));
+    } else if (message.type() == RunMessage.REQUEST) {
+      answer(sender, message);
+    } else {
+      sentTo(sender::equals).stream()
+          .filter(call -> call.id == message.id())
+          .forEach(call -> heard(call, sender, message));
+    }
+  }
+
+  private void answer(String caller, RunMessage request) {
+    long id = request.id();
+    if (!trusted.getAsBoolean()) {
+      tell(caller, new RunMessage(RunMessage.REFUSED, id, Reason.NOT_TRUSTED.name()));
+      return;
+    }
+    var answered =
+        runHere(request.text())
+            .handle(
+                (run, failure) ->
+                    failure != null
+                        ? new RunMessage(RunMessage.REFUSED, id, reasonOf(failure).name())
+                        : new RunMessage(
+                            RunMessage.ENDED,
+                            id,
+                            Objects.requireNonNullElse(run.exceptionType(), ""),
+                            run.started().toEpochMilli(),
+                            run.duration().toNanos()))
+            .thenAccept(message -> tell(caller, message));
+    sendHeartbeats(caller, id, answered);
+  }
+
+  private void sendHeartbeats(String caller, long id, CompletableFuture<?> answered) {
+    channel.schedule(
+        HEARTBEAT,
+        () -> {
+          if (!answered.isDone() && isListed(caller)) {
+            tell(caller, new RunMessage(RunMessage.RUNNING, id, ""));
+            sendHeartbeats(caller, id, answered);
+          }
+        });
+  }
+
+  private void heard(Call call, String instance, RunMessage message) {
+    call.heardAt = channel.nanoTime();
+    if (message.type() == RunMessage.ENDED) {
+      call.result.complete(
+          new Job.Run(
+              instance,
+              Instant.ofEpochMilli(message.started()),
+              Duration.ofNanos(message.durationNanos()),
+              message.text().isEmpty() ? null : message.text()));
+    } else if (message.type() == RunMessage.REFUSED) {
+      var known = Arrays.stream(Reason.values()).filter(each -> each.name().equals(message.text()));
+      failSent(call, known.findAny().orElse(Reason.NO_INSTANCE));
+    }
+  }
+
+  @Override
+  public void membersChanged() {
+    for (var call : sentTo(name -> !isListed(name))) {
+      channel.schedule(LAST_MESSAGES, () -> failSent(call, Reason.INSTANCE_GONE));
+    }
+  }
+
+  @Override
+  public void senderStopped(String sender) {
+    sentTo(sender::equals).forEach(call -> failSent(call, Reason.INSTANCE_GONE));
+  }
+
+  /** The member list tells of failures, so a member that never sent is no concern. */
+  @Override
+  public boolean maySend(Node member) {
+    return false;
+  }
+
+  @Override
+  public void refused(Node member, Refusal reason, Iterable<byte[]> messages) {
+    sentTo(member.name()::equals).forEach(call -> failSent(call, Reason.TOO_OLD));
+  }
+
+  /** Ends the calls that are waiting. A node that fails needs this too. */
+  @Override
+  public void stopping() {
+    var text = "The outcome of the job '%s' is unknown, because this instance's node has stopped";
+    for (var call : calls) {
+      call.result.completeExceptionally(
+          new RunNowException(Reason.INSTANCE_GONE, text.formatted(call.job)));
+    }
+  }
+
+  /** Ends the waiting calls, and closes the channel. */
+  public void close() {
+    channel.close();
+    stopping();
+  }
+
+  private boolean isListed(String name) {
+    return node.node(name).filter(member -> !member.state().deadOrLeft()).isPresent();
+  }
+
+  private List<Call> sentTo(Predicate<String> instance) {
+    return calls.stream()
+        .filter(call -> call.instance != null && instance.test(call.instance))
+        .toList();
+  }
+
+  private void tell(String member, RunMessage message) {
+    Channels.sendIfRunning(channel, List.of(member), message.encode());
+  }
+
+  private static void failSent(Call call, Reason reason) {
+    fail(call, reason, Objects.requireNonNull(call.instance));
+  }
+
+  private static void fail(Call call, Reason reason, String instance) {
+    call.result.completeExceptionally(RunFailures.of(reason, call.job, instance));
+  }
+}
