@@ -5,6 +5,7 @@ import io.memberlist.JoinProgress;
 import io.memberlist.Problem;
 import io.memberlist.spring.internal.status.FeatureStatus;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -19,6 +20,8 @@ public final class JoinBoard implements Supplier<JoinProgress>, FeatureStatus {
   private volatile JoinStatus status = JoinStatus.initial(List.of());
   private volatile boolean alone;
   private volatile Supplier<List<Problem>> problems = List::of;
+  private volatile BooleanSupplier searching = () -> false;
+  private volatile BooleanSupplier awaited = () -> false;
 
   JoinBoard() {}
 
@@ -46,6 +49,26 @@ public final class JoinBoard implements Supplier<JoinProgress>, FeatureStatus {
   @Override
   public List<Problem> problems() {
     return problems.get();
+  }
+
+  /** Sets what answers {@link #isSearching} for the current join. */
+  public void searchingWhile(BooleanSupplier join) {
+    searching = join;
+  }
+
+  /** Returns whether the node has reached nobody yet, although its seeds may name others. */
+  public boolean isSearching() {
+    return searching.getAsBoolean();
+  }
+
+  /** Sets what tells whether jobs are held back until the node has joined. */
+  public void awaitedWhile(BooleanSupplier jobs) {
+    awaited = jobs;
+  }
+
+  /** Returns whether jobs are held back until the node has joined. */
+  public boolean isAwaited() {
+    return awaited.getAsBoolean();
   }
 
   /** Notes that the latest attempt has shown this node to be the first of its cluster. */

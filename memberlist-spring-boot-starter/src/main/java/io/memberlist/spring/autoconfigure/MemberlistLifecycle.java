@@ -145,6 +145,9 @@ public class MemberlistLifecycle implements SmartLifecycle, BeanFactoryAware {
     }
     // Ownership must not take the join of an earlier run for one of this run.
     board.update(status -> JoinStatus.initial(seeds.configured()));
+    // Jobs must not slip through between the start of the node and that of its join.
+    boolean hasSeeds = seeds.any();
+    board.searchingWhile(() -> hasSeeds);
     if (memberlist.status() == Memberlist.Status.STOPPED) {
       left = false;
       memberlist.start();
@@ -154,7 +157,7 @@ public class MemberlistLifecycle implements SmartLifecycle, BeanFactoryAware {
     StartupLog.log(memberlist, autoConfigured ? properties.getPreset() : null, seeds.configured());
     InetSocketAddress address = memberlist.localNode().address();
     events.add(origin -> new MemberlistStartedEvent(origin, address));
-    if (seeds.any()) {
+    if (hasSeeds) {
       join(waitForJoin);
     }
     if (keepAlive != null && properties.isKeepAlive()) {

@@ -5,6 +5,9 @@ import io.memberlist.Memberlist;
 import io.memberlist.MemberlistException;
 import io.memberlist.cluster.Coordinator;
 import io.memberlist.cluster.Job;
+import io.memberlist.cluster.RunNowException;
+import io.memberlist.cluster.internal.runnow.RunFailures;
+import io.memberlist.spring.autoconfigure.JoinBoard;
 import io.memberlist.spring.autoconfigure.NodeTags;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistCoordinatorProperties;
 import io.memberlist.spring.discovery.ServiceTags;
@@ -15,6 +18,7 @@ import io.memberlist.spring.event.MemberlistStoppedEvent;
 import io.memberlist.spring.event.NodeJoinedEvent;
 import io.memberlist.spring.internal.Listeners;
 import io.memberlist.spring.internal.SoleInstance;
+import io.memberlist.spring.internal.config.TestMode;
 import io.memberlist.spring.internal.jobs.Availability;
 import io.memberlist.spring.internal.jobs.Elections;
 import io.memberlist.spring.internal.jobs.JobRunner;
@@ -26,6 +30,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -167,6 +172,27 @@ public final class MemberlistCoordinator
     runner().ifPresent(jobs -> jobs.runOnce(job, due, work));
   }
 
+  /**
+   * Runs a {@code @Scheduled @RunOnCoordinator} job once, now, on the instance that has it. Any
+   * instance may call this. The run has a thread of its own, leaves a record in {@link #jobs}, and
+   * replaces no due time: the job's scheduled runs wait for it, and so does a hand-over.
+   *
+   * <p>Another instance obeys only if it has a key, or {@code memberlist.trusted-network} is set.
+   *
+   * @param name the job's name, as in {@link #jobs}
+   * @return completes when the run has ended, however long that takes, and also if the job threw.
+   *     It fails with a {@link RunNowException} if the job was not started or its outcome is
+   *     unknown. The run is never repeated, and cancelling the future does not stop it.
+   */
+  public CompletableFuture<Job.Run> runNow(String name) {
+    return runner()
+        .map(jobs -> jobs.manualRuns().runNow(name))
+        .orElseGet(
+            () ->
+                CompletableFuture.failedFuture(
+                    RunFailures.of(RunNowException.Reason.NO_INSTANCE, name, "")));
+  }
+
   /** Returns the jobs of all instances of this application, each with its last run, by name. */
   public List<Job> jobs() {
     return consult().map(Coordinator::jobs).orElse(List.of());
@@ -191,7 +217,7 @@ public final class MemberlistCoordinator
   }
 
   private Optional<Coordinator> entered() {
-    return Optional.ofNullable(runner).map(JobRunner::election);
+    return Optional.ofNullable(runner).map(JobRunner::coordinator);
   }
 
   private boolean isAlone() {
@@ -243,7 +269,7 @@ public final class MemberlistCoordinator
 
   /** Enters the election. The result is empty if the node is a mock or this bean is closed. */
   Optional<Coordinator> election() {
-    return runner().map(JobRunner::election);
+    return runner().map(JobRunner::coordinator);
   }
 
   /**
@@ -252,9 +278,13 @@ public final class MemberlistCoordinator
   Optional<JobRunner> runner() {
     if (runner == null) {
       var context = context();
-      var created = enter(memberlist.get(), availability(), context);
+      var board =
+          context == null || TestMode.isOn(context.getEnvironment())
+              ? null
+              : context.getBeanProvider(JoinBoard.class).getIfUnique();
+      var created = enter(memberlist.get(), availability(), board, context);
       if (created != null && context != null) {
-        JobsStatus.register(context.getBeanFactory(), created.election());
+        JobsStatus.register(context.getBeanFactory(), memberlist.get(), created);
         created.registerMeters();
       }
     }
@@ -263,7 +293,10 @@ public final class MemberlistCoordinator
 
   /** Returns the runner if this call has created it. */
   private synchronized @Nullable JobRunner enter(
-      Memberlist node, Availability readiness, @Nullable ConfigurableApplicationContext context) {
+      Memberlist node,
+      Availability readiness,
+      @Nullable JoinBoard board,
+      @Nullable ConfigurableApplicationContext context) {
     wanted = true;
     if (runner != null || closed || node.config() == null) {
       return null;
@@ -280,7 +313,14 @@ public final class MemberlistCoordinator
             .clock(InstantSource.system())
             .listener(listeners, this::publish)
             .missed(task -> threads.newThread(task).start(), this::makeUp);
-    runner = new JobRunner(Elections.enter(builder, publisher), this::isAlone, context);
+    if (board != null) {
+      builder.joinWait(properties.getJoinWait(), board::isSearching);
+    }
+    var entered = Elections.enter(builder, publisher);
+    if (board != null) {
+      board.awaitedWhile(entered.election()::awaitsJoin);
+    }
+    runner = new JobRunner(node, entered, this::isAlone, context);
     return runner;
   }
 
@@ -307,7 +347,11 @@ public final class MemberlistCoordinator
       instances.warnOfOtherSpelling(memberlist.get(), joined.getNode());
     }
     // A node that fails does not tell its channels.
-    if (ended && runner != null) {
+    var jobs = runner;
+    if (event instanceof MemberlistFailedEvent && jobs != null) {
+      jobs.manualRuns().nodeFailed();
+    }
+    if (ended && jobs != null) {
       listeners.execute(
           () -> publish(granted && memberlist.get().status() == Memberlist.Status.RUNNING));
     }

@@ -15,6 +15,10 @@ import java.lang.annotation.Target;
  * other call runs on the coordinator. It is deferred while there is none at the start or in a
  * hand-over, and dropped with a warning after a failure.
  *
+ * <p>The annotation is for calls that every instance makes. It is not for methods that serve a web
+ * request, for work at the start, or for listeners of cluster events, and each of those gets a
+ * warning. To start a scheduled job by hand, use {@link MemberlistCoordinator#runNow}.
+ *
  * <p>The method must be called from outside its bean, and must not be private, static or final. A
  * skipped call returns null, zero or an empty result. A reactive method is guarded at each
  * subscription.

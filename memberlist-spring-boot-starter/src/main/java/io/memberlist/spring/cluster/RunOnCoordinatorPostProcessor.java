@@ -6,6 +6,7 @@ import io.memberlist.spring.internal.events.HeardTypes;
 import io.memberlist.spring.internal.jobs.CronScheduler;
 import io.memberlist.spring.internal.jobs.JobGuard;
 import io.memberlist.spring.internal.jobs.JobShapes;
+import io.memberlist.spring.internal.jobs.Occasions;
 import io.memberlist.spring.internal.jobs.ScheduledJobs;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -70,9 +71,13 @@ public final class RunOnCoordinatorPostProcessor
   /** Missing annotation processors that have already been reported. */
   private final Set<Class<?>> missing = new HashSet<>();
 
+  /** Guarded listeners that have already been reported, since a bean may be created many times. */
+  private final Set<Method> reported = ConcurrentHashMap.newKeySet();
+
   private final Set<String> guardedNames = ConcurrentHashMap.newKeySet();
   private volatile @Nullable ScheduledJobs jobs;
   private volatile boolean singletonsExist;
+  private Occasions occasions = new Occasions(null, Thread.currentThread());
   private @Nullable BeanFactory beans;
   private @Nullable ScheduledTaskRegistrar registrar;
 
@@ -84,6 +89,7 @@ public final class RunOnCoordinatorPostProcessor
   @Override
   public void setBeanFactory(BeanFactory beans) {
     this.beans = beans;
+    occasions = new Occasions(beans, Thread.currentThread());
   }
 
   /** Returns the lowest precedence, like the processors of other proxy-based annotations. */
@@ -104,7 +110,7 @@ public final class RunOnCoordinatorPostProcessor
   }
 
   private JobGuard guard(String beanName, Class<?> type) {
-    return new JobGuard(beanName, type, () -> coordinator.get().runner());
+    return new JobGuard(beanName, type, () -> coordinator.get().runner(), occasions);
   }
 
   @Override
@@ -118,6 +124,7 @@ public final class RunOnCoordinatorPostProcessor
     boolean ofClass = !AopUtils.isJdkDynamicProxy(bean) && shapes.needsClassProxy();
     var proxy = Proxies.guard(bean, beanName, guard(beanName, type), beans, ofClass);
     shapes.checkMethods(proxy);
+    warnOfClusterListeners(shapes);
     // Spring schedules the target of a scoped proxy, which is a bean of its own.
     if (!(bean instanceof AopInfrastructureBean) && isSchedulingEnabled()) {
       jobs().add(beanName, proxy, shapes, this::resolve);
@@ -126,6 +133,18 @@ public final class RunOnCoordinatorPostProcessor
     wrapSchedulerIfNeeded();
     enterElectionIfNeeded();
     return proxy;
+  }
+
+  private void warnOfClusterListeners(JobShapes shapes) {
+    for (var method : shapes.guardedListeners(RunOnCoordinatorPostProcessor::isClusterEvent)) {
+      if (reported.add(method)) {
+        log.warn(
+            "{} listens to a cluster event and has @RunOnCoordinator, so events are handled nowhere"
+                + " or twice whenever the coordinator changes, as in every rollout. To handle each"
+                + " once, publish an ordinary Spring event for it, and remove @RunOnCoordinator",
+            name(method));
+      }
+    }
   }
 
   private boolean isSchedulingEnabled() {
@@ -170,9 +189,15 @@ public final class RunOnCoordinatorPostProcessor
    * scheduler until there is a bean with a guarded method.
    */
   @Override
-  public synchronized void configureTasks(ScheduledTaskRegistrar tasks) {
-    registrar = tasks;
+  public void configureTasks(ScheduledTaskRegistrar tasks) {
+    synchronized (this) {
+      registrar = tasks;
+    }
     wrapSchedulerIfNeeded();
+    var known = jobs;
+    if (known != null) {
+      known.schedulerBegins();
+    }
   }
 
   /**
@@ -272,9 +297,15 @@ public final class RunOnCoordinatorPostProcessor
   }
 
   private static boolean isOurs(Class<?> event) {
-    return MemberlistEvent.class.isAssignableFrom(event)
-        || event == ReceivedClusterEvent.class
-        || event.isAnnotationPresent(ClusterEvent.class);
+    return MemberlistEvent.class.isAssignableFrom(event) || isClusterEvent(event);
+  }
+
+  private static boolean isClusterEvent(Class<?> event) {
+    return event == ReceivedClusterEvent.class
+        || event.isAnnotationPresent(ClusterEvent.class)
+        || (event.isSealed()
+            && Arrays.stream(event.getPermittedSubclasses())
+                .anyMatch(RunOnCoordinatorPostProcessor::isClusterEvent));
   }
 
   /** Goes by the type, because the names of these beans differ between Spring 6 and 7. */
@@ -314,7 +345,7 @@ public final class RunOnCoordinatorPostProcessor
           && chain.indexOf(advisor) == 0
           && chain.getAdvisorCount() > 1
           && chain.getAdvisors()[1] instanceof AsyncAnnotationAdvisor) {
-        chain.replaceAdvisor(advisor, new DefaultPointcutAdvisor(GUARDED, JobGuard.BEFORE_ASYNC));
+        chain.replaceAdvisor(advisor, new DefaultPointcutAdvisor(GUARDED, guard.beforeAsync()));
         chain.addAdvisor(2, advisor);
       }
       return proxy;

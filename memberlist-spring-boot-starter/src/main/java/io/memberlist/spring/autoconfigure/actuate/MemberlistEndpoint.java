@@ -38,6 +38,7 @@ public class MemberlistEndpoint {
   private final NodeOperations node;
   private final EventHistory events;
   private final OverviewOperations overview;
+  private final JobOperations jobs;
 
   MemberlistEndpoint(
       Memberlist memberlist,
@@ -47,7 +48,8 @@ public class MemberlistEndpoint {
       KeyOperations keys,
       ClusterKeyOperations clusterKeys,
       EventHistory events,
-      OverviewOperations overview) {
+      OverviewOperations overview,
+      JobOperations jobs) {
     this.memberlist = memberlist;
     this.cluster = cluster;
     this.config = config;
@@ -56,6 +58,7 @@ public class MemberlistEndpoint {
     this.clusterKeys = clusterKeys;
     this.events = events;
     this.overview = overview;
+    this.jobs = jobs;
   }
 
   /** Returns an overview of the node and the cluster. */
@@ -129,11 +132,20 @@ public class MemberlistEndpoint {
     };
   }
 
-  /** Sets a tag by name ({@code tags}) or makes a key primary by fingerprint ({@code keys}). */
+  /** Runs a job now, and waits for its end for the given time, or for 10 s if that is null. */
+  Object runJob(String[] name, @Nullable Duration timeout) {
+    return jobs.run(join(name), timeout);
+  }
+
+  /**
+   * Sets a tag by name ({@code tags}), makes a key primary by fingerprint ({@code keys}), or runs a
+   * job by name ({@code jobs}).
+   */
   public Object change(String section, String[] name, @Nullable String value) {
     return switch (section) {
       case "tags" -> node.setTag(join(name), value, NodeOperations.DEFAULT_TIMEOUT);
       case "keys" -> keys.use(join(name));
+      case "jobs" -> runJob(name, null);
       default -> throw unknown(section);
     };
   }

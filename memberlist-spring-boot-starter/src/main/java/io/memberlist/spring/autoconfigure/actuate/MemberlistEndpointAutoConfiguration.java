@@ -125,7 +125,8 @@ public final class MemberlistEndpointAutoConfiguration {
           new KeyOperations(memberlist, ring -> keyringFile.ifAvailable(file -> file.update(ring))),
           new ClusterKeyOperations(memberlist, board, rotation.getIfUnique()),
           events,
-          new OverviewOperations(overview));
+          new OverviewOperations(overview),
+          new JobOperations(coordinator));
     }
 
     @Bean

@@ -25,6 +25,8 @@ import org.springframework.lang.Nullable;
 @EndpointWebExtension(endpoint = MemberlistEndpoint.class)
 public class MemberlistEndpointWebExtension {
 
+  private static final int ACCEPTED = 202;
+
   private final MemberlistEndpoint delegate;
   private final Memberlist memberlist;
   private final JoinBoard board;
@@ -64,7 +66,8 @@ public class MemberlistEndpointWebExtension {
     return switch (path.length) {
       case 0 -> error(missingOperation());
       case 1 -> operate(path[0], seeds, timeout, key, primary);
-      default -> change(path[0], rest(path), value);
+      default ->
+          path[0].equals("jobs") ? runJob(rest(path), timeout) : change(path[0], rest(path), value);
     };
   }
 
@@ -116,6 +119,14 @@ public class MemberlistEndpointWebExtension {
   /** Calls {@link MemberlistEndpoint#change}. Status codes: 200, 400, 404, 409, 503, 504. */
   public WebEndpointResponse<Object> change(String section, String[] name, @Nullable String value) {
     return respond(() -> delegate.change(section, name, value));
+  }
+
+  /** Status codes: 200 once the run has ended, 202 before that, 404, 409, 502, 503. */
+  private WebEndpointResponse<Object> runJob(String[] name, @Nullable Duration timeout) {
+    var response = respond(() -> delegate.runJob(name, timeout));
+    return JobOperations.isPending(response.getBody())
+        ? new WebEndpointResponse<>(response.getBody(), ACCEPTED)
+        : response;
   }
 
   /** Calls {@link MemberlistEndpoint#remove}. Status codes: 200, 204, 400, 404, 409, 503, 504. */

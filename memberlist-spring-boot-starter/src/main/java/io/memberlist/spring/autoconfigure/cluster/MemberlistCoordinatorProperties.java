@@ -23,6 +23,12 @@ public class MemberlistCoordinatorProperties implements CheckedProperties {
   /** How late a missed run of a cron job, or a deferred call, may still start. */
   private Duration maxLateness = Duration.ofMinutes(10);
 
+  /**
+   * How long after its start an instance holds scheduled jobs back while it has reached none of the
+   * other members that its seeds name. 0 switches that off.
+   */
+  private Duration joinWait = Duration.ofMinutes(1);
+
   public Duration getSettleTime() {
     return settleTime;
   }
@@ -55,6 +61,14 @@ public class MemberlistCoordinatorProperties implements CheckedProperties {
     this.maxLateness = maxLateness;
   }
 
+  public Duration getJoinWait() {
+    return joinWait;
+  }
+
+  public void setJoinWait(Duration joinWait) {
+    this.joinWait = joinWait;
+  }
+
   @Override
   public List<Violation> violations() {
     return new PropertyViolations("memberlist.coordinator.")
@@ -62,6 +76,7 @@ public class MemberlistCoordinatorProperties implements CheckedProperties {
         .atLeast("min-members", minMembers, 1)
         .notNegative("hand-over-timeout", handOverTimeout)
         .notNegative("max-lateness", maxLateness)
+        .notNegative("join-wait", joinWait)
         .all();
   }
 }

@@ -34,13 +34,25 @@ public final class CronScheduler implements TaskScheduler {
    * @param period the delay or rate of such another job; zero if it runs once
    * @param scheduler runs a task where the job itself would run
    * @param leftOut the due times that have come while this one was late, which Spring leaves out
+   * @param manual the run on demand that the call stands for, which already has its turn
    */
   record Due(
       String method,
       @Nullable Instant instant,
       Duration period,
       Executor scheduler,
-      List<Instant> leftOut) {}
+      List<Instant> leftOut,
+      @Nullable JobRun manual) {
+
+    Due(
+        String method,
+        @Nullable Instant instant,
+        Duration period,
+        Executor scheduler,
+        List<Instant> leftOut) {
+      this(method, instant, period, scheduler, leftOut, null);
+    }
+  }
 
   private record Cron(String method, Trigger trigger, Executor alike, ScheduledFuture<?> future) {}
 
@@ -165,10 +177,18 @@ public final class CronScheduler implements TaskScheduler {
             each -> run(new Due(method, instant, Duration.ZERO, each.alike, List.of()), call));
   }
 
-  private static void run(Due due, Runnable call) {
+  /**
+   * Makes a call count as a run on demand, and returns whether it has reached the method's guard.
+   */
+  static boolean runAsManual(String method, JobRun manual, Runnable call) {
+    return run(new Due(method, null, Duration.ZERO, Runnable::run, List.of(), manual), call);
+  }
+
+  private static boolean run(Due due, Runnable call) {
     RUNNING.set(due);
     try {
       call.run();
+      return RUNNING.get() == null;
     } finally {
       RUNNING.remove();
     }

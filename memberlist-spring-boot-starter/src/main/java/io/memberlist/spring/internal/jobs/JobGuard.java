@@ -1,7 +1,7 @@
 package io.memberlist.spring.internal.jobs;
 
-import io.memberlist.cluster.Coordinator.Turn;
 import io.memberlist.spring.internal.jobs.CronScheduler.Due;
+import io.memberlist.spring.internal.jobs.JobRun.Cause;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -25,18 +26,36 @@ import org.springframework.core.KotlinDetector;
 /** Lets the guarded methods of one bean run only when the coordinator gives them a turn. */
 public final class JobGuard implements MethodInterceptor {
 
-  /** Carries a due time across {@code @Async}, which moves the call to another thread. */
-  public static final MethodInterceptor BEFORE_ASYNC =
-      invocation -> {
-        var due = CronScheduler.take(invocation.getMethod());
-        ((ProxyMethodInvocation) invocation).setUserAttribute(Due.class.getName(), due);
-        return invocation.proceed();
-      };
-
   static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.coordinator");
 
   /** A guarded method, by the name that the instances know it by. */
-  private record Guarded(String name, boolean scheduled) {}
+  private record Guarded(
+      String name,
+      Method method,
+      boolean scheduled,
+      @Nullable Occasion declared,
+      AtomicBoolean warned) {
+
+    /** Returns the occasion of a call that the scheduler has not made, given that of its thread. */
+    @Nullable Occasion occasion(@Nullable Occasion ofThread) {
+      if (declared != null) {
+        return declared;
+      }
+      if (scheduled && JobShapes.eventTypes(method).isEmpty()) {
+        return ofThread == Occasion.START ? ofThread : Occasion.BY_HAND;
+      }
+      return ofThread;
+    }
+
+    void warnOnce(@Nullable Occasion occasion) {
+      if (occasion != null && !warned.getAndSet(true)) {
+        occasion.warn(method.getDeclaringClass().getSimpleName() + "." + method.getName(), name);
+      }
+    }
+  }
+
+  /** What the calling thread knows about a call. */
+  private record Caller(Thread thread, @Nullable Due due, @Nullable Occasion occasion) {}
 
   /**
    * Identifies a deferred call. Its text is logged, and so leaves out the arguments. Its hash is
@@ -69,10 +88,13 @@ public final class JobGuard implements MethodInterceptor {
   private final String beanName;
   private final Class<?> type;
   private final Supplier<Optional<JobRunner>> runner;
+  private final Occasions occasions;
   private final Map<Method, Guarded> methods = new ConcurrentHashMap<>();
 
   /** Creates the guard of a bean of the given class. */
-  public JobGuard(String beanName, Class<?> type, Supplier<Optional<JobRunner>> runner) {
+  public JobGuard(
+      String beanName, Class<?> type, Supplier<Optional<JobRunner>> runner, Occasions occasions) {
+    this.occasions = occasions;
     this.beanName = beanName;
     this.type = type;
     this.runner = runner;
@@ -84,15 +106,15 @@ public final class JobGuard implements MethodInterceptor {
     if (JobShapes.isReactive(invocation.getMethod())) {
       return ReactiveJobs.guard(invocation, this);
     }
-    var turn = ask(invocation, late -> runLate(invocation, late));
-    if (turn.isEmpty()) {
+    var granted = ask(invocation, late -> runLate(invocation, late));
+    if (granted.isEmpty()) {
       return nothing(invocation.getMethod().getReturnType());
     }
-    return run(invocation, turn.get());
+    return run(invocation, granted.get());
   }
 
-  private @Nullable Object run(MethodInvocation invocation, Turn turn) throws Throwable {
-    long start = System.nanoTime();
+  private static @Nullable Object run(MethodInvocation invocation, JobRun run) throws Throwable {
+    run.begin();
     Throwable failure = null;
     try {
       return invocation.proceed();
@@ -100,41 +122,64 @@ public final class JobGuard implements MethodInterceptor {
       failure = e;
       throw e;
     } finally {
-      try (turn) {
-        ended(invocation.getMethod(), start, failure);
+      try (run) {
+        run.end(failure);
       }
     }
   }
 
-  private void runLate(MethodInvocation invocation, Turn turn) {
+  private static void runLate(MethodInvocation invocation, JobRun late) {
     try {
-      run(invocation, turn);
+      run(invocation, late);
     } catch (Throwable e) {
       log.error("{} failed", invocation.getMethod(), e);
     }
   }
 
-  /** Records a run that began at the given {@link System#nanoTime}. */
-  void ended(Method method, long start, @Nullable Throwable failure) {
-    var name = guarded(method).name;
-    runner.get().ifPresent(jobs -> jobs.ended(name, name, start, failure));
+  /** Returns the advice that goes before {@code @Async}, which moves the call to another thread. */
+  public MethodInterceptor beforeAsync() {
+    return call -> {
+      ((ProxyMethodInvocation) call).setUserAttribute(Caller.class.getName(), caller(call));
+      return call.proceed();
+    };
   }
 
-  /** Returns a turn to run now. Otherwise, {@code late} may get one on a scheduler's thread. */
-  Optional<Turn> ask(ProxyMethodInvocation invocation, Consumer<Turn> late) {
+  private Caller caller(MethodInvocation call) {
+    return new Caller(
+        Thread.currentThread(), CronScheduler.take(call.getMethod()), occasions.current());
+  }
+
+  /**
+   * Returns a run that may begin now. Otherwise, {@code late} may get one on a scheduler's thread.
+   */
+  Optional<JobRun> ask(ProxyMethodInvocation invocation, Consumer<JobRun> late) {
     var method = invocation.getMethod();
     var guarded = guarded(method);
-    var due =
-        invocation.getUserAttribute(Due.class.getName()) instanceof Due carried
-            ? carried
-            : CronScheduler.take(method);
+    var carried = (Caller) invocation.getUserAttribute(Caller.class.getName());
+    var caller = carried != null ? carried : caller(invocation);
+    // A reactive method is called once, and the scheduler only subscribes at each due time.
+    var due = caller.due != null ? caller.due : CronScheduler.take(method);
     // A periodic method that calls a guarded one of the same name does not make that one periodic.
-    var own = due != null && (guarded.scheduled || due.instant() != null) ? due : null;
+    if (due != null && (guarded.scheduled || due.instant() != null)) {
+      var cause =
+          caller.thread != Thread.currentThread() || JobShapes.isReactive(method)
+              ? Cause.ASYNC_SCHEDULER
+              : Cause.SCHEDULER;
+      // Of scheduled calls, only that of a job with nothing but an initial delay is ever dropped.
+      Runnable skipped = () -> guarded.warnOnce(Occasion.START);
+      return runner
+          .get()
+          .flatMap(jobs -> jobs.askScheduled(guarded.name, due, cause, late, skipped));
+    }
     var arguments = Arrays.asList(invocation.getArguments());
     int continuation = KotlinDetector.isSuspendingFunction(method) ? 1 : 0;
     var call =
         new Call(this, method, guarded.name, arguments.subList(0, arguments.size() - continuation));
-    return runner.get().flatMap(jobs -> jobs.ask(guarded.name, own, call, late));
+    var occasion = guarded.occasion(caller.occasion);
+    return runner
+        .get()
+        .flatMap(
+            jobs -> jobs.askCalled(guarded.name, call, late, () -> guarded.warnOnce(occasion)));
   }
 
   private Guarded guarded(Method invoked) {
@@ -142,7 +187,12 @@ public final class JobGuard implements MethodInterceptor {
         invoked,
         key -> {
           var method = AopUtils.getMostSpecificMethod(key, type);
-          return new Guarded(ScheduledJobs.name(beanName, method), JobShapes.isScheduled(method));
+          return new Guarded(
+              ScheduledJobs.name(beanName, method),
+              method,
+              JobShapes.isScheduled(method),
+              Occasions.declaredBy(method),
+              new AtomicBoolean());
         });
   }
 

@@ -1,7 +1,7 @@
 package io.memberlist.spring.internal.jobs;
 
-import io.memberlist.cluster.Coordinator;
-import io.memberlist.cluster.Job;
+import io.memberlist.Memberlist;
+import io.memberlist.cluster.internal.coordinator.Election;
 import io.memberlist.spring.internal.FeatureMeters;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
@@ -24,19 +24,22 @@ final class JobMeters {
 
   private record Series(String job, boolean success) {}
 
-  private final Coordinator election;
+  private final Memberlist node;
+  private final Election election;
   private final Map<String, Schedule> schedules = new ConcurrentHashMap<>();
   private final Map<String, Gauge> gauges = new HashMap<>();
   private final Map<Series, Timer> timers = new HashMap<>();
   private @Nullable MeterRegistry registry;
   private Tags tags = Tags.empty();
 
-  private JobMeters(Coordinator election) {
+  private JobMeters(Memberlist node, Election election) {
+    this.node = node;
     this.election = election;
   }
 
-  static JobMeters register(Coordinator election, ConfigurableApplicationContext context) {
-    var meters = new JobMeters(election);
+  static JobMeters register(
+      Memberlist node, Election election, ConfigurableApplicationContext context) {
+    var meters = new JobMeters(node, election);
     FeatureMeters.register(context, meters::bind);
     return meters;
   }
@@ -46,7 +49,11 @@ final class JobMeters {
     registry = found;
     tags = common;
     schedules.forEach(this::add);
-    return List.of();
+    return List.of(
+        Gauge.builder("memberlist.job.awaiting.join", () -> election.awaitsJoin() ? 1 : 0)
+            .description("1 while this instance holds its scheduled jobs back until it has joined")
+            .tags(common)
+            .register(found));
   }
 
   /** The timers exist from the start, since a rate misses the first value of a series. */
@@ -90,16 +97,19 @@ final class JobMeters {
                 .register(bound));
   }
 
-  /** A run may take as long as the last one did before it counts as overdue. */
+  /**
+   * A run may take as long as the last one did before it counts as overdue. An instance whose node
+   * has left hears of no runs, and so cannot tell.
+   */
   private double overdueSeconds(String name) {
     var schedule = schedules.get(name);
-    if (schedule == null) {
+    if (schedule == null || node.status() != Memberlist.Status.RUNNING) {
       return 0;
     }
-    var job = election.jobs().stream().filter(each -> each.name().equals(name)).findAny();
-    var usual = job.map(Job::lastRun).map(Job.Run::duration).orElse(Duration.ZERO);
+    var job = election.job(name).job();
+    var usual = job.lastRun() == null ? Duration.ZERO : job.lastRun().duration();
     return schedule
-        .next(job.map(Job::lastSuccess).orElse(null))
+        .afterSuccess(job.lastSuccess())
         .map(due -> Math.max(0, Duration.between(due.plus(usual), Instant.now()).toSeconds()))
         .orElse(0L);
   }

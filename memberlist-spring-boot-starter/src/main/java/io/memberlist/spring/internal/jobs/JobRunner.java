@@ -1,12 +1,19 @@
 package io.memberlist.spring.internal.jobs;
 
+import io.memberlist.Memberlist;
 import io.memberlist.cluster.Coordinator;
 import io.memberlist.cluster.Coordinator.Turn;
+import io.memberlist.cluster.Job;
+import io.memberlist.cluster.internal.coordinator.Election;
+import io.memberlist.cluster.internal.coordinator.JobView;
 import io.memberlist.spring.internal.jobs.CronScheduler.Due;
+import io.memberlist.spring.internal.jobs.JobRun.Cause;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -16,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
@@ -35,9 +43,14 @@ public final class JobRunner {
 
   private static final int MOST_NAMES = 1000;
 
-  private final Coordinator election;
+  private final Memberlist node;
+  private final Coordinator coordinator;
+  private final Election election;
   private final BooleanSupplier alone;
   private final @Nullable ConfigurableApplicationContext context;
+  private final ManualRuns manualRuns;
+  private final Map<String, JobTimes> times = new ConcurrentHashMap<>();
+  private final Set<JobRun> running = ConcurrentHashMap.newKeySet();
   private volatile @Nullable JobMeters meters;
 
   /** The latest due time of each name that has run without the election. */
@@ -49,16 +62,32 @@ public final class JobRunner {
    * @param alone whether jobs may run without asking the election
    */
   public JobRunner(
-      Coordinator election,
+      Memberlist node,
+      Coordinator coordinator,
       BooleanSupplier alone,
       @Nullable ConfigurableApplicationContext context) {
-    this.election = election;
+    this.node = node;
+    this.coordinator = coordinator;
+    this.election = coordinator.election();
     this.alone = alone;
     this.context = context;
+    manualRuns = new ManualRuns(node, this, context == null ? null : context.getEnvironment());
   }
 
-  public Coordinator election() {
+  public Coordinator coordinator() {
+    return coordinator;
+  }
+
+  public ManualRuns manualRuns() {
+    return manualRuns;
+  }
+
+  Election election() {
     return election;
+  }
+
+  boolean isAlone() {
+    return alone.getAsBoolean();
   }
 
   /** Registers the meters. It looks up beans, so the caller must hold no lock. */
@@ -66,11 +95,14 @@ public final class JobRunner {
     if (context != null
         && ClassUtils.isPresent(
             "io.micrometer.core.instrument.MeterRegistry", getClass().getClassLoader())) {
-      meters = JobMeters.register(election, context);
+      meters = JobMeters.register(node, election, context);
     }
   }
 
-  void add(String job, Schedule schedule) {
+  /** Adds a scheduled job, with what calls its method for a run on demand. */
+  void add(String job, Schedule schedule, Consumer<JobRun> method) {
+    times.put(job, new JobTimes(schedule, Instant.now()));
+    manualRuns.add(job, method);
     election.addJob(job, schedule.toString());
     var present = meters;
     if (present != null) {
@@ -80,33 +112,80 @@ public final class JobRunner {
 
   void remove(String job) {
     election.removeJob(job);
+    manualRuns.remove(job);
+    times.remove(job);
     var present = meters;
     if (present != null) {
       present.remove(job);
     }
   }
 
+  void schedulerBegins() {
+    times.values().forEach(each -> each.scheduled(Instant.now()));
+  }
+
+  /** Returns null unless this instance schedules the job. */
+  @Nullable JobTimes times(String job) {
+    return times.get(job);
+  }
+
+  List<JobRun> running() {
+    return List.copyOf(running);
+  }
+
   /**
-   * Returns a turn to run now. Otherwise, {@code late} may get one on a scheduler's thread.
+   * Asks for a call by the scheduler. Unless it may run now, {@code late} may get it later.
    *
-   * @param due why the scheduler calls the job, or null for any other caller
-   * @param call identifies such another call
+   * @param skipped is told if the call is dropped for good, because another instance has the job
    */
-  Optional<Turn> ask(String job, @Nullable Due due, Object call, Consumer<Turn> late) {
-    if (alone.getAsBoolean()) {
-      return Optional.of(() -> {});
+  Optional<JobRun> askScheduled(
+      String job, Due due, Cause cause, Consumer<JobRun> late, Runnable skipped) {
+    if (due.manual() != null) {
+      return Optional.of(due.manual());
     }
-    var later = onScheduler(due == null ? null : due.scheduler(), late);
-    if (due == null) {
-      return election.call(call, later);
-    }
+    var now = Instant.now();
     var instant = due.instant();
-    if (instant == null) {
-      return election.periodic(job, due.period(), later);
+    var own = times.get(job);
+    if (own != null) {
+      // A scheduler may call a moment early, and the next due time must follow this one even so.
+      own.called(instant != null && instant.isAfter(now) ? instant : now);
     }
-    var answer = election.due(job, instant, later);
-    due.leftOut().forEach(each -> election.leftOut(job, each));
-    return await(answer);
+    var later =
+        onScheduler(due.scheduler(), turn -> late.accept(new JobRun(this, job, job, cause, turn)));
+    Optional<Turn> turn;
+    if (isAlone()) {
+      manualRuns.awaitEnd(job);
+      turn = Optional.of(() -> {});
+    } else if (instant == null) {
+      turn = election.periodic(job, due.period(), later, skipped);
+    } else {
+      var answer = coordinator.due(job, instant, later);
+      due.leftOut().forEach(each -> election.leftOut(job, each));
+      turn = await(answer);
+    }
+    if (turn.isEmpty() && own != null) {
+      var view = election.job(job);
+      var holder = view.job().instance();
+      boolean elsewhere = holder != null && !holder.equals(node.config().name());
+      own.refused(instant != null ? instant : now, elsewhere, lastEnd(view));
+    }
+    return turn.map(granted -> new JobRun(this, job, job, cause, granted));
+  }
+
+  /** Returns when the latest run ended or was lost; null if none is known. */
+  static @Nullable Instant lastEnd(JobView view) {
+    var run = view.lost() != null ? view.lost() : view.job().lastRun();
+    return run == null ? null : run.started().plus(run.duration());
+  }
+
+  /** Like {@link #askScheduled}, for any other caller. Equal calls are deferred only once. */
+  Optional<JobRun> askCalled(String job, Object call, Consumer<JobRun> late, Runnable skipped) {
+    Function<Turn, JobRun> run = turn -> new JobRun(this, job, job, Cause.CALL, turn);
+    return isAlone()
+        ? Optional.of(run.apply(() -> {}))
+        : election
+            .call(call, onScheduler(null, turn -> late.accept(run.apply(turn))), skipped)
+            .map(run);
   }
 
   /** Runs a due time on this thread if it is this instance's now, or later on the scheduler. */
@@ -120,9 +199,7 @@ public final class JobRunner {
           }
         };
     var turn =
-        alone.getAsBoolean()
-            ? takeAlone(job, due)
-            : await(election.due(job, due, onScheduler(null, late)));
+        isAlone() ? takeAlone(job, due) : await(coordinator.due(job, due, onScheduler(null, late)));
     turn.ifPresent(granted -> run(job, granted, work));
   }
 
@@ -134,7 +211,7 @@ public final class JobRunner {
   }
 
   private void run(String job, Turn turn, Runnable work) {
-    long start = System.nanoTime();
+    var run = new JobRun(this, job, NAMED_IN_CODE, Cause.SCHEDULER, turn).begin();
     Throwable failure = null;
     try {
       work.run();
@@ -142,20 +219,32 @@ public final class JobRunner {
       failure = e;
       throw e;
     } finally {
-      try (turn) {
-        ended(job, NAMED_IN_CODE, start, failure);
+      try (run) {
+        run.end(failure);
       }
     }
   }
 
-  /** Records a run that began at the given {@link System#nanoTime}. */
-  void ended(String job, String nameInMeters, long start, @Nullable Throwable failure) {
-    var duration = Duration.ofNanos(System.nanoTime() - start);
-    election.ran(job, duration, failure);
+  void began(JobRun run) {
+    running.add(run);
+  }
+
+  /** Records a run that has just ended, and returns that record. */
+  Job.Run ended(JobRun run, Duration duration, @Nullable Throwable failure) {
+    var record = election.ran(run.job, duration, failure);
     var present = meters;
     if (present != null) {
-      present.ran(nameInMeters, duration, failure == null);
+      present.ran(run.nameInMeters, duration, failure == null);
     }
+    return record;
+  }
+
+  void closed(JobRun run) {
+    var own = times.get(run.job);
+    if (own != null && (run.cause == Cause.SCHEDULER || run.cause == Cause.ASYNC_SCHEDULER)) {
+      own.ended(Instant.now());
+    }
+    running.remove(run);
   }
 
   /** A scheduler with a concurrency limit blocks its caller, which must not be the election. */
@@ -194,6 +283,7 @@ public final class JobRunner {
   /** Leaves the election, and removes the meters. */
   public void close() {
     election.close();
+    manualRuns.close();
     var present = meters;
     if (present != null) {
       present.close();

@@ -5,10 +5,15 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.PayloadApplicationEvent;
+import org.springframework.context.event.EventListener;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.ReactiveAdapterRegistry;
+import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
@@ -57,6 +62,30 @@ public final class JobShapes {
             ? null
             : ReactiveAdapterRegistry.getSharedInstance().getAdapter(result);
     return adapter != null && adapter.getDescriptor().isDeferred();
+  }
+
+  /** Returns the types of the events that a method listens to; none unless it is a listener. */
+  static List<Class<?>> eventTypes(Method method) {
+    var listener = AnnotatedElementUtils.findMergedAnnotation(method, EventListener.class);
+    boolean implemented =
+        ApplicationListener.class.isAssignableFrom(method.getDeclaringClass())
+            && method.getName().equals("onApplicationEvent");
+    if (listener != null && listener.classes().length > 0) {
+      return List.of(listener.classes());
+    }
+    if ((listener == null && !implemented) || method.getParameterCount() == 0) {
+      return List.of();
+    }
+    var type = ResolvableType.forMethodParameter(method, 0);
+    boolean wrapped = type.toClass() == PayloadApplicationEvent.class;
+    return List.of((wrapped ? type.getGeneric() : type).toClass());
+  }
+
+  /** Returns the guarded methods that listen to a type of event. */
+  public List<Method> guardedListeners(Predicate<Class<?>> event) {
+    return methods.stream()
+        .filter(method -> isGuarded(method) && eventTypes(method).stream().anyMatch(event))
+        .toList();
   }
 
   /** Returns the names of the guarded methods. */

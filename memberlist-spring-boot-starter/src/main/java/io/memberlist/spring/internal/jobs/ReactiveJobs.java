@@ -1,6 +1,5 @@
 package io.memberlist.spring.internal.jobs;
 
-import io.memberlist.cluster.Coordinator.Turn;
 import java.lang.reflect.Method;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -28,8 +27,8 @@ final class ReactiveJobs {
         Flux.defer(
             () ->
                 guard
-                    .ask(invocation, turn -> runLate(invocation, guard, turn))
-                    .map(turn -> run(invocation, guard, turn))
+                    .ask(invocation, late -> runLate(invocation, late))
+                    .map(granted -> run(invocation, granted))
                     .orElseGet(Flux::empty));
     if (KotlinDetector.isSuspendingFunction(method)) {
       // Spring's proxy turns this publisher into the result of the suspending function.
@@ -51,20 +50,16 @@ final class ReactiveJobs {
     toFlux(result).subscribe(value -> {}, e -> JobGuard.log.error("{} failed", method, e));
   }
 
-  private static void runLate(ProxyMethodInvocation invocation, JobGuard guard, Turn turn) {
-    run(invocation, guard, turn)
+  private static void runLate(ProxyMethodInvocation invocation, JobRun late) {
+    run(invocation, late)
         .subscribe(value -> {}, e -> JobGuard.log.error("{} failed", invocation.getMethod(), e));
   }
 
-  private static Flux<Object> run(ProxyMethodInvocation invocation, JobGuard guard, Turn turn) {
-    var method = invocation.getMethod();
+  private static Flux<Object> run(ProxyMethodInvocation invocation, JobRun granted) {
     return Flux.using(
-        System::nanoTime,
-        start ->
-            proceed(invocation)
-                .doOnComplete(() -> guard.ended(method, start, null))
-                .doOnError(failure -> guard.ended(method, start, failure)),
-        start -> turn.close());
+        granted::begin,
+        run -> proceed(invocation).doOnComplete(() -> run.end(null)).doOnError(run::end),
+        JobRun::close);
   }
 
   private static Flux<Object> proceed(ProxyMethodInvocation invocation) {

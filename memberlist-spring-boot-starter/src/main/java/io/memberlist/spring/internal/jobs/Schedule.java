@@ -10,9 +10,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.format.annotation.DurationFormat;
@@ -28,11 +29,42 @@ import org.springframework.util.StringUtils;
  */
 final class Schedule {
 
-  /** One annotation, with what gives its next run after an instant, if there is one. */
-  private record Part(String text, Function<Instant, @Nullable Instant> next) {}
+  /** One annotation. From the start and the end of a run it tells the next, if there is one. */
+  private record Part(String text, BiFunction<Instant, Instant, @Nullable Instant> next) {
+    boolean isCron() {
+      return text.startsWith("cron ");
+    }
+  }
 
   private final List<Part> parts = new ArrayList<>();
-  private Instant beginning = Instant.now();
+  private final Instant created = Instant.now();
+  private Duration initialDelay = Duration.ZERO;
+
+  private Schedule() {}
+
+  /** Reads the text of another instance's schedule. What it cannot read is never due. */
+  static Schedule parse(String text) {
+    var schedule = new Schedule();
+    for (var part : text.split(", ", -1)) {
+      var words = List.of(part.split(" ", -1));
+      try {
+        switch (words.get(0)) {
+          case "fixedDelay" -> schedule.addDelay(Duration.parse(words.get(1)));
+          case "fixedRate" -> schedule.addRate(Duration.parse(words.get(1)));
+          case "cron" -> {
+            int zone = words.get(1).startsWith("@") ? 2 : 7;
+            schedule.addCron(
+                String.join(" ", words.subList(1, zone)),
+                zone < words.size() ? words.get(zone) : "");
+          }
+          default -> {}
+        }
+      } catch (RuntimeException e) {
+        JobGuard.log.debug("Could not read the schedule of another instance", e);
+      }
+    }
+    return schedule;
+  }
 
   /** Reads a method's annotations, whose placeholders {@code resolver} replaces. */
   Schedule(Method method, UnaryOperator<String> resolver) {
@@ -43,7 +75,7 @@ final class Schedule {
         add(each, resolver);
       } catch (RuntimeException e) {
         // Spring refuses the same annotation next, and says which method has it.
-        parts.add(new Part("unreadable", after -> null));
+        parts.add(new Part("unreadable", (start, end) -> null));
       }
     }
   }
@@ -59,13 +91,25 @@ final class Schedule {
     if (!cron.isEmpty() && !cron.equals(Scheduled.CRON_DISABLED)) {
       addCron(cron, resolver.apply(scheduled.zone()));
     } else if (delay != null) {
-      parts.add(new Part("fixedDelay " + delay, after -> after.plus(delay)));
+      addDelay(delay);
     } else if (rate != null) {
-      parts.add(new Part("fixedRate " + rate, after -> after.plus(rate)));
+      addRate(rate);
     } else if (initial != null) {
-      parts.add(new Part("initialDelay " + initial, after -> null));
+      parts.add(new Part("initialDelay " + initial, (start, end) -> null));
     }
-    beginning = initial == null ? beginning : Instant.now().plus(initial);
+    initialDelay = initial == null ? initialDelay : initial;
+  }
+
+  private void addDelay(Duration delay) {
+    parts.add(new Part("fixedDelay " + delay, (start, end) -> end.plus(delay)));
+  }
+
+  /** After a run that took longer than its period, the next is due at once. */
+  private void addRate(Duration rate) {
+    parts.add(
+        new Part(
+            "fixedRate " + rate,
+            (start, end) -> start.plus(rate).isAfter(end) ? start.plus(rate) : end));
   }
 
   private void addCron(String cron, String zone) {
@@ -75,8 +119,8 @@ final class Schedule {
     parts.add(
         new Part(
             ("cron " + cron + " " + zone).strip(),
-            after -> {
-              var next = expression.next(after.atZone(id));
+            (start, end) -> {
+              var next = expression.next(end.atZone(id));
               return next == null ? null : next.toInstant();
             }));
   }
@@ -92,13 +136,35 @@ final class Schedule {
     return !parts.isEmpty();
   }
 
+  /** Returns whether all instances with this schedule have the same due times. */
+  boolean isCron() {
+    return parts.stream().allMatch(Part::isCron);
+  }
+
+  /** Returns the first due time of a job that is scheduled at the given instant. */
+  Optional<Instant> first(Instant scheduled) {
+    return earliest(
+        parts.stream()
+            .map(
+                part ->
+                    part.isCron()
+                        ? part.next.apply(scheduled, scheduled)
+                        : scheduled.plus(initialDelay)));
+  }
+
+  /** Returns the due time that follows a run. */
+  Optional<Instant> next(Instant start, Instant end) {
+    return earliest(parts.stream().map(part -> part.next.apply(start, end)));
+  }
+
+  private static Optional<Instant> earliest(Stream<@Nullable Instant> instants) {
+    return instants.filter(Objects::nonNull).min(Comparator.naturalOrder());
+  }
+
   /** Returns when the job is next due after its last success, or after this instance's start. */
-  Optional<Instant> next(@Nullable Instant lastSuccess) {
-    var after = lastSuccess != null ? lastSuccess : beginning;
-    return parts.stream()
-        .map(part -> part.next.apply(after))
-        .filter(Objects::nonNull)
-        .min(Comparator.naturalOrder());
+  Optional<Instant> afterSuccess(@Nullable Instant lastSuccess) {
+    var after = lastSuccess != null ? lastSuccess : created.plus(initialDelay);
+    return next(after, after);
   }
 
   @Override

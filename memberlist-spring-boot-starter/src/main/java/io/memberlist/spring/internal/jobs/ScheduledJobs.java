@@ -44,7 +44,7 @@ public final class ScheduledJobs {
         refuseNamesake(name, job);
         jobs.put(name, job);
         if (runner != null) {
-          runner.add(name, job.schedule);
+          runner.add(name, job.schedule, run -> runManually(job, run));
         }
       }
     }
@@ -91,7 +91,15 @@ public final class ScheduledJobs {
   public synchronized void announceWith(JobRunner election) {
     if (runner == null) {
       runner = election;
-      jobs.forEach((name, job) -> election.add(name, job.schedule));
+      jobs.forEach((name, job) -> election.add(name, job.schedule, run -> runManually(job, run)));
+    }
+  }
+
+  /** Notes that Spring is about to schedule the jobs that exist by now. */
+  public void schedulerBegins() {
+    var present = runner;
+    if (present != null) {
+      present.schedulerBegins();
     }
   }
 
@@ -105,17 +113,41 @@ public final class ScheduledJobs {
     }
   }
 
+  /** The guard ends the run, unless the call fails before it, as when an executor rejects it. */
+  private static void runManually(Job job, JobRun run) {
+    Throwable failure = null;
+    try {
+      if (!CronScheduler.runAsManual(job.method.getName(), run, () -> invoke(job))) {
+        failure = new IllegalStateException("Another proxy of the bean has kept the call");
+      }
+    } catch (RuntimeException | Error e) {
+      failure = e;
+    }
+    if (failure != null) {
+      JobGuard.log.error("{} failed", job.method, failure);
+      if (run.started() == null) {
+        try (run) {
+          run.begin().end(failure);
+        }
+      }
+    }
+  }
+
   private static void call(Job job) {
     try {
-      var method = AopUtils.selectInvocableMethod(job.method, job.proxy.getClass());
-      ReflectionUtils.makeAccessible(method);
-      if (JobShapes.isReactive(method)) {
-        ReactiveJobs.subscribe(method, job.proxy);
-      } else {
-        ReflectionUtils.invokeMethod(method, job.proxy);
-      }
+      invoke(job);
     } catch (RuntimeException e) {
       JobGuard.log.error("{} failed", job.method, e);
+    }
+  }
+
+  private static void invoke(Job job) {
+    var method = AopUtils.selectInvocableMethod(job.method, job.proxy.getClass());
+    ReflectionUtils.makeAccessible(method);
+    if (JobShapes.isReactive(method)) {
+      ReactiveJobs.subscribe(method, job.proxy);
+    } else {
+      ReflectionUtils.invokeMethod(method, job.proxy);
     }
   }
 }

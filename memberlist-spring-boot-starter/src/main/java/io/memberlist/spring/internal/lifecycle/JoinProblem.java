@@ -9,6 +9,7 @@ import io.memberlist.join.JoinFailure;
 import io.memberlist.spring.autoconfigure.NotEnoughSeedsException;
 import io.memberlist.transport.Address;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Describes a failed attempt to join in terms of the properties that can remedy it. */
@@ -19,12 +20,52 @@ public record JoinProblem(JoinFailure failure, int minSeeds) {
       "answered, but this node refuses the members there ('memberlist.cidrs-allowed' or an"
           + " AliveDelegate)";
 
+  /** How the reasons begin for an address at which no member is running. */
+  private static final List<String> ABSENT =
+      List.of("connection refused", "timed out", "unreachable", "no answer to this name");
+
   /** Returns the exception that a fail-fast start ends with. */
   MemberlistException exception() {
     var result = failure.result();
     return result.others() > 0
         ? new NotEnoughSeedsException(result.others(), minSeeds, result.failures())
         : failure.cause();
+  }
+
+  /**
+   * Returns whether there are no seeds, or they all lead to this node. A name such as localhost may
+   * also stand for a loopback address on which the node does not listen.
+   */
+  boolean namesNobodyElse(int ownPort) {
+    var result = failure.result();
+    return failure.seeds().isEmpty()
+        || (result.reached() > 0
+            && result.others() == 0
+            && result.nameTaken().isEmpty()
+            && result.failures().stream()
+                .map(SeedFailure::address)
+                .allMatch(
+                    to ->
+                        to != null
+                            && to.getAddress().isLoopbackAddress()
+                            && to.getPort() == ownPort));
+  }
+
+  /** Returns whether the seeds may merely not have started yet, unlike those that refuse a key. */
+  boolean mayBeStartingSeeds() {
+    if (failure.cause() instanceof NoSeedReachableException none) {
+      return none.failures().stream().allMatch(JoinProblem::isAbsent);
+    }
+    int answered = failure.result().others();
+    return failure.seeds().isEmpty()
+        || (answered > 0 && answered < minSeeds && failure.result().nameTaken().isEmpty());
+  }
+
+  /** A seed without an address has a name that is not resolved yet, or leads to this node. */
+  private static boolean isAbsent(SeedFailure seed) {
+    return seed.address() == null
+        ? !seed.reason().startsWith("not an address")
+        : ABSENT.stream().anyMatch(seed.reason()::startsWith);
   }
 
   /** Returns the reason for each seed. */

@@ -17,11 +17,13 @@ import io.memberlist.spring.event.JoinSucceededEvent;
 import io.memberlist.spring.internal.config.Durations;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,19 +40,24 @@ public final class JoinTask implements JoinListener {
   /** A failure that repeats is a warning only at every tenth attempt. */
   private static final int WARN_EVERY = 10;
 
+  /** Seeds that start at the same time as this instance may take this long to answer. */
+  private static final Duration USUAL_START = Duration.ofSeconds(30);
+
   /** How long the other seeds have to answer once a member is known. */
   private static final long OTHER_SEEDS_NANOS = Duration.ofMillis(300).toNanos();
 
   private static final long POLL_MILLIS = 10;
 
   private static final String CONSEQUENCE =
-      "Until it has joined, this instance runs all @RunOnCoordinator jobs itself, unless"
+      "Until it has joined, this instance runs all @RunOnCoordinator jobs itself once"
+          + " 'memberlist.coordinator.join-wait' has passed, unless"
           + " 'memberlist.coordinator.min-members' is above 1, and owns no keys";
 
   private final CountDownLatch attempted = new CountDownLatch(1);
   private final Memberlist memberlist;
   private final EventQueue events;
   private final JoinBoard board;
+  private final InstantSource clock;
   private final int minSeeds;
   private final long maxRetries;
   private final RetryingJoin.Builder builder;
@@ -58,6 +65,9 @@ public final class JoinTask implements JoinListener {
   private boolean cancelled;
   private volatile @Nullable JoinProblem lastProblem;
   private volatile @Nullable Instant failingSince;
+  private volatile boolean searching = true;
+  private final Instant startedAt;
+  private boolean warned;
 
   public JoinTask(
       Memberlist memberlist,
@@ -67,17 +77,43 @@ public final class JoinTask implements JoinListener {
       EventQueue events,
       JoinBoard board,
       ThreadFactory threads) {
+    this(
+        memberlist,
+        seeds::forJoin,
+        properties,
+        backoff,
+        events,
+        board,
+        threads,
+        InstantSource.system());
+  }
+
+  JoinTask(
+      Memberlist memberlist,
+      Supplier<List<String>> seeds,
+      MemberlistProperties.Join properties,
+      Backoff backoff,
+      EventQueue events,
+      JoinBoard board,
+      ThreadFactory threads,
+      InstantSource clock) {
+    this.clock = clock;
+    startedAt = clock.instant();
     this.memberlist = memberlist;
     this.events = events;
     this.board = board;
     minSeeds = properties.getMinSeeds();
     maxRetries = Objects.requireNonNullElse(properties.getRetry().getMaxRetries(), Long.MAX_VALUE);
     builder =
-        RetryingJoin.builder(memberlist, seeds::forJoin)
+        RetryingJoin.builder(memberlist, seeds)
             .backoff(backoff)
             .maxRetries(maxRetries)
             .minSeeds(minSeeds)
             .threads(threads);
+    // Quicker attempts would use up a limited number of them sooner than the user has planned.
+    if (maxRetries == Long.MAX_VALUE) {
+      builder.urgentWhile(board::isAwaited);
+    }
     if (properties.isFailFast()) {
       builder.timeout(properties.getTimeout());
     }
@@ -85,6 +121,7 @@ public final class JoinTask implements JoinListener {
 
   public synchronized void start() {
     board.reportFrom(this::problems);
+    board.searchingWhile(this::isSearching);
     join = builder.listener(this).start();
     if (cancelled) {
       join.close();
@@ -163,6 +200,14 @@ public final class JoinTask implements JoinListener {
     return List.of(new Problem(Problem.Code.NOT_JOINED, text + CONSEQUENCE + ".", since));
   }
 
+  /** Once the node has known another member, losing that one does not hold jobs back again. */
+  private boolean isSearching() {
+    if (memberlist.numMembers() > 1) {
+      searching = false;
+    }
+    return searching;
+  }
+
   private boolean isCutOff() {
     return memberlist.status() == Memberlist.Status.RUNNING && memberlist.numMembers() <= 1;
   }
@@ -170,6 +215,7 @@ public final class JoinTask implements JoinListener {
   @Override
   public void onJoined(int attempt, int answered) {
     failingSince = null;
+    searching = false;
     board.update(status -> status.succeeded(Instant.now()));
     attempted.countDown();
     events.add(origin -> new JoinSucceededEvent(origin, answered, attempt, false));
@@ -182,7 +228,10 @@ public final class JoinTask implements JoinListener {
     var problem = new JoinProblem(failure, minSeeds);
     lastProblem = problem;
     var reasons = problem.reasons();
-    var now = Instant.now();
+    var now = clock.instant();
+    if (problem.namesNobodyElse(memberlist.config().bindPort())) {
+      searching = false;
+    }
     board.update(status -> status.failed(now, reasons, pause == null ? null : now.plus(pause)));
     failingSince = failure.alone() ? null : Objects.requireNonNullElse(failingSince, now);
     if (failure.alone()) {
@@ -195,13 +244,13 @@ public final class JoinTask implements JoinListener {
     }
     events.add(origin -> new JoinFailedEvent(origin, attempt, reasons, pause));
     if (failure.alone()) {
-      log.warn(
+      log.info(
           "This node is alone: no other member answered, at {}. Waiting for others to join; if a"
               + " cluster already exists, add one of its members to 'memberlist.join.seeds'.",
           memberlist.localNode().addressText());
       return;
     }
-    log.atLevel(repeated && attempt % WARN_EVERY != 0 ? Level.DEBUG : Level.WARN)
+    log.atLevel(levelOf(problem, attempt, repeated, now))
         .log(
             "Could not join the cluster, attempt {}: {}{}",
             attempt,
@@ -211,5 +260,15 @@ public final class JoinTask implements JoinListener {
       log.error("Gave up joining the cluster after {} attempts", attempt);
       events.add(origin -> new JoinAbandonedEvent(origin, attempt));
     }
+  }
+
+  private Level levelOf(JoinProblem problem, int attempt, boolean repeated, Instant now) {
+    boolean early = now.isBefore(startedAt.plus(USUAL_START)) && attempt <= maxRetries;
+    if (early && problem.mayBeStartingSeeds()) {
+      return repeated ? Level.DEBUG : Level.INFO;
+    }
+    boolean due = !warned || !repeated || attempt % WARN_EVERY == 0;
+    warned = true;
+    return due ? Level.WARN : Level.DEBUG;
   }
 }

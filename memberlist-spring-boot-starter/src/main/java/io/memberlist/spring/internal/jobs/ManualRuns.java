@@ -1,0 +1,124 @@
+package io.memberlist.spring.internal.jobs;
+
+import io.memberlist.Memberlist;
+import io.memberlist.cluster.Coordinator.Turn;
+import io.memberlist.cluster.Job;
+import io.memberlist.cluster.RunNowException.Reason;
+import io.memberlist.cluster.internal.runnow.RunFailures;
+import io.memberlist.cluster.internal.runnow.RunRequests;
+import io.memberlist.spring.autoconfigure.InvalidMemberlistPropertyException;
+import io.memberlist.spring.internal.config.KeyRequirement;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
+
+/**
+ * Starts this instance's scheduled jobs on demand, and asks the other instances to start theirs.
+ */
+public final class ManualRuns {
+
+  /** Not the scheduler's, so that a job can be run while another one hangs. */
+  private static final Executor NEW_THREAD = new SimpleAsyncTaskExecutor("run-now-");
+
+  private final Memberlist node;
+  private final JobRunner runner;
+  private final @Nullable Environment environment;
+  private final Map<String, Consumer<JobRun>> methods = new ConcurrentHashMap<>();
+  private final Map<String, JobRun> running = new ConcurrentHashMap<>();
+  private final RunRequests requests;
+
+  ManualRuns(Memberlist node, JobRunner runner, @Nullable Environment environment) {
+    this.node = node;
+    this.runner = runner;
+    this.environment = environment;
+    requests = RunRequests.open(node, runner.election(), this::start, this::isTrusted);
+  }
+
+  void add(String job, Consumer<JobRun> method) {
+    methods.put(job, method);
+  }
+
+  void remove(String job) {
+    methods.remove(job);
+  }
+
+  /** Runs a job wherever it is. The future's dependent stages may block. */
+  public CompletableFuture<Job.Run> runNow(String job) {
+    var run = runner.isAlone() ? start(job, () -> {}) : requests.runNow(job);
+    var result = new CompletableFuture<Job.Run>();
+    var unused =
+        run.whenCompleteAsync(
+            (outcome, failure) -> {
+              if (failure == null) {
+                result.complete(outcome);
+              } else {
+                result.completeExceptionally(failure);
+              }
+            },
+            NEW_THREAD);
+    return result;
+  }
+
+  /** The election knows neither of calls by hand, nor of the runs of an instance that is alone. */
+  private CompletableFuture<Job.Run> start(String job, Turn turn) {
+    var method = methods.get(job);
+    var run = new JobRun(runner, job, job, JobRun.Cause.RUN_NOW, () -> end(job, turn));
+    if (method == null) {
+      return refuse(Reason.UNKNOWN_JOB, job, turn);
+    }
+    if (runner.running().stream().anyMatch(each -> each.job.equals(job))
+        || running.putIfAbsent(job, run) != null) {
+      return refuse(Reason.ALREADY_RUNNING, job, turn);
+    }
+    NEW_THREAD.execute(
+        () -> {
+          JobGuard.log.info("Running {} on demand", job);
+          method.accept(run);
+        });
+    return run.closed;
+  }
+
+  private void end(String job, Turn turn) {
+    running.remove(job);
+    turn.close();
+  }
+
+  private CompletableFuture<Job.Run> refuse(Reason reason, String job, Turn turn) {
+    turn.close();
+    return CompletableFuture.failedFuture(RunFailures.of(reason, job, node.config().name()));
+  }
+
+  /** Makes a scheduled run wait for a run on demand, where no election does that. */
+  void awaitEnd(String job) {
+    var run = running.get(job);
+    if (run != null) {
+      run.closed.handle((outcome, failure) -> true).join();
+    }
+  }
+
+  /** Keys can change while the node runs, so this is asked for each request. */
+  private boolean isTrusted() {
+    try {
+      KeyRequirement.check(
+          node, environment != null ? environment : new StandardEnvironment(), "start jobs");
+      return true;
+    } catch (InvalidMemberlistPropertyException e) {
+      return false; // The caller is told of the reason and the remedy.
+    }
+  }
+
+  /** Ends the calls that are waiting, because a node that fails does not tell its channels. */
+  public void nodeFailed() {
+    requests.stopping();
+  }
+
+  void close() {
+    requests.close();
+  }
+}

@@ -1,0 +1,34 @@
+package io.memberlist.spring.internal.jobs;
+
+/**
+ * A situation in which a guarded call is made on one instance only, so that skipping it loses it.
+ */
+enum Occasion {
+  BY_HAND(
+      "it is a scheduled job and was called by hand",
+      "Call MemberlistCoordinator.runNow(\"%s\") instead, which works on every instance"),
+  WEB_REQUEST(
+      "it was called in a web request, which only this instance gets",
+      "Remove @RunOnCoordinator from methods that serve requests"),
+  START(
+      "it is work at the start, and an instance that starts beside a running one is never the"
+          + " coordinator. In a rollout it therefore runs nowhere",
+      "Remove @RunOnCoordinator and make the work safe to repeat, or move it into a migration");
+
+  private final String why;
+  private final String remedy;
+
+  Occasion(String why, String remedy) {
+    this.why = why;
+    this.remedy = remedy;
+  }
+
+  void warn(String method, String job) {
+    JobGuard.log.warn(
+        "A call of {} was skipped, because another instance is the coordinator, and {}. {}. This is"
+            + " logged once for each method",
+        method,
+        why,
+        remedy.formatted(job));
+  }
+}

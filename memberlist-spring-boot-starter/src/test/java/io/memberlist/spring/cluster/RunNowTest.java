@@ -1,0 +1,199 @@
+package io.memberlist.spring.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.memberlist.cluster.Job;
+import io.memberlist.cluster.RunNowException;
+import io.memberlist.spring.test.TestApplication;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.EnableAsync;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+import reactor.core.publisher.Mono;
+
+/** A worker has the jobs, and a web instance without any guarded method starts them. */
+@Tag("long")
+class RunNowTest {
+
+  private static final String YEARLY = "0 0 2 1 1 *";
+  private static final String TRUSTED = "memberlist.trusted-network=true";
+  private static final Duration LONG = Duration.ofSeconds(30);
+
+  private static TestApplication worker;
+  private static TestApplication web;
+
+  @EnableScheduling
+  @EnableAsync
+  static class Jobs {
+    private final Map<String, AtomicInteger> runs = new ConcurrentHashMap<>();
+    private final CountDownLatch mayEnd = new CountDownLatch(1);
+
+    public AtomicInteger runs(String job) {
+      return runs.computeIfAbsent(job, name -> new AtomicInteger());
+    }
+
+    public void letSlowEnd() {
+      mayEnd.countDown();
+    }
+
+    @Scheduled(cron = YEARLY)
+    @RunOnCoordinator(name = "plain")
+    public void plain() {
+      runs("plain").incrementAndGet();
+    }
+
+    @Async
+    @Scheduled(fixedDelay = 1_000_000, initialDelay = 1_000_000)
+    @RunOnCoordinator(name = "async")
+    public void async() {
+      runs("async").incrementAndGet();
+    }
+
+    @Scheduled(cron = YEARLY)
+    @RunOnCoordinator(name = "reactive")
+    public Mono<Void> reactive() {
+      return Mono.delay(Duration.ofMillis(1))
+          .doOnNext(tick -> runs("reactive").incrementAndGet())
+          .then();
+    }
+
+    @Scheduled(cron = YEARLY)
+    @RunOnCoordinator(name = "failing")
+    public void failing() {
+      throw new ArithmeticException();
+    }
+
+    @Scheduled(cron = YEARLY)
+    @RunOnCoordinator(name = "slow")
+    public void slow() throws InterruptedException {
+      runs("slow").incrementAndGet();
+      mayEnd.await();
+    }
+  }
+
+  @BeforeAll
+  static void start() {
+    worker = worker(TRUSTED);
+    web = beside(worker, TRUSTED, "management.endpoint.memberlist.access=unrestricted");
+  }
+
+  private static TestApplication worker(String trust) {
+    var started =
+        TestApplication.startLean(
+            List.of(Jobs.class),
+            "memberlist.name=worker",
+            "memberlist.coordinator.settle-time=0",
+            trust);
+    await().atMost(LONG).until(coordinator(started)::isCoordinator);
+    return started;
+  }
+
+  private static TestApplication beside(TestApplication other, String trust, String more) {
+    return TestApplication.startLean(
+        "memberlist.name=web",
+        "memberlist.join.seeds=" + other.seed(),
+        "memberlist.join.fail-fast=true",
+        trust,
+        more);
+  }
+
+  @AfterAll
+  static void stop() {
+    web.close();
+    worker.close();
+  }
+
+  private static MemberlistCoordinator coordinator(TestApplication application) {
+    return application.context().getBean(MemberlistCoordinator.class);
+  }
+
+  private static Jobs jobs(TestApplication application) {
+    return application.context().getBean(Jobs.class);
+  }
+
+  private static RunNowException failureOf(CompletableFuture<Job.Run> call) {
+    return (RunNowException) call.handle((run, failure) -> failure).join();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"plain", "async", "reactive"})
+  void eachCallRunsTheJobOnceFromEitherInstance(String job) {
+    for (var caller : List.of(web, worker, web)) {
+      int before = jobs(worker).runs(job).get();
+
+      var run = coordinator(caller).runNow(job).join();
+
+      assertThat(run).returns("worker", Job.Run::instance).returns(null, Job.Run::exceptionType);
+      assertThat(jobs(worker).runs(job)).hasValue(before + 1);
+      assertThat(coordinator(worker).jobs()).extracting(Job::lastRun).contains(run);
+    }
+  }
+
+  @Test
+  void theEndpointGivesTheOutcomeOrTheReason() {
+    var failed = web.post("/actuator/memberlist/jobs/failing", "{}");
+    assertThat(failed.status()).isEqualTo(200);
+    assertThat(failed.text()).contains("\"FAILED\"", "\"worker\"", "java.lang.ArithmeticException");
+
+    assertThat(web.post("/actuator/memberlist/jobs/unknown", "{}").status()).isEqualTo(404);
+
+    var slow = web.post("/actuator/memberlist/jobs/slow", "{\"timeout\": \"1ms\"}");
+    assertThat(slow.status()).isEqualTo(202);
+    await().atMost(LONG).until(() -> jobs(worker).runs("slow").get() == 1);
+    var again = web.post("/actuator/memberlist/jobs/slow", "{}");
+    jobs(worker).letSlowEnd();
+    assertThat(again.status()).isEqualTo(409);
+    assertThat(again.text()).contains("already running on worker");
+  }
+
+  @Test
+  void theOperationIsOffByDefault() {
+    int before = jobs(worker).runs("plain").get();
+
+    assertThat(worker.post("/actuator/memberlist/jobs/plain", "{}").status()).isEqualTo(405);
+    assertThat(jobs(worker).runs("plain")).hasValue(before);
+  }
+
+  @Test
+  void withoutAKeyOnlyTheJobsOwnInstanceCanStartIt() {
+    var untrusted = "memberlist.trusted-network=false";
+    try (var open = worker(untrusted);
+        var caller = beside(open, untrusted, "spring.main.web-application-type=none")) {
+      var refusal = failureOf(coordinator(caller).runNow("plain"));
+
+      assertThat(refusal.reason()).isEqualTo(RunNowException.Reason.NOT_TRUSTED);
+      assertThat(refusal).hasMessageContainingAll("memberlist.secret-key", "trusted-network");
+      assertThat(jobs(open).runs("plain")).hasValue(0);
+      assertThat(coordinator(open).runNow("plain").join().instance()).isEqualTo("worker");
+    }
+  }
+
+  @Test
+  void aStandaloneInstanceRunsItAtOnceAndOneAtATime() {
+    try (var alone =
+        TestApplication.startWithoutWeb(List.of(Jobs.class), "memberlist.standalone=true")) {
+      var first = coordinator(alone).runNow("slow");
+      var second = failureOf(coordinator(alone).runNow("slow"));
+      jobs(alone).letSlowEnd();
+
+      assertThat(first.join().exceptionType()).isNull();
+      assertThat(second.reason()).isEqualTo(RunNowException.Reason.ALREADY_RUNNING);
+      assertThat(failureOf(coordinator(alone).runNow("unknown")).reason())
+          .isEqualTo(RunNowException.Reason.UNKNOWN_JOB);
+    }
+  }
+}

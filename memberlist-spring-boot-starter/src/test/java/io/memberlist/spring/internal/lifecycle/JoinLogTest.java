@@ -1,0 +1,87 @@
+package io.memberlist.spring.internal.lifecycle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.memberlist.Config;
+import io.memberlist.JoinResult;
+import io.memberlist.Memberlist;
+import io.memberlist.MemberlistException;
+import io.memberlist.NoSeedReachableException;
+import io.memberlist.SeedFailure;
+import io.memberlist.join.Backoff;
+import io.memberlist.join.JoinFailure;
+import io.memberlist.spring.autoconfigure.EventQueue;
+import io.memberlist.spring.autoconfigure.JoinBoard;
+import io.memberlist.spring.autoconfigure.MemberlistProperties;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.BeanUtils;
+
+/** A join that fails is worth a warning only if the seeds cannot merely be starting too. */
+class JoinLogTest {
+
+  private final Logger logger = (Logger) LoggerFactory.getLogger("io.memberlist.spring.join");
+  private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+  private Instant now = Instant.EPOCH;
+  private int attempts;
+  private final JoinTask task =
+      new JoinTask(
+          Memberlist.of(Config.lan().name("a").build()),
+          List::of,
+          new MemberlistProperties.Join(),
+          Backoff.DEFAULT,
+          new EventQueue(new MemberlistProperties()),
+          BeanUtils.instantiateClass(JoinBoard.class),
+          Thread::new,
+          () -> now);
+
+  @BeforeEach
+  void listen() {
+    logger.setLevel(Level.INFO);
+    logger.addAppender(log);
+    log.start();
+  }
+
+  @AfterEach
+  void stopListening() {
+    logger.detachAppender(log);
+    logger.setLevel(null);
+  }
+
+  private List<Level> failAt(int second, String reason) {
+    log.list.clear();
+    now = Instant.ofEpochSecond(second);
+    var seed =
+        new SeedFailure(
+            "b", new InetSocketAddress("127.0.0.1", 1), reason, new MemberlistException(reason));
+    var cause = new NoSeedReachableException(List.of(seed));
+    task.onFailure(
+        ++attempts,
+        new JoinFailure(List.of("b"), new JoinResult(0, 0, List.of()), cause, false),
+        Duration.ofSeconds(1));
+    return log.list.stream().map(ILoggingEvent::getLevel).toList();
+  }
+
+  @Test
+  void seedsThatDoNotAnswerAreWarnedOfAfterThirtySeconds() {
+    assertThat(failAt(0, "connection refused")).containsExactly(Level.INFO);
+    assertThat(failAt(29, "connection refused")).isEmpty();
+    assertThat(failAt(30, "connection refused")).containsExactly(Level.WARN);
+    assertThat(failAt(33, "connection refused")).isEmpty();
+  }
+
+  @Test
+  void aWrongKeyIsWarnedOfAtOnce() {
+    assertThat(failAt(0, "could not decrypt the answer")).containsExactly(Level.WARN);
+  }
+}
