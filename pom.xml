@@ -449,6 +449,9 @@
           <name>testing-memberlist-on-boot3</name>
         </property>
       </activation>
+      <modules>
+        <module>verification/manual</module>
+      </modules>
       <properties>
         <spring-boot.version>${spring-boot3.version}</spring-boot.version>
         <spring-cloud.version>${spring-cloud3.version}</spring-cloud.version>

@@ -30,11 +30,6 @@
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-webmvc</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-actuator</artifactId>
       <scope>test</scope>
     </dependency>
@@ -195,19 +190,6 @@
       <artifactId>jedis</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- last, because its jar contains copies of libraries and a logger of its own -->
-    <dependency>
-      <groupId>io.memberlist</groupId>
-      <artifactId>memberlist-cli</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.memberlist</groupId>
-      <artifactId>memberlist-research</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -223,4 +205,84 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>boot4</id>
+      <activation>
+        <property>
+          <name>!testing-memberlist-on-boot3</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-starter-webmvc</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <!-- last, because its jar contains copies of libraries and a logger of its own -->
+        <dependency>
+          <groupId>io.memberlist</groupId>
+          <artifactId>memberlist-cli</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.memberlist</groupId>
+          <artifactId>memberlist-research</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <!-- runs the tests that .ci/run has chosen for Spring Boot 3.5 -->
+    <profile>
+      <id>boot3</id>
+      <activation>
+        <property>
+          <name>testing-memberlist-on-boot3</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-starter-web</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>tools.jackson.core</groupId>
+          <artifactId>jackson-databind</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs>
+                <arg>-sourcepath</arg>
+                <arg>${project.build.directory}/boot3/sources</arg>
+              </compilerArgs>
+            </configuration>
+          </plugin>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <excludedGroups>extended</excludedGroups>
+              <systemPropertyVariables>
+                <!-- Spring Boot 3.5 configures whatever is on the class path; 4 needs a module for each -->
+                <spring.autoconfigure.exclude>
+                  org.springframework.boot.autoconfigure.data.redis.RedisAutoConfiguration,
+                  org.springframework.boot.autoconfigure.data.redis.RedisRepositoriesAutoConfiguration,
+                  org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration,
+                  org.springframework.boot.autoconfigure.r2dbc.R2dbcAutoConfiguration
+                </spring.autoconfigure.exclude>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
