@@ -12,7 +12,7 @@ final class KnownImages {
   /** The suffix of Serf's image. */
   private static final String SERF = "/serf";
 
-  private static final int DEFAULT_PORT = 7946;
+  static final int DEFAULT_PORT = 7946;
 
   /** Ports by the suffix of the image name, because publishers vary. */
   private static final Map<String, Integer> PORTS =

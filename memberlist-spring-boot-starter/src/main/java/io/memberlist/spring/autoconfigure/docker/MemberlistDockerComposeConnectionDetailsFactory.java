@@ -2,12 +2,17 @@ package io.memberlist.spring.autoconfigure.docker;
 
 import io.memberlist.spring.autoconfigure.MemberlistConnectionDetails;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.docker.compose.core.RunningService;
 import org.springframework.boot.docker.compose.service.connection.DockerComposeConnectionDetailsFactory;
 import org.springframework.boot.docker.compose.service.connection.DockerComposeConnectionSource;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.MapPropertySource;
 
 /**
  * Uses a Docker Compose service as a seed if it is a Serf agent or has the label {@code
@@ -20,6 +25,7 @@ final class MemberlistDockerComposeConnectionDetailsFactory
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.join");
   private static final String LABEL = "org.springframework.boot.service-connection";
+  private static final String BIND_PORT = "memberlist.bind-port";
 
   MemberlistDockerComposeConnectionDetailsFactory() {
     super(source -> isMember(source.getRunningService()));
@@ -39,7 +45,11 @@ final class MemberlistDockerComposeConnectionDetailsFactory
     var service = source.getRunningService();
     int port = KnownImages.port(service.image().getName());
     try {
-      return new Details(service, service.ports().get(port));
+      int published = service.ports().get(port);
+      if (published == KnownImages.DEFAULT_PORT) {
+        takeFreePort(service, source.getEnvironment());
+      }
+      return new Details(service, published);
     } catch (IllegalStateException e) {
       log.warn(
           "Docker Compose service {} is not used as a seed because it does not publish its port"
@@ -51,6 +61,22 @@ final class MemberlistDockerComposeConnectionDetailsFactory
           port,
           port);
       return null;
+    }
+  }
+
+  /** The container has the default port of this machine, so the node could not start on it. */
+  private static void takeFreePort(RunningService service, Environment environment) {
+    if (environment instanceof ConfigurableEnvironment configurable
+        && !Binder.get(environment).bind(BIND_PORT, String.class).isBound()) {
+      configurable
+          .getPropertySources()
+          .addLast(new MapPropertySource("memberlistDockerCompose", Map.of(BIND_PORT, 0)));
+      log.info(
+          "Docker Compose service {} publishes port {}, so this instance uses a free port. Set {}"
+              + " to choose one",
+          service.name(),
+          KnownImages.DEFAULT_PORT,
+          BIND_PORT);
     }
   }
 

@@ -23,8 +23,9 @@ class DockerComposeTest {
 
   private static final String LABEL = "org.springframework.boot.service-connection";
 
-  /** A service that publishes these ports under numbers 40 000 higher. */
-  private record Service(ImageReference image, Map<String, String> labels, Set<Integer> published)
+  /** A service that publishes these ports under numbers that are higher by the offset. */
+  private record Service(
+      ImageReference image, Map<String, String> labels, Set<Integer> published, int offset)
       implements RunningService {
 
     @Override
@@ -45,7 +46,7 @@ class DockerComposeTest {
           if (!published.contains(containerPort)) {
             throw new IllegalStateException("as Boot does");
           }
-          return containerPort + 40_000;
+          return containerPort + offset;
         }
 
         @Override
@@ -66,17 +67,19 @@ class DockerComposeTest {
     }
   }
 
-  /** As Boot does, by the factories that are registered. */
   private static List<String> seeds(String image, Map<String, String> labels, Integer... published)
       throws Exception {
+    return seeds(
+        new Service(ImageReference.of(image), labels, Set.of(published), 40_000),
+        new MockEnvironment());
+  }
+
+  /** As Boot does, by the factories that are registered. */
+  private static List<String> seeds(Service service, Environment environment) throws Exception {
     var constructor =
         DockerComposeConnectionSource.class.getDeclaredConstructor(
             RunningService.class, Environment.class);
-    var source =
-        BeanUtils.instantiateClass(
-            constructor,
-            new Service(ImageReference.of(image), labels, Set.of(published)),
-            new MockEnvironment());
+    var source = BeanUtils.instantiateClass(constructor, service, environment);
     var details =
         new ConnectionDetailsFactories(DockerComposeTest.class.getClassLoader())
             .getConnectionDetails(source, false)
@@ -105,5 +108,21 @@ class DockerComposeTest {
 
     assertThat(seeds(image, label, 80, port)).containsExactly("192.0.2.7:" + (port + 40_000));
     assertThat(seeds(image, label, 80)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, , 0", "0, 7950, 7950", "1, , "})
+  void theNodeTakesAFreePortIfTheServiceHasTheDefaultOneAndNoneIsSet(
+      int offset, String configured, String expected) throws Exception {
+    var environment = new MockEnvironment();
+    if (configured != null) {
+      environment.setProperty("memberlist.bind-port", configured);
+    }
+
+    seeds(
+        new Service(ImageReference.of("hashicorp/serf"), Map.of(), Set.of(7946), offset),
+        environment);
+
+    assertThat(environment.getProperty("memberlist.bind-port")).isEqualTo(expected);
   }
 }
