@@ -9,6 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.memberlist.simulator.campaign.Instance;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import io.memberlist.simulator.network.Firewall;
+import io.memberlist.simulator.network.Proxy;
+import org.junit.jupiter.api.Test;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -126,6 +129,29 @@ class CoordinatorFaultsTest {
         .isNotEmpty()
         .allMatch(due -> due.job().equals(EVERY_SECOND));
     assertThat(stage.coordinator(1).skipped()).isPositive();
+  }
+
+  /** This is why the successor waits after a verdict of a crash as long as after any other. */
+  @Test
+  void aLivingOneThatShowsEverySignOfACrashForSomeSecondsIsNotReplaced() {
+    var stage = Stage.of(1, 3, builder -> builder);
+    var network = stage.cluster.network();
+    int first = stage.line.get(0).machine().number();
+    for (int other : numbers(stage.line.subList(1, 3))) {
+      network.firewall(first, other, Firewall.DROP_UDP);
+      network.firewall(other, first, Firewall.DROP_UDP);
+    }
+    network.proxy(first, Proxy.DOWN);
+    assertThat(stage.until(() -> stage.coordinator(1).current().isEmpty()))
+        .isLessThan(ofSeconds(1));
+
+    stage.run(2500);
+    network.removeFirewalls();
+    network.proxy(first, Proxy.UP);
+    stage.run(8000);
+
+    assertThat(stage.jobs.ranTwice()).isEmpty();
+    assertThat(stage.jobs.longestOverlapNanos).isZero();
   }
 
   private static void crashLoop(Stage stage, Instance victim, int rounds) {
