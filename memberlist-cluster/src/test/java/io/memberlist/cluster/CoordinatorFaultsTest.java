@@ -7,14 +7,14 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.simulator.campaign.Instance;
-import java.lang.annotation.Retention;
-import java.lang.annotation.RetentionPolicy;
 import io.memberlist.simulator.network.Firewall;
 import io.memberlist.simulator.network.Proxy;
-import org.junit.jupiter.api.Test;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
