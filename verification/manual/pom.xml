@@ -220,6 +220,12 @@
           <artifactId>spring-boot-starter-webmvc</artifactId>
           <scope>test</scope>
         </dependency>
+        <!-- for a recipe; Spring Boot 3.5 would start a scheduler in every test -->
+        <dependency>
+          <groupId>org.quartz-scheduler</groupId>
+          <artifactId>quartz</artifactId>
+          <scope>test</scope>
+        </dependency>
         <!-- last, because its jar contains copies of libraries and a logger of its own -->
         <dependency>
           <groupId>io.memberlist</groupId>

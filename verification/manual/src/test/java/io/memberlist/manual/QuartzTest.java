@@ -1,0 +1,106 @@
+package io.memberlist.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.autoconfigure.cluster.MemberlistCoordinatorAutoConfiguration;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.quartz.CronScheduleBuilder;
+import org.quartz.Job;
+import org.quartz.JobBuilder;
+import org.quartz.Scheduler;
+import org.quartz.SchedulerException;
+import org.quartz.TriggerBuilder;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.scheduling.quartz.SchedulerFactoryBean;
+import org.springframework.scheduling.quartz.SpringBeanJobFactory;
+
+/** Runs the recipe for Quartz, which follows the real clock. */
+@Tag("long")
+@ExtendWith(OutputCaptureExtension.class)
+class QuartzTest {
+
+  private static final Pattern REPORT = Pattern.compile("(?m)^report of (\\S+Z)$");
+
+  /** Lets Spring create the jobs, as Spring Boot's auto-configuration does. */
+  @Configuration(proxyBeanMethods = false)
+  static class Quartz {
+    @Bean
+    SchedulerFactoryBean scheduler(ApplicationContext context) {
+      var jobs = new SpringBeanJobFactory();
+      jobs.setApplicationContext(context);
+      var factory = new SchedulerFactoryBean();
+      factory.setJobFactory(jobs);
+      return factory;
+    }
+  }
+
+  @Test
+  void eachFiringRunsOnOneInstanceAndTheOtherTakesOver(@TempDir Path folder, CapturedOutput output)
+      throws Exception {
+    try (var recipe = Recipe.compile("ReportJob", folder)) {
+      var job = recipe.type("ReportJob").asSubclass(Job.class);
+      var runner =
+          new ApplicationContextRunner()
+              .withConfiguration(
+                  AutoConfigurations.of(
+                      MemberlistAutoConfiguration.class,
+                      MemberlistCoordinatorAutoConfiguration.class))
+              .withPropertyValues(
+                  "spring.application.name=orders",
+                  "memberlist.bind-addr=127.0.0.1",
+                  "memberlist.bind-port=0",
+                  "memberlist.coordinator.settle-time=1s",
+                  "memberlist.leave.propagation-delay=0")
+              .withUserConfiguration(Quartz.class);
+
+      runner.run(
+          older ->
+              runner.run(
+                  younger -> {
+                    Recipe.join(younger, older);
+                    fireEverySecond(job, older);
+                    fireEverySecond(job, younger);
+                    awaitReports(output, 3);
+
+                    older.close();
+                    awaitReports(output, reports(output).size() + 2);
+                  }));
+    }
+
+    assertThat(reports(output)).doesNotHaveDuplicates();
+  }
+
+  private static void fireEverySecond(Class<? extends Job> job, ApplicationContext instance)
+      throws SchedulerException {
+    var everySecond = CronScheduleBuilder.cronSchedule("* * * * * ?");
+    instance
+        .getBean(Scheduler.class)
+        .scheduleJob(
+            JobBuilder.newJob(job).build(),
+            TriggerBuilder.newTrigger().withSchedule(everySecond).build());
+  }
+
+  private static void awaitReports(CapturedOutput output, int count) {
+    await().atMost(Duration.ofSeconds(60)).until(() -> reports(output).size() >= count);
+  }
+
+  private static List<Instant> reports(CapturedOutput output) {
+    return REPORT.matcher(output.getOut()).results().map(r -> Instant.parse(r.group(1))).toList();
+  }
+}
