@@ -49,7 +49,7 @@ class LoggingTest {
       new AppenderBase<>() {
         @Override
         protected void append(ILoggingEvent event) {
-          if (event.getLevel().equals(Level.INFO)) {
+          if (event.getLevel().isGreaterOrEqual(Level.INFO)) {
             lines.add(event);
           }
         }
