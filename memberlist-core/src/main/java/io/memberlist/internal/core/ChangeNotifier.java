@@ -91,8 +91,8 @@ final class ChangeNotifier {
             + owner.address()
             + ", so no member accepts this node: "
             + REMEDY;
-    // the caller of join gets an exception too, and may report it in its own words
-    logConflict(owner, Level.INFO, text);
+    // a default name is replaced next; otherwise the caller of join gets an exception to report
+    logConflict(owner, Config.keepsName(context.config) ? Level.INFO : Level.DEBUG, text);
     conflictEvent(context.localRecord, owner, now);
   }
 

@@ -78,6 +78,7 @@ class LogLevelsTest {
     cluster.run(ofMinutes(1));
 
     assertThat(cluster.nodes()).allMatch(node -> node.view().members().size() == 3);
+    assertThat(logged(Level.INFO, cluster.nodes())).noneMatch(line -> line.contains("unique name"));
     assertThat(warnings()).isEmpty();
   }
 
