@@ -15,6 +15,7 @@ import java.io.UncheckedIOException;
  * 1 run number cache             clear the cache
  * 2 run number cache kind text   evict a key
  * 3 run number cache sender age  that sender is gone, and this was its last eviction
+ * 4 run number ""                an echo: no eviction up to this one follows
  * </pre>
  */
 sealed interface CacheMessage {
@@ -22,6 +23,7 @@ sealed interface CacheMessage {
   byte CLEAR = 1;
   byte EVICT = 2;
   byte LAST_HEARD = 3;
+  byte ECHO = 4;
 
   /**
    * Identifies an eviction among those of its sender.
@@ -42,6 +44,17 @@ sealed interface CacheMessage {
   /** The last eviction from a cache that the sender of the message has of a member that is gone. */
   record LastHeard(Id id, String cache, String gone, long ageNanos) implements CacheMessage {}
 
+  /**
+   * A question on the channel of reports, which its receiver returns behind its evictions. Earlier
+   * releases never get one, because their events have no {@link Mark} and they ask nothing.
+   */
+  record Echo(Id id) implements CacheMessage {
+    @Override
+    public String cache() {
+      return "";
+    }
+  }
+
   Id id();
 
   String cache();
@@ -50,7 +63,11 @@ sealed interface CacheMessage {
     var bytes = new ByteArrayOutputStream(64);
     var key = this instanceof Evict evict ? evict.eviction.key() : null;
     try (var out = new DataOutputStream(bytes)) {
-      out.writeByte(this instanceof LastHeard ? LAST_HEARD : key == null ? CLEAR : EVICT);
+      if (this instanceof Evict) {
+        out.writeByte(key == null ? CLEAR : EVICT);
+      } else {
+        out.writeByte(this instanceof Echo ? ECHO : LAST_HEARD);
+      }
       out.writeLong(id().run);
       out.writeLong(id().number);
       out.writeUTF(cache());
@@ -75,6 +92,7 @@ sealed interface CacheMessage {
     var cache = in.readUTF();
     return switch (type) {
       case LAST_HEARD -> new LastHeard(id, cache, in.readUTF(), in.readLong());
+      case ECHO -> new Echo(id);
       case EVICT -> new Evict(id, new Eviction(cache, new KeyText(in.readUTF(), in.readUTF())));
       default -> new Evict(id, new Eviction(cache, null));
     };

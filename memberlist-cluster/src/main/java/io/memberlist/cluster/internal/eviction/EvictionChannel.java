@@ -8,15 +8,20 @@ import io.memberlist.channel.ChannelHandler;
 import io.memberlist.channel.Gap;
 import io.memberlist.channel.NodeWatcher;
 import io.memberlist.channel.Refusal;
+import io.memberlist.cluster.internal.eviction.CacheMessage.Echo;
 import io.memberlist.cluster.internal.eviction.CacheMessage.Evict;
 import io.memberlist.cluster.internal.eviction.CacheMessage.LastHeard;
 import io.memberlist.cluster.internal.eviction.Counters.Last;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +42,12 @@ public final class EvictionChannel implements AutoCloseable {
      * @param reason the cause in words, fit for a log
      */
     default void cleared(String cache, Instant time, Gap.Cause cause, String reason) {}
+
+    /** Names the caches of one cause together, once all that were due have been cleared. */
+    default void clearedTogether(List<String> caches, Gap.Cause cause, String reason) {}
+
+    /** Says, on the thread of the events, that one has stopped waiting for a sender's evictions. */
+    default void overtaken(String sender) {}
 
     /** Says how many evictions were sent as a clear, because too many had waited for the node. */
     default void replaced(long evictions) {}
@@ -65,11 +76,16 @@ public final class EvictionChannel implements AutoCloseable {
     }
   }
 
+  /** Caches that may lack evictions. */
+  private record Miss(Set<String> caches, Reason reason) {}
+
+  /** All caches wait under one name, so that they are cleared together and in their order. */
+  private static final String ALL = "";
+
   /** The gaps of several senders arrive together when a cut ends, and should cause one clear. */
   private static final Duration GATHER = Duration.ofMillis(250);
 
   private static final Duration BETWEEN_CLEARS = Duration.ofSeconds(1);
-  private static final Duration BETWEEN_SCANS = Duration.ofMillis(200);
 
   /** A report may overtake the eviction that it names, most of all when a cut ends. */
   private static final Duration OVERTAKING = Duration.ofMillis(500);
@@ -91,9 +107,9 @@ public final class EvictionChannel implements AutoCloseable {
   private final Channel reportChannel;
   private final Channel rollCall;
   private final CounterReports reports;
-  private final Debouncer<Reason> clears;
-  private final Debouncer<Eviction> sentClears;
-  private final Debouncer<KeyText> searches;
+  private final Debouncer<Miss> clears;
+  private final EvictionQueues queues;
+  private final Progress progress = new Progress();
 
   /** When each cache was last cleared for missing evictions. */
   private final Map<String, Long> clearedAt = new HashMap<>();
@@ -141,33 +157,82 @@ public final class EvictionChannel implements AutoCloseable {
     // Without an answer they clear, as this version does; after a refusal they would not.
     this.rollCall = node.channel("memberlist.caches.roll-call", ChannelHandler.NONE);
     this.reports = new CounterReports(node, reportChannel, peers, counters);
-    this.clears = new Debouncer<>(channel, GATHER, BETWEEN_CLEARS, this::clear);
-    this.sentClears =
-        new Debouncer<>(channel, Duration.ZERO, BETWEEN_SCANS, (cache, all) -> caches.clear(cache));
-    this.searches = new Debouncer<>(channel, Duration.ZERO, BETWEEN_SCANS, caches::search);
+    this.clears = new Debouncer<>(channel, GATHER, BETWEEN_CLEARS, (all, misses) -> clear(misses));
+    this.queues = new EvictionQueues(channel, caches);
   }
 
-  private void apply(Eviction eviction) {
-    if (sentClears.isDue(eviction.cache())) {
-      return;
+  /** Returns what keeps the events of another channel of this node behind their evictions. */
+  public EventGate gateFor(Channel events) {
+    return new EventGate(events, this, node.config().channelBacklogBytes() / 8);
+  }
+
+  @Nullable Mark mark() {
+    return sender.mark(peers.ownOnly());
+  }
+
+  /** Returns whether evictions up to a mark are yet to be applied. Any thread may call it. */
+  boolean isBehind(String from, Mark mark, long markArrivedAt) {
+    if (progress.hasApplied(from, mark, markArrivedAt)
+        || isExcluded(from)
+        || (mark.ownOnly() && node.node(from).filter(peers::isOtherApplication).isPresent())) {
+      return false;
     }
-    var key = eviction.key();
-    if (key == null) {
-      sentClears.add(eviction.cache(), eviction);
-    } else if (!caches.evict(eviction.cache(), key)) {
-      searches.add(eviction.cache(), key);
+    long pauseNanos = EventGate.LONGEST_WAIT.toNanos();
+    if (progress.shouldAsk(from, mark.id(), channel.nanoTime(), pauseNanos)) {
+      sendIfRunning(reportChannel, from, new Echo(mark.id()).encode());
+    }
+    return true;
+  }
+
+  CompletableFuture<?> nextChange() {
+    return progress.nextChange();
+  }
+
+  void overtaken(String from) {
+    listener.overtaken(from);
+  }
+
+  private static void sendIfRunning(Channel on, String member, byte[] echo) {
+    try {
+      on.send(member, echo);
+    } catch (IllegalStateException stopped) {
+      // The event that waits for the echo goes on when its time is up, which is reported.
     }
   }
 
   private void clearAll(Reason reason) {
-    caches.names().forEach(cache -> clears.add(cache, reason));
+    clears.add(ALL, new Miss(caches.names(), reason));
   }
 
-  private void clear(String cache, List<Reason> reasons) {
-    clearedAt.put(cache, channel.nanoTime());
-    caches.clear(cache);
-    var first = reasons.get(0);
-    listener.cleared(cache, channel.now(), first.cause, first.text);
+  private void clearAll(Gap gap, Reason reason) {
+    progress.missed(gap);
+    clearAll(reason);
+  }
+
+  /** Clears each cache once, and ascribes that to the first of its misses. */
+  private void clear(List<Miss> misses) {
+    var reasons = new HashMap<String, Reason>();
+    var firstOfCause = new HashMap<Gap.Cause, Reason>();
+    for (var miss : misses) {
+      firstOfCause.putIfAbsent(miss.reason.cause, miss.reason);
+      miss.caches.forEach(cache -> reasons.putIfAbsent(cache, miss.reason));
+    }
+    var cleared = new LinkedHashMap<Reason, List<String>>();
+    try {
+      for (var cache : caches.names()) {
+        var reason = reasons.get(cache);
+        if (reason != null) {
+          clearedAt.put(cache, channel.nanoTime());
+          caches.clear(cache);
+          listener.cleared(cache, channel.now(), reason.cause, reason.text);
+          var first = firstOfCause.getOrDefault(reason.cause, reason);
+          cleared.computeIfAbsent(first, unused -> new ArrayList<>()).add(cache);
+        }
+      }
+    } finally {
+      progress.cleared();
+    }
+    cleared.forEach((reason, names) -> listener.clearedTogether(names, reason.cause, reason.text));
   }
 
   /** Clears a cache that lacks the reported eviction, and was not empty since. */
@@ -179,7 +244,8 @@ public final class EvictionChannel implements AutoCloseable {
     var cache = reported.cache();
     long freshAt = clearedAt.getOrDefault(cache, startedAt + TRAVEL.toNanos());
     if (reported.at() - freshAt >= 0 && caches.names().contains(cache)) {
-      clears.add(cache, Reason.of(new Gap(reported.sender(), Gap.Cause.SENDER_FAILED)));
+      var reason = Reason.of(new Gap(reported.sender(), Gap.Cause.SENDER_FAILED));
+      clears.add(ALL, new Miss(Set.of(cache), reason));
     }
   }
 
@@ -218,12 +284,16 @@ public final class EvictionChannel implements AutoCloseable {
     rollCall.close();
   }
 
-  /** Hands reports to the thread of the evictions. Their gaps mean nothing. */
+  /** Returns echoes, and hands reports to the thread of the evictions. Their gaps mean nothing. */
   private final class Reports implements ChannelHandler {
 
     @Override
     public void received(String from, byte[] bytes) {
-      channel.execute(() -> handler.received(from, bytes));
+      if (bytes.length > 0 && bytes[0] == CacheMessage.ECHO) {
+        sendIfRunning(channel, from, bytes);
+      } else {
+        channel.execute(() -> handler.received(from, bytes));
+      }
     }
 
     @Override
@@ -248,7 +318,7 @@ public final class EvictionChannel implements AutoCloseable {
         message = CacheMessage.decode(bytes);
       } catch (IOException e) {
         var text = "a message from " + UntrustedText.escape(from) + " could not be read";
-        clearAll(new Reason(Gap.Cause.DROPPED, text));
+        clearAll(new Gap(from, Gap.Cause.DROPPED), new Reason(Gap.Cause.DROPPED, text));
         return;
       }
       long now = channel.nanoTime();
@@ -256,8 +326,12 @@ public final class EvictionChannel implements AutoCloseable {
         listener.received();
         counters.add(new Last(from, evict.cache(), evict.id(), now, false));
         if (caches.accepts(evict.cache())) {
-          apply(evict.eviction());
+          queues.add(from, evict.eviction(), progress.arrived(from, evict.id()));
+        } else {
+          progress.passed(from, evict.id());
         }
+      } else if (message instanceof Echo echo) {
+        progress.passed(from, echo.id());
       } else if (message instanceof LastHeard last) {
         var reported = new Last(last.gone(), last.cache(), last.id(), now - last.ageNanos(), true);
         if (!counters.has(reported)) {
@@ -270,11 +344,11 @@ public final class EvictionChannel implements AutoCloseable {
     public void missed(Gap gap) {
       if (gap.cause() == Gap.Cause.SENDER_FAILED) {
         if (node.node(gap.sender()).map(EvictionChannel.this::mayHaveEvicted).orElse(true)) {
-          clearAll(Reason.of(gap));
+          clearAll(gap, Reason.of(gap));
         }
         reports.senderEnded(gap.sender());
       } else if (gap.cause() == Gap.Cause.RESTARTED || !isExcluded(gap.sender())) {
-        clearAll(Reason.of(gap));
+        clearAll(gap, Reason.of(gap));
       }
     }
 
@@ -307,13 +381,13 @@ public final class EvictionChannel implements AutoCloseable {
     @Override
     public void started() {
       startedAt = channel.nanoTime();
+      progress.started(startedAt);
       outOfTouchAt = null;
       clearedAt.clear();
       counters.clear();
       reports.membersChanged();
       clears.restart();
-      sentClears.restart();
-      searches.restart();
+      queues.restart();
       sender.endRun();
       listener.replaced(sender.flush());
     }

@@ -16,4 +16,14 @@ public interface EvictionPeers {
    * only on the member's name and metadata.
    */
   boolean sharesWith(Node member);
+
+  /** Returns whether this instance sends its evictions to no other application. */
+  default boolean ownOnly() {
+    return false;
+  }
+
+  /** Returns whether a member that sends to no other application leaves this instance out. */
+  default boolean isOtherApplication(Node member) {
+    return isApplication(member) && !isInstance(member);
+  }
 }

@@ -29,6 +29,8 @@ public final class EvictionSender {
   private Audience receivers = message -> {};
   private long run;
   private long number;
+  private @Nullable Id last;
+  private long lastSentAt;
   private long replaced;
   private boolean closed;
 
@@ -56,11 +58,29 @@ public final class EvictionSender {
     }
   }
 
+  /** Returns the mark of the last eviction, or null if none has been sent. */
+  synchronized @Nullable Mark mark(boolean ownOnly) {
+    if (channel == null || !channel.isRunning()) {
+      return null;
+    }
+    sendWaiting(); // An event may be published before the channel has told of the node's start.
+    return last == null
+        ? null
+        : new Mark(last, Math.max(0, channel.nanoTime() - lastSentAt), ownOnly);
+  }
+
+  private void sendWaiting() {
+    if (!waiting.isEmpty()) {
+      var all = List.copyOf(waiting.values());
+      waiting.clear();
+      all.forEach(evictions -> evictions.forEach(this::send));
+    }
+  }
+
   /** Sends what has waited for the node, and returns how many evictions a clear has replaced. */
   synchronized long flush() {
-    var all = List.copyOf(waiting.values());
-    waiting.clear();
-    all.forEach(evictions -> evictions.forEach(this::send));
+    lastSentAt = channel == null ? 0 : channel.nanoTime(); // The clock is new with each start.
+    sendWaiting();
     long count = replaced;
     replaced = 0;
     return count;
@@ -88,7 +108,10 @@ public final class EvictionSender {
       if (number == 0) {
         run = channel.random().nextLong();
       }
-      receivers.send(new Evict(new Id(run, ++number), eviction).encode());
+      var id = new Id(run, ++number);
+      receivers.send(new Evict(id, eviction).encode());
+      last = id;
+      lastSentAt = channel.nanoTime();
       return true;
     } catch (IllegalStateException stoppedMeanwhile) {
       return false;

@@ -6,7 +6,10 @@ import java.util.Set;
 /** The caches of this instance, as {@link EvictionChannel} changes them. */
 public interface LocalCaches {
 
-  /** Returns the names of the caches that are shared. The other methods accept only these. */
+  /**
+   * Returns the names of the caches that are shared, beginning with those that others may be filled
+   * from. The other methods accept only these.
+   */
   Set<String> names();
 
   /** Returns whether an eviction that has arrived for a cache is to be applied. */

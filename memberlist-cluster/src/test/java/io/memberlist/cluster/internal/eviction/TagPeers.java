@@ -25,6 +25,11 @@ record TagPeers(String application, boolean listed) implements EvictionPeers {
   }
 
   @Override
+  public boolean ownOnly() {
+    return !listed;
+  }
+
+  @Override
   public boolean sharesWith(Node member) {
     return listed || isInstance(member);
   }
