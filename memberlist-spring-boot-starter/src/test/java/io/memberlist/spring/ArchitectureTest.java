@@ -2,6 +2,7 @@ package io.memberlist.spring;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -10,6 +11,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** A feature can be read, changed and left out without the others. */
@@ -86,18 +88,54 @@ class ArchitectureTest {
 
   @Test
   void onlyReleasedNamesMakePackagesUseEachOther() {
-    var uses = new HashSet<List<String>>();
-    for (var type : STARTER) {
-      for (var dependency : type.getDirectDependenciesFromSelf()) {
-        uses.add(List.of(part(type), part(dependency.getTargetClass())));
-      }
-    }
+    var uses = uses();
 
     assertThat(uses)
         .filteredOn(use -> use.get(0).compareTo(use.get(1)) < 0)
         .filteredOn(use -> uses.contains(List.of(use.get(1), use.get(0))))
         .map(use -> String.join(" and ", use))
         .containsExactlyInAnyOrderElementsOf(RELEASED_CYCLES);
+  }
+
+  @Test
+  void noOtherPackagesFormACycleOfAnyLength() {
+    var uses = uses();
+    uses.removeIf(
+        use -> RELEASED_CYCLES.contains(String.join(" and ", use.stream().sorted().toList())));
+
+    assertThat(withinCycles(uses)).isEmpty();
+  }
+
+  @Test
+  void aCycleOfThreePackagesIsFound() {
+    var cycle = List.of(List.of("a", "b"), List.of("b", "c"), List.of("c", "a"));
+    var uses = new HashSet<>(cycle);
+    uses.addAll(List.of(List.of("before", "a"), List.of("c", "after")));
+
+    assertThat(withinCycles(uses)).containsExactlyInAnyOrderElementsOf(cycle);
+  }
+
+  /** Returns each package with each other one that it uses. */
+  private static Set<List<String>> uses() {
+    var uses = new HashSet<List<String>>();
+    for (var type : STARTER) {
+      for (var dependency : type.getDirectDependenciesFromSelf()) {
+        uses.add(List.of(part(type), part(dependency.getTargetClass())));
+      }
+    }
+    uses.removeIf(use -> use.get(0).equals(use.get(1)));
+    return uses;
+  }
+
+  /** Drops the uses that begin or end a chain, until only cycles are left. */
+  private static Set<List<String>> withinCycles(Set<List<String>> uses) {
+    var users = uses.stream().map(use -> use.get(0)).collect(toSet());
+    var used = uses.stream().map(use -> use.get(1)).collect(toSet());
+    var inner =
+        uses.stream()
+            .filter(use -> used.contains(use.get(0)) && users.contains(use.get(1)))
+            .collect(toSet());
+    return inner.equals(uses) ? uses : withinCycles(inner);
   }
 
   /** Returns the type's package, to the second level below the starter's. */

@@ -27,7 +27,7 @@ class LinkageTest {
           "autoconfigure.MemberlistWebServerAutoConfiguration$PortsConfiguration ",
           "autoconfigure.MemberlistWebServerPorts ",
           "autoconfigure.StartClasses ",
-          "autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration$Caches$Meters ",
+          "autoconfigure.cluster.MemberlistCacheEvictionAutoConfiguration$Caches$Meters ",
           "autoconfigure.health.",
           "internal.health.HealthGroups$Boot4 ");
 

@@ -8,11 +8,11 @@ import io.memberlist.cluster.internal.eviction.Eviction;
 import io.memberlist.cluster.internal.eviction.EvictionChannel;
 import io.memberlist.cluster.internal.eviction.EvictionSender;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
-import io.memberlist.spring.internal.cache.ApplicationPeers;
 import io.memberlist.spring.internal.cache.CacheAnnotations;
 import io.memberlist.spring.internal.cache.CacheBeans;
 import io.memberlist.spring.internal.cache.CacheNames;
 import io.memberlist.spring.internal.cache.ClearHistory;
+import io.memberlist.spring.internal.cache.ClearNotices;
 import io.memberlist.spring.internal.cache.Intercepted;
 import io.memberlist.spring.internal.cache.SecondLevel;
 import io.memberlist.spring.internal.cache.SharedCaches;
@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,8 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.AbstractCacheInvoker;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ApplicationEventPublisherAware;
 import org.springframework.context.event.EventListener;
 
 /**
@@ -56,6 +59,7 @@ import org.springframework.context.event.EventListener;
 public final class CacheEvictions
     implements BeanPostProcessor,
         BeanFactoryAware,
+        ApplicationEventPublisherAware,
         SmartInitializingSingleton,
         DisposableBean,
         NodeKeeper,
@@ -63,11 +67,8 @@ public final class CacheEvictions
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
-  private static final String CACHES = "memberlist.cache-eviction.caches";
-
   private final Supplier<ClusterEventPublisher> publisher;
   private final Supplier<Iterable<CacheManager>> managers;
-  private final List<String> listed;
   private final List<String> sharedStoreManagers;
   private final SharedCaches caches;
   private final CacheAnnotations annotations;
@@ -80,7 +81,10 @@ public final class CacheEvictions
           eviction -> new Eviction(eviction.cache(), null),
           clear -> overflows.merge(clear.cache(), 1L, Long::sum));
   private final ClearHistory clears = new ClearHistory();
+  private final AtomicLong waitTimeouts = new AtomicLong();
+  private ApplicationEventPublisher listeners = event -> {};
   private @Nullable BeanFactory beans;
+  private @Nullable ClearNotices notices;
   private @Nullable EvictionChannel channel;
   private @Nullable Memberlist kept;
 
@@ -116,13 +120,26 @@ public final class CacheEvictions
       Set<String> sharedStoreManagers,
       Supplier<ClusterEventPublisher> publisher,
       Supplier<Iterable<CacheManager>> managers) {
-    this.listed = CacheNames.wordsOf(names).stream().distinct().sorted().toList();
+    this(names, Set.of(), sharedStoreManagers, publisher, managers);
+  }
+
+  /**
+   * Creates the post-processor.
+   *
+   * @param excluded names the caches that are not shared, whether or not they are listed
+   */
+  public CacheEvictions(
+      Set<String> names,
+      Set<String> excluded,
+      Set<String> sharedStoreManagers,
+      Supplier<ClusterEventPublisher> publisher,
+      Supplier<Iterable<CacheManager>> managers) {
     this.sharedStoreManagers = CacheNames.wordsOf(sharedStoreManagers);
     this.publisher = publisher;
     this.managers = managers;
     this.caches =
         new SharedCaches(
-            names, eviction -> AfterCommit.unlessRolledBack(() -> sendFirst(eviction)));
+            names, excluded, eviction -> AfterCommit.unlessRolledBack(() -> sendFirst(eviction)));
     this.annotations = new CacheAnnotations(caches);
     this.cacheBeans = new CacheBeans(caches);
   }
@@ -133,6 +150,11 @@ public final class CacheEvictions
     if (beans instanceof ConfigurableListableBeanFactory all) {
       cacheBeans.install(all);
     }
+  }
+
+  @Override
+  public void setApplicationEventPublisher(ApplicationEventPublisher listeners) {
+    this.listeners = listeners;
   }
 
   @Override
@@ -169,14 +191,16 @@ public final class CacheEvictions
     for (var name : sharedStoreManagers) {
       caches.addSharedStore(managerNamed(name, beans));
     }
+    if (beans instanceof ConfigurableListableBeanFactory all) {
+      // This waits for a Hibernate that starts in the background, whose regions are needed below.
+      UnsharedCaches.logSecondLevel(caches, all);
+    }
     var aspects = beans.getBeanProvider(AbstractCacheInvoker.class).stream().toList();
     if (aspects.isEmpty() && !managers.get().iterator().hasNext() && !caches.hasRegions()) {
-      if (beans instanceof ConfigurableListableBeanFactory all) {
-        UnsharedCaches.logSecondLevel(caches, all);
-      }
       log.warn(
-          "memberlist.cache-eviction.enabled is true, but there is no CacheManager: add"
-              + " @EnableCaching and spring-boot-starter-cache");
+          "memberlist.cache-eviction.enabled is true, but there is no CacheManager. Only Spring's"
+              + " caches and Hibernate's second-level cache are shared, not those that the"
+              + " application builds by itself: add @EnableCaching and spring-boot-starter-cache");
       off = true;
       return;
     }
@@ -199,12 +223,13 @@ public final class CacheEvictions
     if (beans instanceof ConfigurableListableBeanFactory all) {
       CacheNames.check(caches, all);
       UnsharedCaches.logLeftOut(caches);
-      UnsharedCaches.logSecondLevel(caches, all);
     }
     var node = beans.getBeanProvider(Memberlist.class).getIfUnique();
     if (node != null && found instanceof ClusterEvents own) {
       var peers = new ApplicationPeers(node, caches.sharesAllLocal());
-      channel = EvictionChannel.open(node, caches, peers, outbox, new Listener(own));
+      notices = new ClearNotices(node, this, listeners);
+      channel = EvictionChannel.open(node, caches, peers, outbox, new Listener(own, notices));
+      own.orderAfter(channel);
     }
     events = found;
   }
@@ -288,7 +313,12 @@ public final class CacheEvictions
 
   @Override
   public Map<String, String> settings() {
-    return Map.of(CACHES, listed.isEmpty() ? "all local caches" : String.join(", ", listed));
+    return caches.settings();
+  }
+
+  /** Returns how many cluster events have stopped waiting for their sender's evictions. */
+  public long waitTimeouts() {
+    return waitTimeouts.get();
   }
 
   /** Returns how often a reactive transaction had more evictions than could be kept for it. */
@@ -320,6 +350,7 @@ public final class CacheEvictions
       return false;
     }
     own.stopReceiving();
+    closeNotices();
     kept = node;
     return true;
   }
@@ -327,6 +358,7 @@ public final class CacheEvictions
   @Override
   public void destroy() {
     repeats.close();
+    closeNotices();
     if (kept != null) {
       kept.shutdown();
     }
@@ -336,12 +368,20 @@ public final class CacheEvictions
     }
   }
 
+  private void closeNotices() {
+    if (notices != null) {
+      notices.close();
+    }
+  }
+
   private final class Listener implements EvictionChannel.Listener {
 
     private final ClusterEvents own;
+    private final ClearNotices notices;
 
-    Listener(ClusterEvents own) {
+    Listener(ClusterEvents own, ClearNotices notices) {
       this.own = own;
+      this.notices = notices;
     }
 
     @Override
@@ -351,8 +391,18 @@ public final class CacheEvictions
 
     @Override
     public void cleared(String cache, Instant time, Gap.Cause cause, String reason) {
-      log.warn("Cleared cache '{}', which may have missed evictions: {}", cache, reason);
       clears.add(cache, time, cause, reason);
+    }
+
+    @Override
+    public void clearedTogether(List<String> caches, Gap.Cause cause, String reason) {
+      notices.cleared(caches, cause, reason);
+    }
+
+    @Override
+    public void overtaken(String sender) {
+      waitTimeouts.incrementAndGet();
+      own.warnOfOvertaking(sender);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.memberlist.Node;
 import io.memberlist.Problem;
 import io.memberlist.broadcast.ClusterBroadcastOptions;
 import io.memberlist.broadcast.TransmitLimitedQueue;
+import io.memberlist.cluster.internal.eviction.EvictionChannel;
 import io.memberlist.spring.autoconfigure.NodeMessages;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
 import io.memberlist.spring.internal.Traces;
@@ -293,6 +294,19 @@ public final class ClusterEvents
         "Cluster event '{}' was not sent, because its commit failed. If the connection broke, the"
             + " database may have the change all the same",
         message.name());
+  }
+
+  /** Keeps each event behind the cache evictions that its sender made before it. */
+  void orderAfter(EvictionChannel evictions) {
+    connection.orderAfter(evictions);
+  }
+
+  void warnOfOvertaking(String sender) {
+    losses.warn(
+        "A cluster event of {} was delivered before that instance's cache evictions had been"
+            + " applied here, so its listeners may have read old entries. An event waits for them"
+            + " at most a second. Look for a slow network, or a slow load that locks a cache",
+        sender);
   }
 
   /** Keeps the events of other members from listeners that are about to be destroyed. */

@@ -2,6 +2,7 @@ package io.memberlist.spring.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.AdditionalAnswers.delegatesTo;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 import static org.springframework.cloud.loadbalancer.core.CachingServiceInstanceListSupplier.SERVICE_INSTANCE_CACHE_NAME;
@@ -215,6 +216,72 @@ class WhichCachesTest {
             });
 
     assertThat(output).doesNotContain("Unknown cache");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"logins tokens", "\"logins,tokens\"", " 'logins' , tokens "})
+  void excludedCachesAreNeitherSharedNorAdvised(String list, CapturedOutput output) {
+    var excluding =
+        runner
+            .withPropertyValues("memberlist.cache-eviction.exclude=" + list)
+            .withBean(
+                CacheManager.class,
+                () -> new ConcurrentMapCacheManager("prices", "logins", "tokens"));
+
+    excluding.run(
+        context ->
+            assertThat(UnsharedCaches.in(context.getBeanFactory())).containsExactly("prices"));
+    for (var listed : List.of("", "prices,logins")) {
+      excluding
+          .withPropertyValues(ENABLED, "memberlist.cache-eviction.caches=" + listed)
+          .run(
+              context -> {
+                var evictions = context.getBean(CacheEvictions.class);
+                assertThat(evictions.names()).containsExactly("prices");
+                assertThat(evictions.settings())
+                    .containsEntry("memberlist.cache-eviction.exclude", "logins, tokens");
+                assertThat(UnsharedCaches.in(context.getBeanFactory())).isEmpty();
+              });
+    }
+    assertThat(output.toString().lines().filter(line -> line.contains("Sharing the evictions")))
+        .hasSize(2)
+        .allMatch(line -> line.contains("A shared cache may be emptied at any time"))
+        .allMatch(line -> line.contains("Excluded: [logins, tokens]"));
+    assertThat(output).doesNotContain("Unknown cache");
+  }
+
+  @Test
+  void aMisspeltExclusionIsWarnedOf(CapturedOutput output) {
+    runner
+        .withPropertyValues(ENABLED, "memberlist.cache-eviction.exclude=prcies")
+        .withUserConfiguration(Dynamic.class, Prices.class)
+        .run(
+            context ->
+                assertThat(output)
+                    .contains("Unknown cache 'prcies' in memberlist.cache-eviction.exclude"));
+  }
+
+  @Test
+  void aLaterCacheOfAnUnknownKindIsWarnedOfOnce(CapturedOutput output) {
+    var decorating =
+        new CaffeineCacheManager() {
+          @Override
+          public Cache getCache(String name) {
+            return name.equals("off")
+                ? new NoOpCache(name)
+                : mock(Cache.class, delegatesTo(super.getCache(name)));
+          }
+        };
+    runner
+        .withPropertyValues(ENABLED, "memberlist.cache-eviction.exclude=logins")
+        .withBean(CacheManager.class, () -> decorating)
+        .run(
+            context ->
+                List.of("later", "later", "logins", "off").forEach(name -> cache(context, name)));
+
+    assertThat(output)
+        .containsOnlyOnce("are left out of cache eviction")
+        .contains("The caches [later] are left out", "list all caches in");
   }
 
   @Test

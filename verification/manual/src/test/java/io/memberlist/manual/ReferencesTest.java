@@ -234,7 +234,7 @@ class ReferencesTest {
     names.addAll(Set.of("memberlist.coordinator.skipped", "memberlist.coordinator.vacancy"));
     names.add("memberlist.relay.lost");
     names.addAll(Set.of("memberlist.cache.clears", "memberlist.cache.key.clears"));
-    names.add("memberlist.cache.overflows");
+    names.addAll(Set.of("memberlist.cache.overflows", "memberlist.cache.wait.timeouts"));
     names.addAll(Set.of("memberlist.job.runs", "memberlist.job.overdue"));
     names.addAll(Set.of("memberlist.event.publish", "memberlist.event.listen"));
     names.addAll(Set.of("memberlist.request.ask", "memberlist.request.answer"));

@@ -1,7 +1,7 @@
 package io.memberlist.spring.autoconfigure.boot3;
 
 import io.memberlist.spring.autoconfigure.ConditionalOnNotExcluded;
-import io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration;
+import io.memberlist.spring.autoconfigure.cluster.MemberlistCacheEvictionAutoConfiguration;
 import io.memberlist.spring.autoconfigure.health.MemberlistHealthContributorAutoConfiguration;
 import io.memberlist.spring.cluster.CacheEvictions;
 import io.memberlist.spring.internal.boot3.Boot3CacheMeters;
@@ -21,7 +21,7 @@ import org.springframework.context.annotation.Lazy;
  * Auto-configuration for health and the meters of caches on Spring Boot 3.5, whose types for them
  * have other names than in Spring Boot 4.
  */
-@AutoConfiguration(after = MemberlistClusterEventsAutoConfiguration.class)
+@AutoConfiguration(after = MemberlistCacheEvictionAutoConfiguration.class)
 @ConditionalOnClass(name = "org.springframework.boot.BootstrapRegistry") // moved in Spring Boot 4
 public final class MemberlistBoot3AutoConfiguration {
 

@@ -1,18 +1,138 @@
 package io.memberlist.spring.autoconfigure.cluster;
 
+import io.memberlist.spring.autoconfigure.ConditionalOnNotExcluded;
+import io.memberlist.spring.autoconfigure.ConditionalOnSwitch;
+import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.cluster.CacheEvictions;
+import io.memberlist.spring.cluster.ClusterEventPublisher;
+import io.memberlist.spring.internal.cache.EvictingMethods;
+import io.micrometer.core.instrument.Tag;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.LinkedHashSet;
+import java.util.List;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.cache.metrics.CacheMeterBinderProvider;
+import org.springframework.boot.cache.metrics.CacheMetricsRegistrar;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.interceptor.CacheOperationSource;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Role;
+import org.springframework.core.InfrastructureProxy;
+import org.springframework.core.annotation.Order;
+import org.springframework.core.env.Environment;
 
 /**
- * Auto-configuration for cluster-wide cache eviction.
- *
- * @deprecated now part of {@link MemberlistClusterEventsAutoConfiguration}; retained for
- *     applications that exclude or import it directly
+ * Auto-configuration for cluster-wide cache eviction. It needs {@link
+ * MemberlistClusterEventsAutoConfiguration}: importing either brings both, and excluding that one
+ * switches this one off.
  */
-@Deprecated(since = "1.0")
-@AutoConfiguration(after = MemberlistClusterEventsAutoConfiguration.class)
+@AutoConfiguration(
+    after = MemberlistClusterEventsAutoConfiguration.class,
+    beforeName = "io.memberlist.spring.autoconfigure.metrics.MemberlistMetricsAutoConfiguration")
+@ConditionalOnNotExcluded(MemberlistClusterEventsAutoConfiguration.class)
+@ConditionalOnBean(MemberlistAutoConfiguration.class)
 @Import(MemberlistClusterEventsAutoConfiguration.class)
 public final class MemberlistCacheEvictionAutoConfiguration {
 
   MemberlistCacheEvictionAutoConfiguration() {}
+
+  static void warnOfListWithoutSwitch(Environment environment) {
+    var binder = Binder.get(environment);
+    var caches = binder.bind("memberlist.cache-eviction.caches", Bindable.listOf(String.class));
+    if (!caches.orElseGet(List::of).isEmpty()
+        && binder
+            .bind("memberlist.cache-eviction.enabled", String.class)
+            .orElseGet(() -> "")
+            .isBlank()) {
+      LoggerFactory.getLogger("io.memberlist.spring.cluster")
+          .warn(
+              "memberlist.cache-eviction.caches is {}, but no eviction is shared: set"
+                  + " memberlist.cache-eviction.enabled=true, or to false to silence this",
+              caches.get());
+    }
+  }
+
+  /** If {@code memberlist.cache-eviction.enabled} is true. */
+  @Configuration(proxyBeanMethods = false)
+  @Order(0)
+  @ConditionalOnNotExcluded(MemberlistCacheEvictionAutoConfiguration.class)
+  @ConditionalOnSwitch("memberlist.cache-eviction.enabled")
+  @EnableConfigurationProperties(MemberlistCacheEvictionProperties.class)
+  static class Caches {
+
+    /** A post-processor is created before other beans, so it must not depend on any. */
+    @Bean
+    @ConditionalOnMissingBean
+    static CacheEvictions memberlistCacheEvictions(
+        Environment environment,
+        ObjectProvider<ClusterEventPublisher> publisher,
+        ObjectProvider<CacheManager> managers) {
+      var properties =
+          Binder.get(environment)
+              .bindOrCreate(
+                  "memberlist.cache-eviction",
+                  Bindable.of(MemberlistCacheEvictionProperties.class));
+      return new CacheEvictions(
+          new LinkedHashSet<>(properties.getCaches()),
+          properties.getExclude(),
+          properties.getSharedStoreManagers(),
+          publisher::getObject,
+          () -> managers);
+    }
+
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    @ConditionalOnClass(name = "org.springframework.transaction.TransactionManager")
+    static EvictingMethods memberlistEvictingMethods(ObjectProvider<CacheOperationSource> source) {
+      return new EvictingMethods(source.getIfUnique());
+    }
+
+    /** Spring Boot chooses the meters of a cache by its class, which the wrapper hides. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass({CacheMeterBinderProvider.class, MeterBinder.class})
+    static class Meters {
+
+      @Bean
+      CacheMeterBinderProvider<Cache> memberlistCacheMeterBinderProvider(
+          ObjectProvider<CacheMeterBinderProvider<?>> providers) {
+        return (cache, tags) -> {
+          if (cache instanceof InfrastructureProxy proxy
+              && proxy.getWrappedObject() instanceof Cache target) {
+            return registry ->
+                new CacheMetricsRegistrar(registry, providers.orderedStream().toList())
+                    .bindCacheToRegistry(target, Tags.of(tags).stream().toArray(Tag[]::new));
+          }
+          return null;
+        };
+      }
+    }
+  }
+
+  /** Also for an application that declares {@link CacheEvictions} itself. */
+  @Configuration(proxyBeanMethods = false)
+  @Order(1)
+  @ConditionalOnClass(MeterBinder.class)
+  @ConditionalOnBean(CacheEvictions.class)
+  @ConditionalOnMissingBean(name = CacheMeters.CLUSTER_METERS)
+  static class EvictionMeters {
+
+    @Bean
+    CacheMeters memberlistCacheMetrics(BeanFactory beans) {
+      return new CacheMeters(beans);
+    }
+  }
 }

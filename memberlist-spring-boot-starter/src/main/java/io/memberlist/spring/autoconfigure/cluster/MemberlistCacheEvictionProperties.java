@@ -21,6 +21,13 @@ public class MemberlistCacheEvictionProperties implements CheckedProperties {
   private Set<String> caches = new LinkedHashSet<>();
 
   /**
+   * Exact names of the caches that stay on this instance, because they are the only store of
+   * something, such as counters, codes or revoked tokens. A shared cache may be emptied at any
+   * time.
+   */
+  private Set<String> exclude = new LinkedHashSet<>();
+
+  /**
    * Bean names of cache managers whose store all instances use, so that receivers leave their
    * caches alone. Redis, Hazelcast and Couchbase are recognised without it.
    */
@@ -40,6 +47,14 @@ public class MemberlistCacheEvictionProperties implements CheckedProperties {
 
   public void setCaches(Set<String> caches) {
     this.caches = caches;
+  }
+
+  public Set<String> getExclude() {
+    return exclude;
+  }
+
+  public void setExclude(Set<String> exclude) {
+    this.exclude = exclude;
   }
 
   public Set<String> getSharedStoreManagers() {

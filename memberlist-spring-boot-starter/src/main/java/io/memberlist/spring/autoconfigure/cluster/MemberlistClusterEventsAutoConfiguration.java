@@ -5,7 +5,6 @@ import io.memberlist.broadcast.ClusterBroadcastOptions;
 import io.memberlist.spring.autoconfigure.ConditionalOnNotExcluded;
 import io.memberlist.spring.autoconfigure.ConditionalOnSwitch;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
-import io.memberlist.spring.cluster.CacheEvictions;
 import io.memberlist.spring.cluster.ClusterEventCodec;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
 import io.memberlist.spring.cluster.ClusterEventTypes;
@@ -15,13 +14,8 @@ import io.memberlist.spring.cluster.JsonClusterEventCodec;
 import io.memberlist.spring.cluster.ReactiveClusterEventPublisher;
 import io.memberlist.spring.cluster.RecordClusterEventCodec;
 import io.memberlist.spring.internal.boot3.Jackson2Mapping;
-import io.micrometer.core.instrument.Tag;
-import io.micrometer.core.instrument.Tags;
-import io.micrometer.core.instrument.binder.MeterBinder;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Stream;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -31,25 +25,28 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
-import org.springframework.boot.cache.metrics.CacheMeterBinderProvider;
-import org.springframework.boot.cache.metrics.CacheMetricsRegistrar;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.cache.Cache;
-import org.springframework.cache.CacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.core.InfrastructureProxy;
 import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Auto-configuration for cluster-wide application events and cache eviction. */
+/**
+ * Auto-configuration for cluster-wide application events. An application that imports it alone also
+ * gets the parts of {@link MemberlistCacheEvictionAutoConfiguration}, as it always has.
+ */
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
 @ConditionalOnNotExcluded
 @ConditionalOnBean(MemberlistAutoConfiguration.class)
+@Import({
+  MemberlistCacheEvictionAutoConfiguration.Caches.class,
+  MemberlistCacheEvictionAutoConfiguration.EvictionMeters.class
+})
 public final class MemberlistClusterEventsAutoConfiguration {
 
   private static final String ONLY_IN_BOOT_3 = "org.springframework.boot.BootstrapRegistry";
@@ -57,19 +54,7 @@ public final class MemberlistClusterEventsAutoConfiguration {
   static final String TYPES = "memberlistClusterEventTypes";
 
   MemberlistClusterEventsAutoConfiguration(Environment environment) {
-    var binder = Binder.get(environment);
-    var caches = binder.bind("memberlist.cache-eviction.caches", Bindable.listOf(String.class));
-    if (!caches.orElseGet(List::of).isEmpty()
-        && binder
-            .bind("memberlist.cache-eviction.enabled", String.class)
-            .orElseGet(() -> "")
-            .isBlank()) {
-      LoggerFactory.getLogger("io.memberlist.spring.cluster")
-          .warn(
-              "memberlist.cache-eviction.caches is {}, but no eviction is shared: set"
-                  + " memberlist.cache-eviction.enabled=true, or to false to silence this",
-              caches.get());
-    }
+    MemberlistCacheEvictionAutoConfiguration.warnOfListWithoutSwitch(environment);
   }
 
   /** Unless {@code memberlist.cluster-events.enabled} is false. */
@@ -159,53 +144,6 @@ public final class MemberlistClusterEventsAutoConfiguration {
     @ConditionalOnMissingBean
     ReactiveClusterEventPublisher memberlistReactiveClusterEventPublisher(BeanFactory beans) {
       return beans.getBean(ClusterEvents.class).reactive();
-    }
-  }
-
-  /** If {@code memberlist.cache-eviction.enabled} is true. */
-  @Configuration(proxyBeanMethods = false)
-  @ConditionalOnNotExcluded(MemberlistCacheEvictionAutoConfiguration.class)
-  @ConditionalOnSwitch("memberlist.cache-eviction.enabled")
-  @EnableConfigurationProperties(MemberlistCacheEvictionProperties.class)
-  static class Caches {
-
-    /** A post-processor is created before other beans, so it must not depend on any. */
-    @Bean
-    @ConditionalOnMissingBean
-    static CacheEvictions memberlistCacheEvictions(
-        Environment environment,
-        ObjectProvider<ClusterEventPublisher> publisher,
-        ObjectProvider<CacheManager> managers) {
-      var properties =
-          Binder.get(environment)
-              .bindOrCreate(
-                  "memberlist.cache-eviction",
-                  Bindable.of(MemberlistCacheEvictionProperties.class));
-      return new CacheEvictions(
-          new LinkedHashSet<>(properties.getCaches()),
-          properties.getSharedStoreManagers(),
-          publisher::getObject,
-          () -> managers);
-    }
-
-    /** Spring Boot chooses the meters of a cache by its class, which the wrapper hides. */
-    @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass({CacheMeterBinderProvider.class, MeterBinder.class})
-    static class Meters {
-
-      @Bean
-      CacheMeterBinderProvider<Cache> memberlistCacheMeterBinderProvider(
-          ObjectProvider<CacheMeterBinderProvider<?>> providers) {
-        return (cache, tags) -> {
-          if (cache instanceof InfrastructureProxy proxy
-              && proxy.getWrappedObject() instanceof Cache target) {
-            return registry ->
-                new CacheMetricsRegistrar(registry, providers.orderedStream().toList())
-                    .bindCacheToRegistry(target, Tags.of(tags).stream().toArray(Tag[]::new));
-          }
-          return null;
-        };
-      }
     }
   }
 }

@@ -6,11 +6,11 @@
  * io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsProperties}, and {@link
  * io.memberlist.spring.autoconfigure.cluster.MemberlistCoordinatorAutoConfiguration} the
  * coordinator from {@link
- * io.memberlist.spring.autoconfigure.cluster.MemberlistCoordinatorProperties}. {@link
- * io.memberlist.spring.autoconfigure.cluster.MemberlistCacheEvictionProperties} names the shared
- * caches. Exclude {@link
- * io.memberlist.spring.autoconfigure.cluster.MemberlistCacheEvictionAutoConfiguration} to disable
- * their eviction.
+ * io.memberlist.spring.autoconfigure.cluster.MemberlistCoordinatorProperties}.
+ *
+ * <p>{@link io.memberlist.spring.autoconfigure.cluster.MemberlistCacheEvictionAutoConfiguration}
+ * shares the caches that {@link
+ * io.memberlist.spring.autoconfigure.cluster.MemberlistCacheEvictionProperties} selects.
  *
  * <p>{@link io.memberlist.spring.autoconfigure.cluster.MemberlistOwnershipAutoConfiguration}
  * configures ownership from {@link

@@ -1,8 +1,6 @@
 package io.memberlist.spring.autoconfigure.metrics;
 
 import io.memberlist.Memberlist;
-import io.memberlist.channel.Gap;
-import io.memberlist.spring.cluster.CacheEvictions;
 import io.memberlist.spring.cluster.ClusterEventCounts;
 import io.memberlist.spring.cluster.ClusterEvents;
 import io.memberlist.spring.cluster.MemberlistCoordinator;
@@ -14,7 +12,6 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -69,12 +66,6 @@ final class ClusterMeters implements MeterBinder, AutoCloseable {
               .baseUnit("seconds");
       clusterMeters.put(oldest.tags(tags).register(registry), registry);
     }
-    var evictions = beans.getBeanProvider(CacheEvictions.class).getIfUnique();
-    if (evictions != null) {
-      var common = tags;
-      evictions.watchNames(
-          cache -> bindCache(evictions, cache, common.and("cache", cache), registry));
-    }
     var coordinator = beans.getBeanProvider(MemberlistCoordinator.class).getIfUnique();
     var node = beans.getBeanProvider(Memberlist.class).getIfUnique();
     if (coordinator != null && node != null) {
@@ -108,28 +99,6 @@ final class ClusterMeters implements MeterBinder, AutoCloseable {
                   Instances::lastResortCalls)
               .description("Calls sent to the last address of an instance that fell silent");
       clusterMeters.put(counter.tags(tags).register(registry), registry);
-    }
-  }
-
-  private void bindCache(
-      CacheEvictions evictions, String cache, Tags tags, MeterRegistry registry) {
-    var keys =
-        FunctionCounter.builder(
-                "memberlist.cache.key.clears", evictions, bean -> bean.keyClears(cache))
-            .description("Clears in place of a key that could not be sent or read");
-    clusterMeters.put(keys.tags(tags).register(registry), registry);
-    var overflows =
-        FunctionCounter.builder(
-                "memberlist.cache.overflows", evictions, bean -> bean.overflows(cache))
-            .description("Reactive transactions with too many evictions to repeat one by one");
-    clusterMeters.put(overflows.tags(tags).register(registry), registry);
-    for (var cause : Gap.Cause.values()) {
-      var counter =
-          FunctionCounter.builder(
-                  "memberlist.cache.clears", evictions, bean -> bean.clears(cache, cause))
-              .description("Clears of a cache that may have missed evictions")
-              .tags(tags.and("cause", cause.name().toLowerCase(Locale.ROOT)));
-      clusterMeters.put(counter.register(registry), registry);
     }
   }
 

@@ -16,10 +16,13 @@ import org.springframework.cache.interceptor.CacheOperationSource;
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** Reads and checks the names in {@code memberlist.cache-eviction.caches}. */
+/** Reads and checks the names in one of the lists of {@code memberlist.cache-eviction}. */
 public final class CacheNames {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
+
+  static final String CACHES = "memberlist.cache-eviction.caches";
+  static final String EXCLUDE = "memberlist.cache-eviction.exclude";
 
   private final Set<String> words;
 
@@ -55,6 +58,11 @@ public final class CacheNames {
     return words.contains(name) || items.contains(name);
   }
 
+  /** Returns the same text for lists that differ only in order and punctuation. */
+  String text() {
+    return String.join(", ", new TreeSet<>(words));
+  }
+
   /** Returns the names in the caching annotations of all beans. */
   static Set<String> annotated(ConfigurableListableBeanFactory beans) {
     var names = new TreeSet<String>();
@@ -70,20 +78,25 @@ public final class CacheNames {
 
   /** Warns of each name that no manager lists and no annotation uses, without creating a cache. */
   public static void check(SharedCaches caches, ConfigurableListableBeanFactory beans) {
-    var listed = caches.listed();
     var known = new TreeSet<>(caches.existing());
-    if (!known.containsAll(listed.words)) {
+    if (!known.containsAll(caches.listed().words) || !known.containsAll(caches.excluded().words)) {
       known.addAll(annotated(beans));
     }
-    var ofKnownItems = SettingText.list(listed.items.stream().filter(known::contains).toList());
-    for (var name : listed.words) {
+    caches.listed().warnUnlessIn(known, CACHES, "its evictions are sent");
+    caches.excluded().warnUnlessIn(known, EXCLUDE, "it is excluded");
+  }
+
+  private void warnUnlessIn(Set<String> known, String property, String effect) {
+    var ofKnownItems = SettingText.list(items.stream().filter(known::contains).toList());
+    for (var name : words) {
       if (!known.contains(name) && !ofKnownItems.contains(name)) {
         log.warn(
-            "Unknown cache '{}' in memberlist.cache-eviction.caches; available caches: {}. Names"
-                + " must match exactly. If the application creates this"
-                + " cache later, its evictions are sent all the same",
+            "Unknown cache '{}' in {}; available caches: {}. Names must match exactly. If the"
+                + " application creates this cache later, {} all the same",
             name,
-            known);
+            property,
+            known,
+            effect);
       }
     }
   }

@@ -82,9 +82,10 @@ final class DataRegion implements Region {
     } finally {
       var name = target.getName();
       switch (call.name()) {
-        case "afterUpdate", "unlockItem" -> owner.send(name, textOf(arguments[1], access, role));
+        case "afterUpdate", "unlockItem" ->
+            owner.send(name, textOrClear(arguments[1], access, role, tenantOf(arguments[0])));
         case "unlockRegion" -> owner.send(name, null);
-        case "evict" -> owner.sendAfterCommit(name, textOf(arguments[0], access, role));
+        case "evict" -> owner.sendAfterCommit(name, textOrClear(arguments[0], access, role, null));
         case "evictAll" -> owner.sendAfterCommit(name, null);
         default -> {}
       }
@@ -115,9 +116,28 @@ final class DataRegion implements Region {
     return Math.floorMod(key.hashCode(), STRIPES);
   }
 
-  /** Returns null unless a receiver would arrive at an equal key, which a tenant's is not. */
+  private static @Nullable String tenantOf(@Nullable Object session) {
+    return session instanceof SharedSessionContractImplementor own
+        ? own.getTenantIdentifier()
+        : null;
+  }
+
+  /** Returns null if the others have to clear the region. Not every key names its tenant. */
+  private @Nullable KeyText textOrClear(
+      @Nullable Object key, CachedDomainDataAccess access, String role, @Nullable String tenant) {
+    var text = textOf(key, access, role, null);
+    if (text == null && tenant != null) {
+      text = textOf(key, access, role, tenant);
+    }
+    if (text == null) {
+      owner.countKeyClear(target.getName());
+    }
+    return text;
+  }
+
+  /** Returns null unless a receiver would arrive at an equal key. */
   private @Nullable KeyText textOf(
-      @Nullable Object key, CachedDomainDataAccess access, String role) {
+      @Nullable Object key, CachedDomainDataAccess access, String role, @Nullable String tenant) {
     if (key == null || access instanceof NaturalIdDataAccess) {
       return null;
     }
@@ -127,23 +147,28 @@ final class DataRegion implements Region {
               access instanceof EntityDataAccess entities
                   ? entities.getCacheKeyId(key)
                   : ((CollectionDataAccess) access).getCacheKeyId(key));
-      if (id == null || !key.equals(keyOf(access, role, id))) {
+      if (id == null || !key.equals(keyOf(access, role, id, tenant))) {
         return null;
       }
-      var text = KeyText.of(ENTRY, List.of(new KeyText("text", role), id));
+      var named = new KeyText("text", role);
+      var text =
+          tenant == null
+              ? KeyText.of(ENTRY, List.of(named, id))
+              : KeyText.of(TENANT_ENTRY, List.of(named, id, new KeyText("text", tenant)));
       return text.text().length() <= KeyCodec.LONGEST_TEXT ? text : null;
     } catch (RuntimeException e) {
       return null; // The identifier has a type of the application's own.
     }
   }
 
-  private Object keyOf(CachedDomainDataAccess access, String role, KeyText id) {
+  private Object keyOf(
+      CachedDomainDataAccess access, String role, KeyText id, @Nullable String tenant) {
     var model = factory.getMappingMetamodel();
     var value = PlainKeys.read(id);
     return access instanceof EntityDataAccess entities
-        ? entities.generateCacheKey(value, model.getEntityDescriptor(role), factory, null)
+        ? entities.generateCacheKey(value, model.getEntityDescriptor(role), factory, tenant)
         : ((CollectionDataAccess) access)
-            .generateCacheKey(value, model.getCollectionDescriptor(role), factory, null);
+            .generateCacheKey(value, model.getCollectionDescriptor(role), factory, tenant);
   }
 
   @Override
@@ -154,7 +179,8 @@ final class DataRegion implements Region {
     if (access == null) {
       throw new IllegalArgumentException("the region has no entity or collection of that name");
     }
-    var key = keyOf(access, role, parts.get(1));
+    var tenant = text.kind().equals(TENANT_ENTRY) ? parts.get(2).text() : null;
+    var key = keyOf(access, role, parts.get(1), tenant);
     evictedAt.accumulateAndGet(stripeOf(key), owner.nextTimestamp(), Math::max);
     access.evict(key);
   }

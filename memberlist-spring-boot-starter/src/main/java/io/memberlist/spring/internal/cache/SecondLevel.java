@@ -51,8 +51,14 @@ public final class SecondLevel {
     }
   }
 
-  static List<Unshared> unshared(ConfigurableListableBeanFactory beans) {
-    return PRESENT ? Hibernate.unshared(beans) : List.of();
+  /** Leaves out excluded regions. It waits for a Hibernate that starts in the background. */
+  static List<Unshared> unshared(ConfigurableListableBeanFactory beans, CacheNames excluded) {
+    if (!PRESENT) {
+      return List.of();
+    }
+    var units = Hibernate.unshared(beans);
+    units.forEach(unit -> unit.regions.removeIf(excluded::contains));
+    return units.stream().filter(unit -> !unit.regions.isEmpty()).toList();
   }
 
   /** Loaded only if Hibernate is present. */

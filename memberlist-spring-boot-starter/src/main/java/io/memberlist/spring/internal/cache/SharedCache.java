@@ -82,6 +82,10 @@ final class SharedCache {
     return new Eviction(name, text);
   }
 
+  void countKeyClear() {
+    keyClears.incrementAndGet();
+  }
+
   long keyClears() {
     return keyClears.get();
   }
@@ -125,8 +129,7 @@ final class SharedCache {
   }
 
   private void remove(KeyText text) {
-    if (!regions.isEmpty()
-        && (text.kind().equals(Region.ENTRY) || text.kind().equals(Region.TABLE))) {
+    if (!regions.isEmpty() && Region.KINDS.contains(text.kind())) {
       regions.forEach(region -> region.evict(text));
       return;
     }

@@ -8,6 +8,7 @@ import io.memberlist.spring.internal.cache.Proxies.Call;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,6 +44,8 @@ public final class SharedCaches implements LocalCaches {
   private final Map<String, SharedCache> caches = new ConcurrentHashMap<>();
   private final CacheManagers managers = new CacheManagers();
   private final CacheNames listed;
+  private final CacheNames excluded;
+  private final UnknownKinds unknownKinds = new UnknownKinds(managers);
   private final Consumer<Eviction> others;
   private final List<Consumer<String>> watchers = new ArrayList<>();
   private final Set<String> unsharedRegions = ConcurrentHashMap.newKeySet();
@@ -55,15 +58,22 @@ public final class SharedCaches implements LocalCaches {
   /** Set while the thread applies what it has received, which must not be sent back. */
   private final ThreadLocal<Boolean> applying = new ThreadLocal<>();
 
+  /** Shares caches without excluding any. */
+  public SharedCaches(Set<String> names, Consumer<Eviction> others) {
+    this(names, Set.of(), others);
+  }
+
   /**
    * Shares caches, and passes their changes to {@code others}.
    *
    * @param names the items of the application's list; without any, all local caches are shared
+   * @param exclude the items that name caches to leave alone, even if they are listed
    */
-  public SharedCaches(Set<String> names, Consumer<Eviction> others) {
+  public SharedCaches(Set<String> names, Set<String> exclude, Consumer<Eviction> others) {
     this.listed = new CacheNames(names);
+    this.excluded = new CacheNames(exclude);
     this.others = others;
-    listed.words().forEach(this::share);
+    listed.words().stream().filter(this::selects).forEach(this::share);
   }
 
   private SharedCache share(String name) {
@@ -91,6 +101,9 @@ public final class SharedCaches implements LocalCaches {
 
   /** Returns whether a local cache of that name is shared, or will be once it exists. */
   public boolean selects(String name) {
+    if (excluded.contains(name)) {
+      return false;
+    }
     return listed.isEmpty()
         ? !name.equals(CacheManagers.LOAD_BALANCER)
         : listed.contains(name) || caches.containsKey(name);
@@ -103,6 +116,22 @@ public final class SharedCaches implements LocalCaches {
 
   CacheNames listed() {
     return listed;
+  }
+
+  CacheNames excluded() {
+    return excluded;
+  }
+
+  /** Returns the lists. An empty one of exclusions is left out, as earlier releases have none. */
+  public Map<String, String> settings() {
+    var shared = listed.isEmpty() ? "all local caches" : listed.text();
+    return excluded.isEmpty()
+        ? Map.of(CacheNames.CACHES, shared)
+        : Map.of(CacheNames.CACHES, shared, CacheNames.EXCLUDE, excluded.text());
+  }
+
+  UnknownKinds unknownKinds() {
+    return unknownKinds;
   }
 
   CacheManagers managers() {
@@ -164,9 +193,10 @@ public final class SharedCaches implements LocalCaches {
     }
   }
 
-  /** Returns the names that managers list, and the shared names that have been in use. */
+  /** Returns the names of all regions, those that managers list, and shared ones in use. */
   List<String> existing() {
     var names = new ArrayList<>(managers.names());
+    names.addAll(unsharedRegions);
     caches.keySet().stream().filter(name -> cache(name).wasSeen()).forEach(names::add);
     return names;
   }
@@ -198,8 +228,14 @@ public final class SharedCaches implements LocalCaches {
       return false;
     }
     var name = cache.getName();
-    return name != null
-        && (caches.containsKey(name) || (selects(name) && isEvicted(Decorators.unwrap(cache))));
+    if (name == null || !selects(name)) {
+      return false;
+    }
+    if (caches.containsKey(name) || isEvicted(Decorators.unwrap(cache))) {
+      return true;
+    }
+    unknownKinds.leftOut(name, cache);
+    return false;
   }
 
   private Cache proxy(String name, Cache cache) {
@@ -308,6 +344,11 @@ public final class SharedCaches implements LocalCaches {
     }
   }
 
+  /** Counts a key of a shared region that cannot be sent. */
+  void countKeyClear(String region) {
+    cache(region).countKeyClear();
+  }
+
   /** Returns how often a key could not be sent or read here, so that a clear took its place. */
   public long keyClears(String cache) {
     return cache(cache).keyClears();
@@ -318,10 +359,15 @@ public final class SharedCaches implements LocalCaches {
     return Collections.unmodifiableSet(new TreeSet<>(caches.keySet()));
   }
 
+  /** Begins with Hibernate's regions, from which Spring's caches are often filled. */
   @Override
   public Set<String> names() {
     managers.names().forEach(this::isShared);
-    return known();
+    var all = known();
+    var ordered = new LinkedHashSet<String>();
+    all.stream().filter(name -> !cache(name).regions().isEmpty()).forEach(ordered::add);
+    ordered.addAll(all);
+    return ordered;
   }
 
   /** Looks at the managers, because they create some caches without a proxy seeing it. */
@@ -339,7 +385,10 @@ public final class SharedCaches implements LocalCaches {
     if (isShared(name)) {
       return true;
     }
-    if (!warnedOf.contains(name) && mayGoStale(name) && warnedOf.add(name)) {
+    if (!excluded.contains(name)
+        && !warnedOf.contains(name)
+        && mayGoStale(name)
+        && warnedOf.add(name)) {
       log.warn(
           "Another instance shares the evictions of cache '{}', but this one ignores them and may"
               + " keep stale entries. List it in memberlist.cache-eviction.caches here too",

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * Stands between Hibernate and the factory of its second-level cache. Event listeners would do for
  * entities, but they miss bulk statements and the query cache.
  *
- * <p>The regions of one persistence unit refer to each other, so all are shared if one is.
+ * <p>The regions of one persistence unit refer to each other, so all are shared if one is, except
+ * those that the application excludes.
  */
 @SuppressWarnings("serial") // Hibernate's services are Serializable in name only.
 final class SharedRegionFactory implements RegionFactory {
@@ -44,24 +45,38 @@ final class SharedRegionFactory implements RegionFactory {
     return shared;
   }
 
+  private boolean shares(String region) {
+    return shared && !caches.excluded().contains(region);
+  }
+
+  void countKeyClear(String region) {
+    if (shares(region)) {
+      caches.countKeyClear(region);
+    }
+  }
+
   /** Sends the change of a transaction that is complete. A null key stands for the whole region. */
   void send(String region, @Nullable KeyText key) {
-    if (shared) {
+    if (shares(region)) {
       atOnce.accept(new Eviction(region, key));
     }
   }
 
   void sendAfterCommit(String region, @Nullable KeyText key) {
-    if (shared) {
+    if (shares(region)) {
       caches.send(new Eviction(region, key));
     }
   }
 
   private synchronized void built(String name, Region region) {
+    if (caches.excluded().contains(name)) {
+      caches.addUnsharedRegion(name);
+      return;
+    }
     unshared.put(name, region);
     if (shared || caches.selects(name)) {
-      shared = true;
       unshared.forEach(caches::addRegion);
+      shared = true;
       unshared.clear();
     } else {
       caches.addUnsharedRegion(name);

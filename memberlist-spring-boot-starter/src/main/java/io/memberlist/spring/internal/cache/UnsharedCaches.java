@@ -8,7 +8,11 @@ import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cache.CacheManager;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.Environment;
 
 /** Names the caches whose changes stay on this instance. It creates no bean and no cache. */
 public final class UnsharedCaches {
@@ -17,7 +21,10 @@ public final class UnsharedCaches {
 
   private UnsharedCaches() {}
 
-  /** Returns the local ones, Hibernate's included, whether or not cache eviction is on. */
+  /**
+   * Returns the local ones that the application has not excluded, Hibernate's included, whether or
+   * not cache eviction is on.
+   */
   public static List<String> in(ConfigurableListableBeanFactory beans) {
     var managers = new CacheManagers();
     singletons(beans, CacheManager.class).forEach(managers::add);
@@ -29,8 +36,10 @@ public final class UnsharedCaches {
     for (var evictions : singletons(beans, CacheEvictions.class)) {
       names.removeIf(evictions::selects);
     }
+    var excluded = excludedIn(beans);
+    names.removeIf(excluded::contains);
     var result = new ArrayList<String>();
-    for (var unit : SecondLevel.unshared(beans)) {
+    for (var unit : SecondLevel.unshared(beans, excluded)) {
       if (unit.local()) {
         names.removeAll(unit.regions());
         result.add("Hibernate's second-level cache of '" + unit.bean() + "'");
@@ -38,6 +47,16 @@ public final class UnsharedCaches {
     }
     result.addAll(0, names);
     return result;
+  }
+
+  private static CacheNames excludedIn(ConfigurableListableBeanFactory beans) {
+    var name = ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME;
+    return new CacheNames(
+        beans.getSingleton(name) instanceof Environment environment
+            ? Binder.get(environment)
+                .bind(CacheNames.EXCLUDE, Bindable.listOf(String.class))
+                .orElseGet(List::of)
+            : List.of());
   }
 
   private static <T> List<T> singletons(ConfigurableListableBeanFactory beans, Class<T> type) {
@@ -49,7 +68,7 @@ public final class UnsharedCaches {
 
   /** Names each second-level cache of Hibernate that is not shared. */
   public static void logSecondLevel(SharedCaches caches, ConfigurableListableBeanFactory beans) {
-    for (var unit : SecondLevel.unshared(beans)) {
+    for (var unit : SecondLevel.unshared(beans, caches.excluded())) {
       if (unit.local()) {
         log.warn(
             "Hibernate's second-level cache of '{}' is not shared, so other instances keep old"
@@ -74,9 +93,15 @@ public final class UnsharedCaches {
     }
   }
 
-  /** Names the caches that are left out, unless the application's list says so itself. */
+  /** Says what is shared, and what is left out unless the application's list says so itself. */
   public static void logLeftOut(SharedCaches caches) {
+    var risk =
+        "A shared cache may be emptied at any time, so caches of counters, codes or revoked tokens"
+            + " must be named in "
+            + CacheNames.EXCLUDE
+            + (caches.excluded().isEmpty() ? "" : ". Excluded: " + caches.excluded().words());
     if (!caches.sharesAllLocal()) {
+      log.info("Sharing the evictions of the caches {}. {}", caches.names(), risk);
       return;
     }
     var managers = caches.managers();
@@ -84,7 +109,7 @@ public final class UnsharedCaches {
     var unknown = new TreeSet<String>();
     for (var name : managers.names()) {
       for (var cache : managers.cachesNamed(name)) {
-        if (!managers.isLocal(cache)) {
+        if (!managers.isLocal(cache) && caches.selects(name)) {
           (managers.isSharedStore(cache) ? stores : unknown).add(name);
         }
       }
@@ -97,16 +122,11 @@ public final class UnsharedCaches {
             .sorted()
             .toList();
     log.info(
-        "Sharing the evictions of all local caches{}{}{}",
+        "Sharing the evictions of all local caches{}{}{}. {}",
         caches.names().isEmpty() ? ", each from its first use" : ", so far " + caches.names(),
         stores.isEmpty() ? "" : ". Left out, because all instances use one store: " + stores,
-        others.isEmpty() ? "" : ". Of " + others + ", only Caffeine, Ehcache and maps are shared");
-    if (!unknown.isEmpty()) {
-      log.warn(
-          "The caches {} are left out of cache eviction, because they are not known to be local. If"
-              + " they are, list all caches in memberlist.cache-eviction.caches. If not, name their"
-              + " manager in memberlist.cache-eviction.shared-store-managers",
-          unknown);
-    }
+        others.isEmpty() ? "" : ". Of " + others + ", only Caffeine, Ehcache and maps are shared",
+        risk);
+    caches.unknownKinds().start(unknown);
   }
 }

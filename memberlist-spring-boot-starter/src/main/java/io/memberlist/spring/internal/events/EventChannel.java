@@ -9,6 +9,8 @@ import io.memberlist.channel.ChannelHandler;
 import io.memberlist.channel.Gap;
 import io.memberlist.channel.NodeWatcher;
 import io.memberlist.channel.Refusal;
+import io.memberlist.cluster.internal.eviction.EventGate;
+import io.memberlist.cluster.internal.eviction.EvictionChannel;
 import io.memberlist.internal.channel.Fingerprint;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
 import io.memberlist.spring.discovery.ServiceTags;
@@ -23,6 +25,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The channel of cluster events on one node: who gets an event, and what arrives. */
@@ -65,7 +69,10 @@ public final class EventChannel {
   private final Map<String, TargetApplication> applications = new HashMap<>();
   private volatile @Nullable Announced announced;
   private volatile @Nullable Long stopDeadline;
-  private volatile boolean watching;
+  private final AtomicBoolean watching = new AtomicBoolean();
+
+  /** Null unless the application shares caches. */
+  private volatile @Nullable EventGate gate;
 
   private volatile boolean receiving = true;
 
@@ -95,6 +102,10 @@ public final class EventChannel {
     return node;
   }
 
+  void orderAfter(EvictionChannel evictions) {
+    gate = evictions.gateFor(channel);
+  }
+
   /** The name changes if a join finds it taken. */
   private String name() {
     return node.config().name();
@@ -106,8 +117,9 @@ public final class EventChannel {
    * @param member the only receiver, or null
    */
   public synchronized void send(
-      Object event, EventMessage message, byte[] bytes, @Nullable String member) {
+      Object event, EventMessage message, byte[] encoded, @Nullable String member) {
     watch();
+    var bytes = marked(encoded);
     boolean here;
     if (member != null) {
       targeted = true;
@@ -131,6 +143,18 @@ public final class EventChannel {
     backpressure.sent(bytes.length);
   }
 
+  /** An event that fills the largest message goes without its mark, rather than not at all. */
+  private byte[] marked(byte[] event) {
+    var current = gate;
+    var mark = current == null ? EventMessage.NO_MARK : current.mark();
+    if (mark.length == 0) {
+      return event;
+    }
+    var marked = EventMessage.withMark(event, mark);
+    int limit = EventWriter.channelLimit(node.config().channelBacklogBytes());
+    return marked.length <= limit ? marked : event;
+  }
+
   /** Waits for room, unless the caller is a listener, which would wait for itself. */
   public boolean awaitRoom(Duration timeout) {
     return backpressure.awaitRoom(parts.listeners.isDelivering() ? Duration.ZERO : timeout);
@@ -138,10 +162,25 @@ public final class EventChannel {
 
   /** Returns what waits for the listeners, from this instance and from others. */
   public EventBacklog backlog() {
-    var own = local.pending();
-    var others = channel.pending();
-    var oldest = own.oldest().compareTo(others.oldest()) > 0 ? own.oldest() : others.oldest();
-    return new EventBacklog(own.messages() + others.messages(), oldest);
+    long waiting = 0;
+    var oldest = Duration.ZERO;
+    for (var each : List.of(local.pending(), channel.pending(), held())) {
+      waiting += each.messages();
+      oldest = each.oldest().compareTo(oldest) > 0 ? each.oldest() : oldest;
+    }
+    return new EventBacklog(waiting, oldest);
+  }
+
+  private Channel.Pending held() {
+    var current = gate;
+    return current == null ? Channel.Pending.NONE : current.pending();
+  }
+
+  private void withGate(Consumer<EventGate> action) {
+    var current = gate;
+    if (current != null) {
+      action.accept(current);
+    }
   }
 
   public List<Problem> problems() {
@@ -194,10 +233,9 @@ public final class EventChannel {
     }
   }
 
-  /** A watcher costs a thread, so a node that sends nothing has none. */
+  /** A watcher costs a thread, so a node that neither sends nor holds an event has none. */
   private void watch() {
-    if (!watching) {
-      watching = true;
+    if (!watching.get() && watching.compareAndSet(false, true)) {
       channel.watch(new Watcher());
     }
   }
@@ -221,12 +259,25 @@ public final class EventChannel {
   }
 
   void stopReceiving() {
-    channel.execute(() -> drained = true);
+    channel.execute(
+        () -> {
+          withGate(EventGate::flush);
+          drained = true;
+        });
     receiving = false;
+  }
+
+  private void stoppedBefore(long events) {
+    var text = "{} stopped before its listeners had got all cluster events of others";
+    parts.losses.lost(Outcome.DROPPED, events, text, name());
   }
 
   void close() {
     channel.close();
+    long held = held().messages();
+    if (held > 0) {
+      stoppedBefore(held);
+    }
     local.close();
     oldQueues.close();
   }
@@ -239,34 +290,72 @@ public final class EventChannel {
 
     @Override
     public void received(String sender, byte[] bytes) {
-      if (!receiving) {
-        if (!drained) {
-          var text = "{} stopped before its listeners had got all cluster events of others";
-          parts.losses.lost(Outcome.DROPPED, 1, text, name());
-        }
-        return;
-      }
       if (Envelope.isOne(bytes)) {
-        parts.old.receive(bytes, alreadySentToAll -> {});
+        inTurn(sender, bytes, null, () -> parts.old.receive(bytes, alreadySentToAll -> {}));
         return;
       }
       EventMessage message;
       try {
         message = EventMessage.decode(bytes);
       } catch (RuntimeException e) {
-        parts.reader.malformed(e);
-        notices.dropped(sender);
+        inTurn(sender, bytes, null, () -> malformed(sender, e));
         return;
       }
-      boolean forUs = message.target().isBlank() || isInstanceOf(message.target());
-      if (forUs && !parts.reader.receive(message.toEnvelope(sender), message.trace())) {
+      if (message.target().isBlank() || isInstanceOf(message.target())) {
+        inTurn(sender, bytes, message.name(), () -> deliver(sender, message));
+      } else {
+        inTurn(sender, bytes, null, () -> {});
+      }
+    }
+
+    /**
+     * Handles a message after its sender's earlier ones.
+     *
+     * @param event its name, if it is an event that has to wait for evictions
+     */
+    private void inTurn(String sender, byte[] bytes, @Nullable String event, Runnable handling) {
+      var current = gate;
+      if (current == null) {
+        unlessStopped(handling);
+        return;
+      }
+      var mark = event == null ? EventMessage.NO_MARK : EventMessage.markOf(bytes);
+      if (event != null && mark.length > 0 && parts.reader.knows(event)) {
+        watch();
+      } else {
+        mark = EventMessage.NO_MARK;
+      }
+      current.add(sender, mark, bytes.length, () -> unlessStopped(handling));
+    }
+
+    private void unlessStopped(Runnable handling) {
+      if (receiving) {
+        handling.run();
+      } else if (!drained) {
+        stoppedBefore(1);
+      }
+    }
+
+    private void deliver(String sender, EventMessage message) {
+      if (!parts.reader.receive(message.toEnvelope(sender), message.trace())) {
         notices.dropped(sender);
       }
     }
 
+    private void malformed(String sender, RuntimeException problem) {
+      parts.reader.malformed(problem);
+      notices.dropped(sender);
+    }
+
     @Override
     public void missed(Gap gap) {
-      notices.gap(gap);
+      var current = gate;
+      if (current == null || gap.cause() == Gap.Cause.RESTARTED) {
+        withGate(EventGate::restarted);
+        notices.gap(gap);
+      } else {
+        current.addTask(gap.sender(), () -> notices.gap(gap));
+      }
     }
 
     @Override
@@ -298,6 +387,7 @@ public final class EventChannel {
       synchronized (EventChannel.this) {
         applications.values().forEach(TargetApplication::warnUnlessFound);
       }
+      withGate(EventGate::stopping);
       local.deliverUntil(end);
       flushIfStopping();
     }

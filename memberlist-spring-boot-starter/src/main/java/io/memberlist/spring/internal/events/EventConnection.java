@@ -1,6 +1,7 @@
 package io.memberlist.spring.internal.events;
 
 import io.memberlist.Memberlist;
+import io.memberlist.cluster.internal.eviction.EvictionChannel;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -18,6 +19,7 @@ public final class EventConnection {
   private final EventChannel.Parts parts;
   private volatile @Nullable EventChannel channel;
   private volatile boolean closed;
+  private @Nullable EvictionChannel evictions;
 
   public EventConnection(Supplier<Memberlist> memberlist, EventChannel.Parts parts) {
     this.memberlist = memberlist;
@@ -39,9 +41,18 @@ public final class EventConnection {
         open.close();
       }
       open = EventChannel.open(node, parts);
+      if (evictions != null) {
+        open.orderAfter(evictions);
+      }
       channel = open;
     }
     return open;
+  }
+
+  /** Keeps events behind the evictions that their senders made before them, from now on. */
+  public synchronized void orderAfter(EvictionChannel evictions) {
+    this.evictions = evictions;
+    current().ifPresent(open -> open.orderAfter(evictions));
   }
 
   /** Returns the channel if it has been opened. */

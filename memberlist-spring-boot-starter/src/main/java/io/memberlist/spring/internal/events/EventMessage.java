@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.memberlist.spring.internal.Traces;
 import io.memberlist.spring.internal.events.legacy.Envelope;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -12,8 +13,12 @@ import org.jspecify.annotations.Nullable;
  * How a cluster event travels on its channel. Numbers are big-endian. A text has a length of two
  * bytes, and the two forms of the event have one of four. Later versions may append fields.
  *
- * <pre> 01 | id (16) | at (8) | target | name | codec | body | common, or the length -1 | trace
+ * <pre>
+ *  01 | id (16) | at (8) | target | name | codec | body | common, or the length -1 | trace | mark
  * </pre>
+ *
+ * <p>The mark names the sender's last cache eviction. It is added when the event is sent, which may
+ * be long after it was encoded, and is absent if there is none.
  *
  * @param at when it was published, in milliseconds since 1970
  * @param target {@link #ALL}, {@link #ONE_MEMBER} or the name of an application
@@ -37,6 +42,8 @@ public record EventMessage(
 
   /** No application can be addressed by a blank name. */
   public static final String ONE_MEMBER = " ";
+
+  static final byte[] NO_MARK = {};
 
   private static final byte VERSION = 1;
   private static final int FIXED_BYTES = 1 + 3 * Long.BYTES + 3 * Short.BYTES + 2 * Integer.BYTES;
@@ -107,6 +114,33 @@ public record EventMessage(
     int commonLength = in.getInt();
     var common = commonLength == -1 ? null : bytes(in, commonLength);
     return new EventMessage(id, at, target, name, codec, body, common, trace(in));
+  }
+
+  /** Returns an encoded event with a mark, which follows an empty trace if there is none. */
+  static byte[] withMark(byte[] message, byte[] mark) {
+    int markAt = markOffset(message);
+    var marked = Arrays.copyOf(message, markAt + mark.length);
+    System.arraycopy(mark, 0, marked, markAt, mark.length);
+    return marked;
+  }
+
+  /** Returns the mark of an event that {@link #decode} has read. */
+  static byte[] markOf(byte[] message) {
+    int markAt = markOffset(message);
+    return markAt < message.length ? Arrays.copyOfRange(message, markAt, message.length) : NO_MARK;
+  }
+
+  private static int markOffset(byte[] message) {
+    var in = ByteBuffer.wrap(message);
+    int at = 1 + 3 * Long.BYTES;
+    for (int text = 0; text < 3; text++) {
+      at += Short.BYTES + in.getShort(at);
+    }
+    for (int form = 0; form < 2; form++) {
+      at += Integer.BYTES + Math.max(0, in.getInt(at));
+    }
+    boolean traced = at + Short.BYTES <= message.length;
+    return at + Short.BYTES + (traced ? Short.toUnsignedInt(in.getShort(at)) : 0);
   }
 
   /** An event is still delivered if what follows it is no trace. */

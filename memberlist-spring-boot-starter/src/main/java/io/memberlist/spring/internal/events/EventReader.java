@@ -82,6 +82,15 @@ public final class EventReader {
     return true;
   }
 
+  /** Returns whether a listener may accept events of that name. */
+  boolean knows(String name) {
+    try {
+      return types.get().named(name).isPresent();
+    } catch (RuntimeException | LinkageError e) {
+      return false; // Receiving the event reports this.
+    }
+  }
+
   /** Returns whether the application has a type of its own that can be received. */
   boolean knowsAnEvent() {
     return types.get().known().anyMatch(type -> type != CacheEviction.class);

@@ -55,7 +55,7 @@ public final class EventWriter {
    */
   public byte[] encode(EventMessage message, int backlogBytes) {
     // The channel checks its limits too, but within a transaction only after the commit.
-    int limit = Math.min(Math.min(maxBytes, Channel.MAX_MESSAGE_BYTES), backlogBytes / 4 * 3);
+    int limit = Math.min(maxBytes, channelLimit(backlogBytes));
     var bytes = message.encode();
     if (bytes.length > limit) {
       bytes = message.withTrace(Traces.NO_TRACE).encode();
@@ -69,6 +69,11 @@ public final class EventWriter {
               .formatted(message.name(), bytes.length, limit, sourceOf(limit)));
     }
     return bytes;
+  }
+
+  /** Returns the size of the largest message that a channel takes. */
+  static int channelLimit(int backlogBytes) {
+    return Math.min(Channel.MAX_MESSAGE_BYTES, backlogBytes / 4 * 3);
   }
 
   private String sourceOf(int limit) {

@@ -171,7 +171,7 @@ final class BlockingTransactions {
       if (status == STATUS_ROLLED_BACK && isWithinCommit()) {
         tasks.beforeCommit();
       }
-      tasks.complete(status);
+      tasks.completeEvictionsFirst(status);
     }
   }
 
@@ -235,7 +235,7 @@ final class BlockingTransactions {
         UNSYNCHRONIZED.remove();
       }
       if (open.isEmpty() || open.element().tasks != tasks) {
-        tasks.complete(status);
+        tasks.completeEvictionsFirst(status);
       } else if (status != TransactionSynchronization.STATUS_COMMITTED) {
         tasks.rollBackTo(transaction);
       }

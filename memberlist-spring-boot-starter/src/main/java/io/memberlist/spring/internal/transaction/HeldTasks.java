@@ -1,6 +1,7 @@
 package io.memberlist.spring.internal.transaction;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,15 +14,20 @@ final class HeldTasks {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
+  enum Kind {
+    EVICTION,
+    ORDINARY,
+    /** Of another transaction, which has committed, so it runs whatever becomes of this one. */
+    FOREIGN
+  }
+
   /**
    * What to do for each outcome but a plain rollback.
    *
    * @param commitFailed runs for a rollback after a failed commit, which may have reached the
    *     database all the same: JPA reports a connection that broke during the commit in this way
-   * @param foreign whether it is of another transaction, which has committed, so that {@code
-   *     committed} runs whatever becomes of this one
    */
-  record Task(Runnable committed, Runnable inDoubt, Runnable commitFailed, boolean foreign) {}
+  record Task(Runnable committed, Runnable inDoubt, Runnable commitFailed, Kind kind) {}
 
   private final List<Task> tasks = new ArrayList<>();
 
@@ -58,7 +64,7 @@ final class HeldTasks {
   /** A savepoint that is unknown here was set before the first task. */
   synchronized void rollBackTo(Object savepoint) {
     int kept = Math.min(savepoints.getOrDefault(savepoint, 0), tasks.size());
-    tasks.subList(kept, tasks.size()).removeIf(task -> !task.foreign);
+    tasks.subList(kept, tasks.size()).removeIf(task -> task.kind != Kind.FOREIGN);
   }
 
   /**
@@ -67,6 +73,15 @@ final class HeldTasks {
    */
   void complete(int status) {
     end(status).forEach(this::run);
+  }
+
+  /** Like {@link #complete}, but no event of a commit precedes one of its evictions. */
+  void completeEvictionsFirst(int status) {
+    var due = new ArrayList<>(end(status));
+    if (status == TransactionSynchronization.STATUS_COMMITTED) {
+      due.sort(Comparator.comparing(task -> task.kind != Kind.EVICTION));
+    }
+    due.forEach(this::run);
   }
 
   private synchronized List<Task> end(int status) {
@@ -80,7 +95,7 @@ final class HeldTasks {
 
   private void run(Task task) {
     try {
-      if (status == TransactionSynchronization.STATUS_COMMITTED || task.foreign) {
+      if (status == TransactionSynchronization.STATUS_COMMITTED || task.kind == Kind.FOREIGN) {
         task.committed.run();
       } else if (status != TransactionSynchronization.STATUS_ROLLED_BACK) {
         task.inDoubt.run();

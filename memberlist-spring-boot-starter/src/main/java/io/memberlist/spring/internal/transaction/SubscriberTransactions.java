@@ -1,5 +1,6 @@
 package io.memberlist.spring.internal.transaction;
 
+import io.memberlist.spring.internal.transaction.HeldTasks.Kind;
 import io.memberlist.spring.internal.transaction.HeldTasks.Task;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.PriorityOrdered;
@@ -20,7 +21,7 @@ public final class SubscriberTransactions {
     if (tasks == null) {
       Transactions.afterCommit(committed, inDoubt, commitFailed);
     } else {
-      tasks.add(new Task(committed, inDoubt, commitFailed, false));
+      tasks.add(new Task(committed, inDoubt, commitFailed, Kind.ORDINARY));
     }
   }
 

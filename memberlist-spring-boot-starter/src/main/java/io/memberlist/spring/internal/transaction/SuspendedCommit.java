@@ -1,5 +1,6 @@
 package io.memberlist.spring.internal.transaction;
 
+import io.memberlist.spring.internal.transaction.HeldTasks.Kind;
 import io.memberlist.spring.internal.transaction.HeldTasks.Task;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -18,7 +19,7 @@ record SuspendedCommit(HeldTasks tasks, @Nullable SuspendedCommit outer) {
    */
   Runnable behind(Runnable task) {
     var next = outer == null ? task : outer.behind(task);
-    return () -> tasks.add(new Task(next, next, next, true));
+    return () -> tasks.add(new Task(next, next, next, Kind.FOREIGN));
   }
 
   /** Ends the transactions that Spring has failed to resume, and so will never complete. */

@@ -1,5 +1,6 @@
 package io.memberlist.spring.internal.transaction;
 
+import io.memberlist.spring.internal.transaction.HeldTasks.Kind;
 import io.memberlist.spring.internal.transaction.HeldTasks.Task;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -47,13 +48,17 @@ public final class Transactions implements AutoCloseable {
    */
   public static void afterCommit(Runnable committed, Runnable inDoubt, Runnable commitFailed) {
     var earlier = PRESENT ? BlockingTransactions.suspendedCommit() : null;
-    var inOrder = earlier == null ? committed : earlier.behind(committed);
-    hold(new Task(inOrder, inDoubt, commitFailed, false));
+    Runnable afterEvictions = () -> EvictingCall.runAfterEvictions(committed);
+    var inOrder = earlier == null ? afterEvictions : earlier.behind(afterEvictions);
+    hold(new Task(inOrder, inDoubt, commitFailed, Kind.ORDINARY));
   }
 
-  /** Runs a task now or, within a transaction, at its end if it may have committed. */
+  /**
+   * Runs a task now or, within a transaction, at its end if it may have committed. In a blocking
+   * one, it precedes the tasks of {@link #afterCommit}.
+   */
   public static void unlessRolledBack(Runnable task) {
-    hold(new Task(task, task, task, false));
+    hold(new Task(task, task, task, Kind.EVICTION));
   }
 
   private static void hold(Task task) {

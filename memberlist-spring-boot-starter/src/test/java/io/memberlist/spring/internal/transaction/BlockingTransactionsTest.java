@@ -81,6 +81,24 @@ class BlockingTransactionsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {SYNCHRONIZATION_ALWAYS, SYNCHRONIZATION_NEVER})
+  void evictionsPrecedeTheEventsOfTheirTransaction(int synchronization) {
+    watch(synchronization);
+    transaction(
+        PROPAGATION_REQUIRED,
+        true,
+        () -> {
+          for (int i = 1; i <= 2; i++) {
+            var eviction = "eviction " + i;
+            send("event " + i);
+            Transactions.unlessRolledBack(() -> sent.add(eviction));
+          }
+        });
+
+    assertThat(sent).containsExactly("eviction 1", "eviction 2", "event 1", "event 2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {SYNCHRONIZATION_ALWAYS, SYNCHRONIZATION_NEVER})
   void onlyATransactionOfItsOwnSurvivesTheOuterRollback(int synchronization) {
     watch(synchronization);
     transaction(

@@ -1,4 +1,4 @@
-package io.memberlist.spring.internal.cache;
+package io.memberlist.spring.cluster;
 
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param ownOnly whether other applications are left out, because a name that nobody has listed may
  *     mean something else there
  */
-public record ApplicationPeers(Memberlist node, boolean ownOnly) implements EvictionPeers {
+record ApplicationPeers(Memberlist node, boolean ownOnly) implements EvictionPeers {
 
   @Override
   public boolean isInstance(Node member) {
@@ -32,6 +32,13 @@ public record ApplicationPeers(Memberlist node, boolean ownOnly) implements Evic
             .map(local -> local.tags().get(ServiceTags.APP))
             .map(application -> ApplicationInstances.mayRun(application, member))
             .orElse(true);
+  }
+
+  @Override
+  public boolean isOtherApplication(Node member) {
+    var application = member.tags().get(ServiceTags.APP);
+    return application != null
+        && local().filter(local -> !ApplicationInstances.mayRun(application, local)).isPresent();
   }
 
   private Optional<Node> local() {

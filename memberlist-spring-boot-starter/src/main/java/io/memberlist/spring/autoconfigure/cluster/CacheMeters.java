@@ -1,0 +1,78 @@
+package io.memberlist.spring.autoconfigure.cluster;
+
+import io.memberlist.channel.Gap;
+import io.memberlist.spring.autoconfigure.MemberlistProperties;
+import io.memberlist.spring.cluster.CacheEvictions;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.springframework.beans.factory.BeanFactory;
+
+/** Registers the meters of shared caches, and removes them when the context closes. */
+final class CacheMeters implements MeterBinder, AutoCloseable {
+
+  /** The bean of the cluster's other meters. Excluding or replacing it switches these off too. */
+  static final String CLUSTER_METERS = "memberlistClusterMetrics";
+
+  private final BeanFactory beans;
+  private final Map<Meter, MeterRegistry> meters = new ConcurrentHashMap<>();
+
+  CacheMeters(BeanFactory beans) {
+    this.beans = beans;
+  }
+
+  @Override
+  public void bindTo(MeterRegistry registry) {
+    var evictions = beans.getBeanProvider(CacheEvictions.class).getIfUnique();
+    if (evictions == null || !beans.containsBean(CLUSTER_METERS)) {
+      return;
+    }
+    var tags = commonTags();
+    var timeouts =
+        FunctionCounter.builder(
+                "memberlist.cache.wait.timeouts", evictions, CacheEvictions::waitTimeouts)
+            .description("Cluster events that stopped waiting for their sender's evictions");
+    meters.put(timeouts.tags(tags).register(registry), registry);
+    evictions.watchNames(cache -> bind(evictions, cache, tags.and("cache", cache), registry));
+  }
+
+  private Tags commonTags() {
+    var tags = Tags.of("name", "memberlist");
+    for (var label : beans.getBean(MemberlistProperties.class).getMetricLabels().entrySet()) {
+      tags = tags.and(label.getKey(), label.getValue());
+    }
+    return tags;
+  }
+
+  private void bind(CacheEvictions evictions, String cache, Tags tags, MeterRegistry registry) {
+    var keys =
+        FunctionCounter.builder(
+                "memberlist.cache.key.clears", evictions, bean -> bean.keyClears(cache))
+            .description("Clears in place of a key that could not be sent or read");
+    meters.put(keys.tags(tags).register(registry), registry);
+    var overflows =
+        FunctionCounter.builder(
+                "memberlist.cache.overflows", evictions, bean -> bean.overflows(cache))
+            .description("Reactive transactions with too many evictions to repeat one by one");
+    meters.put(overflows.tags(tags).register(registry), registry);
+    for (var cause : Gap.Cause.values()) {
+      var counter =
+          FunctionCounter.builder(
+                  "memberlist.cache.clears", evictions, bean -> bean.clears(cache, cause))
+              .description("Clears of a cache that may have missed evictions")
+              .tags(tags.and("cause", cause.name().toLowerCase(Locale.ROOT)));
+      meters.put(counter.register(registry), registry);
+    }
+  }
+
+  @Override
+  public void close() {
+    meters.forEach((meter, registry) -> registry.remove(meter));
+    meters.clear();
+  }
+}

@@ -1,0 +1,40 @@
+package io.memberlist.spring.cluster;
+
+import io.memberlist.channel.Gap;
+import org.springframework.context.ApplicationEvent;
+
+/**
+ * Published after this instance has cleared a shared cache, because it may have missed evictions. A
+ * listener can load the cache again. Listeners run one at a time on a thread of their own, so a
+ * slow one delays neither evictions nor cluster events.
+ *
+ * <p>It is not published for a clear that the application asks for, here or on another instance.
+ */
+public final class CacheClearedEvent extends ApplicationEvent {
+  private static final long serialVersionUID = 1L;
+
+  private final String cacheName;
+  private final Gap.Cause cause;
+
+  /** Creates an event. Applications need this only to test their listeners. */
+  public CacheClearedEvent(Object source, String cacheName, Gap.Cause cause) {
+    super(source);
+    this.cacheName = cacheName;
+    this.cause = cause;
+  }
+
+  /** Returns the name of the cache, or of Hibernate's region. */
+  public String getCacheName() {
+    return cacheName;
+  }
+
+  /** Returns why evictions may be missing. */
+  public Gap.Cause getCause() {
+    return cause;
+  }
+
+  @Override
+  public String toString() {
+    return "CacheClearedEvent[cacheName=" + cacheName + ", cause=" + cause + "]";
+  }
+}

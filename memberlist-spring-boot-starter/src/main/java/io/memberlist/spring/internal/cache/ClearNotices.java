@@ -1,0 +1,72 @@
+package io.memberlist.spring.internal.cache;
+
+import static java.util.stream.Collectors.joining;
+
+import io.memberlist.Memberlist;
+import io.memberlist.channel.Channel;
+import io.memberlist.channel.ChannelHandler;
+import io.memberlist.channel.Gap;
+import io.memberlist.spring.cluster.CacheClearedEvent;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.ApplicationEventPublisher;
+
+/** Tells the log and the listeners of caches that were cleared for missing evictions. */
+public final class ClearNotices implements AutoCloseable {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
+
+  private record Notice(String cache, Gap.Cause cause) {}
+
+  private final Object source;
+  private final ApplicationEventPublisher publisher;
+
+  /** Carries no messages. It lends the listeners a worker, so that they may take their time. */
+  private final Channel channel;
+
+  /** A notice that is still waiting also stands for later clears. */
+  private final Set<Notice> waiting = new LinkedHashSet<>();
+
+  public ClearNotices(Memberlist node, Object source, ApplicationEventPublisher publisher) {
+    this.source = source;
+    this.publisher = publisher;
+    this.channel = node.channel("memberlist.caches.listeners", ChannelHandler.NONE);
+  }
+
+  /** Takes caches that have been cleared, and returns without waiting for the listeners. */
+  public void cleared(List<String> caches, Gap.Cause cause, String reason) {
+    log.warn(
+        "Cleared {} {}, which may have missed evictions: {}",
+        caches.size() == 1 ? "cache" : "caches",
+        caches.stream().collect(joining("', '", "'", "'")),
+        reason);
+    synchronized (waiting) {
+      caches.forEach(cache -> waiting.add(new Notice(cache, cause)));
+    }
+    channel.execute(this::publishWaiting);
+  }
+
+  private void publishWaiting() {
+    List<Notice> notices;
+    synchronized (waiting) {
+      notices = List.copyOf(waiting);
+      waiting.clear();
+    }
+    for (var notice : notices) {
+      try {
+        publisher.publishEvent(new CacheClearedEvent(source, notice.cache, notice.cause));
+      } catch (Throwable e) {
+        log.error("A listener of CacheClearedEvent failed for cache '{}'", notice.cache, e);
+      }
+    }
+  }
+
+  /** Tells the listeners of no further clears. */
+  @Override
+  public void close() {
+    channel.close();
+  }
+}

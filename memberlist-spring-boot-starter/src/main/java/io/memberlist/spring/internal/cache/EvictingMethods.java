@@ -1,0 +1,55 @@
+package io.memberlist.spring.internal.cache;
+
+import io.memberlist.spring.internal.transaction.EvictingCall;
+import java.lang.reflect.Method;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
+import org.springframework.cache.interceptor.CacheEvictOperation;
+import org.springframework.cache.interceptor.CacheOperation;
+import org.springframework.cache.interceptor.CacheOperationSource;
+import org.springframework.cache.interceptor.CachePutOperation;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Makes each call of a method with {@code @CacheEvict} or {@code @CachePut} an {@link
+ * EvictingCall}. Spring's advice for caches is usually outside that for transactions, so such a
+ * method commits before it evicts. Only beans that have a proxy for their caches are advised.
+ */
+@SuppressWarnings("serial") // Spring's advisors are Serializable in name only.
+public final class EvictingMethods extends StaticMethodMatcherPointcutAdvisor {
+
+  private final @Nullable CacheOperationSource source;
+
+  /** Takes the source of {@code @EnableCaching}, without which no method is advised. */
+  public EvictingMethods(@Nullable CacheOperationSource source) {
+    super((MethodInterceptor) EvictingMethods::invoke);
+    this.source = source;
+    setClassFilter(type -> source != null && source.isCandidateClass(type));
+    setOrder(HIGHEST_PRECEDENCE + 2); // Spring's own first interceptor has the order before.
+  }
+
+  @Override
+  public boolean matches(Method method, Class<?> type) {
+    var operations = source == null ? null : source.getCacheOperations(method, type);
+    return operations != null && operations.stream().anyMatch(EvictingMethods::evictsAfterwards);
+  }
+
+  private static boolean evictsAfterwards(CacheOperation operation) {
+    return operation instanceof CachePutOperation
+        || (operation instanceof CacheEvictOperation evict && !evict.isBeforeInvocation());
+  }
+
+  private static @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
+    var target = invocation.getThis();
+    var type = target == null ? null : AopUtils.getTargetClass(target);
+    var call = EvictingCall.begin(ClassUtils.getQualifiedMethodName(invocation.getMethod(), type));
+    try {
+      return invocation.proceed();
+    } finally {
+      call.end();
+    }
+  }
+}

@@ -1,0 +1,51 @@
+package io.memberlist.spring.internal.cache;
+
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.cache.Cache;
+import org.springframework.cache.support.NoOpCache;
+
+/** Warns once of each cache that is neither known to be local nor a shared store. Thread-safe. */
+final class UnknownKinds {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
+
+  private final CacheManagers managers;
+  private final Set<String> examined = ConcurrentHashMap.newKeySet();
+
+  /** Until the start, it is not known which managers the application calls shared stores. */
+  private volatile boolean started;
+
+  UnknownKinds(CacheManagers managers) {
+    this.managers = managers;
+  }
+
+  /** Takes the caches that exist when all beans do. Later ones are examined at their first use. */
+  void start(Set<String> unknown) {
+    examined.addAll(unknown);
+    started = true;
+    if (!unknown.isEmpty()) {
+      warn(unknown);
+    }
+  }
+
+  /** Takes a cache that is in use and not shared. Runs for every hit of such a cache. */
+  void leftOut(String name, Cache cache) {
+    if (started && !examined.contains(name) && examined.add(name)) {
+      var store = Decorators.unwrap(cache);
+      if (!managers.isSharedStore(store) && !(store instanceof NoOpCache)) {
+        warn(Set.of(name));
+      }
+    }
+  }
+
+  private static void warn(Set<String> caches) {
+    log.warn(
+        "The caches {} are left out of cache eviction, because they are not known to be local. If"
+            + " they are, list all caches in memberlist.cache-eviction.caches. If not, name their"
+            + " manager in memberlist.cache-eviction.shared-store-managers",
+        caches);
+  }
+}

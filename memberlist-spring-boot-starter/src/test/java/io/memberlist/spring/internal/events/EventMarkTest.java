@@ -1,0 +1,31 @@
+package io.memberlist.spring.internal.events;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.HexFormat;
+import java.util.UUID;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The mark follows all that earlier releases read. */
+class EventMarkTest {
+
+  private static final HexFormat HEX = HexFormat.of();
+
+  @ParameterizedTest
+  @CsvSource({"'', , 0000", "'', 05, 0000", "0708, , ''", "0708, '', ''"})
+  void aMarkLeavesTheEventAndItsTraceAsTheyAre(String trace, String common, String emptyTrace) {
+    var forms = common == null ? null : HEX.parseHex(common);
+    var plain =
+        new EventMessage(new UUID(1, 2), 6, "shop", "größe", "json", new byte[] {3, 4}, forms)
+            .withTrace(HEX.parseHex(trace))
+            .encode();
+
+    var marked = EventMessage.withMark(plain, HEX.parseHex("00010a"));
+
+    assertThat(HEX.formatHex(marked)).isEqualTo(HEX.formatHex(plain) + emptyTrace + "00010a");
+    assertThat(EventMessage.decode(marked).encode()).isEqualTo(plain);
+    assertThat(HEX.formatHex(EventMessage.markOf(marked))).isEqualTo("00010a");
+    assertThat(EventMessage.markOf(plain)).isEmpty();
+  }
+}
