@@ -54,6 +54,10 @@ class PropertyAdviceTest {
     "memberlist.port, memberlist.bind-port",
     "memberlist.cluster-name, memberlist.label",
     "memberlist.peers, memberlist.join.seeds",
+    "memberlist.join, memberlist.join.seeds",
+    "memberlist.join[0], memberlist.join.seeds",
+    "memberlist.join_members[0], memberlist.join.seeds",
+    "memberlist.retry-join, memberlist.join.seeds",
     "memberlist.join.hosts, memberlist.join.seeds",
     "memberlist.detecton.crash-evidence, memberlist.detection.crash-evidence",
     "memberlist.discovery.service, memberlist.discovery.service-id"

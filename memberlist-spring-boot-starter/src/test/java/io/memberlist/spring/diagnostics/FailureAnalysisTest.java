@@ -4,7 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Delegate;
 import io.memberlist.Keyring;
+import io.memberlist.Memberlist;
 import io.memberlist.NoAdvertiseAddressException;
+import io.memberlist.cluster.Ownership;
+import io.memberlist.spring.cluster.ClusterEventPublisher;
+import io.memberlist.spring.cluster.MemberlistCoordinator;
+import io.memberlist.spring.request.ClusterRequests;
 import io.memberlist.transport.TransportFactory;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -12,10 +17,13 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.util.DefaultLocale;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -110,6 +118,70 @@ class FailureAnalysisTest extends StartFailures {
             """);
     assertThat(printed.action()).isEqualTo(KEY_ACTION);
     assertThat(output).doesNotContain("correct horse");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"${UNSET_KEY}", "$(UNSET_KEY)"})
+  void theVariableOfAKeyIsNotSet(String value, CapturedOutput output) {
+    assertThat(start(output, "memberlist.secret-key=" + value).description())
+        .startsWith(
+            "The encryption key in 'memberlist.secret-key' is not valid: the variable UNSET_KEY is"
+                + " not set.")
+        .doesNotContain("base64");
+  }
+
+  @Test
+  void aKeyThatIsWrittenLikeAVariableIsNotPrinted(CapturedOutput output) {
+    var key = "MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3";
+
+    assertThat(start(output, "memberlist.secret-key=${" + key + "}").description())
+        .contains("placeholder");
+    assertThat(output).doesNotContain(key);
+  }
+
+  /** Spring ignores this flag among the arguments, so the application would go on running. */
+  @Test
+  void anArgumentDoesNotMakeATrainingRun(CapturedOutput output) {
+    var printed =
+        start(output, "memberlist.secret-key=${UNSET_KEY}", "spring.context.exit=onRefresh");
+
+    assertThat(printed.description()).contains("UNSET_KEY is not set");
+  }
+
+  @Test
+  void aHostNameIsAdvertised(CapturedOutput output) {
+    assertThat(start(output, "memberlist.advertise-addr=orders-1").description())
+        .contains("memberlist.advertise-addr = orders-1", "set memberlist.advertise-network");
+  }
+
+  record Publishes(ClusterEventPublisher publisher) {}
+
+  record Asks(ClusterRequests requests) {}
+
+  record Divides(Ownership ownership) {}
+
+  record Coordinates(MemberlistCoordinator coordinator) {}
+
+  record Lists(Memberlist memberlist) {}
+
+  record NeedsOther(Clock clock) {}
+
+  @ParameterizedTest
+  @ValueSource(
+      classes = {Publishes.class, Asks.class, Divides.class, Coordinates.class, Lists.class})
+  void aBeanIsMissingBecauseTheStarterIsSwitchedOff(Class<?> user, CapturedOutput output) {
+    var printed = start(output, List.of(user), "memberlist.enabled=false");
+
+    assertThat(printed.description())
+        .contains(user.getRecordComponents()[0].getType().getName(), "'memberlist.enabled' is set");
+    assertThat(printed.action()).contains("memberlist.standalone=true");
+  }
+
+  @Test
+  void otherMissingBeansAreLeftToSpringBoot(CapturedOutput output) {
+    assertThat(start(output, List.of(NeedsOther.class), "memberlist.enabled=false").action())
+        .startsWith("Consider defining a bean");
+    assertThat(start(output, List.of(Divides.class)).action()).doesNotContain("standalone");
   }
 
   @Test

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.support.DefaultLifecycleProcessor;
+import org.springframework.core.SpringProperties;
 import org.springframework.core.env.Environment;
 
 /**
@@ -75,6 +77,10 @@ public final class ConfigFactory {
    */
   public @Nullable InvalidMemberlistKeyException addKeys(
       Config.Builder builder, @Nullable Keyring bean) {
+    if (bean == null && isTrainingRun()) {
+      builder.keyring(Keyring.of(Keyring.parseKey(TestKeys.random())));
+      return null;
+    }
     try {
       var keys = KeyProperties.of(details, properties, environment);
       if (bean == null && TestMode.isOn(environment)) {
@@ -86,6 +92,16 @@ public final class ConfigFactory {
     } catch (InvalidMemberlistKeyException e) {
       return e;
     }
+  }
+
+  /**
+   * A run that only records classes, while an image is built, needs no real key: Spring ends the
+   * JVM before the node starts. Spring does not read this flag from the environment, so neither may
+   * we, or a run that goes on would have a random key.
+   */
+  private static boolean isTrainingRun() {
+    return DefaultLifecycleProcessor.ON_REFRESH_VALUE.equalsIgnoreCase(
+        SpringProperties.getProperty(DefaultLifecycleProcessor.EXIT_PROPERTY_NAME));
   }
 
   /** Returns a builder with all properties applied, except the keys. */

@@ -10,6 +10,7 @@ import io.memberlist.spring.autoconfigure.MemberlistProperties;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 
@@ -25,6 +26,9 @@ record KeyProperties(
 
   private static final String SECRET_KEY = "memberlist.secret-key";
   private static final String KEYS = "memberlist.encryption.keys";
+
+  /** Matches what Spring or Kubernetes leaves in place if a variable is not set. */
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\$[{(]([\\w.-]+)[})]");
 
   /** An encoded key and the property it comes from. {@code toString} omits the key. */
   record SourcedKey(String property, String key) {
@@ -115,6 +119,14 @@ record KeyProperties(
   }
 
   private static byte[] decode(SourcedKey sourced) {
+    var unset = PLACEHOLDER.matcher(sourced.key);
+    // Somebody may have put the key itself between the braces, and that must not be printed.
+    if (unset.matches() && KeyLookalikes.keysIn(unset.group(1)).isEmpty()) {
+      throw new InvalidMemberlistKeyException(
+          sourced.property,
+          "the variable %s is not set. Export it where this application is started."
+              .formatted(unset.group(1)));
+    }
     try {
       return Keyring.parseKey(sourced.key);
     } catch (InvalidKeyException e) {

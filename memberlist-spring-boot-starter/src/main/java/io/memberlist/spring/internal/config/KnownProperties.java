@@ -120,6 +120,7 @@ final class KnownProperties {
       case "host" -> "memberlist.bind-addr";
       case "interface", "network" -> "memberlist.advertise-network";
       case "addresses", "hosts", "members", "nodes", "peers" -> "memberlist.join.seeds";
+      case "join", "joinmembers", "retryjoin", "startjoin" -> "memberlist.join.seeds";
       case "cluster", "clustername" -> "memberlist.label";
       case "encrypt", "password", "secret" -> "memberlist.secret-key";
       default -> "";

@@ -22,6 +22,11 @@ public final class PropertyNames {
   /** Replaces the setting names in a violation with property names. */
   public static Violation toPropertyViolation(Violation violation) {
     var reason = SETTING.matcher(violation.reason()).replaceAll(name -> of(name.group()));
+    if (violation.field().equals("advertiseAddr")) {
+      reason +=
+          ". If the address is not known in advance, set"
+              + " memberlist.advertise-network instead, such as 10.0.1.0/24 or eth1";
+    }
     return new Violation(of(violation.field()), violation.value(), reason);
   }
 }

@@ -29,7 +29,7 @@ final class TestKeys {
     return KEYS.computeIfAbsent(key.isEmpty() ? property : key, unused -> random());
   }
 
-  private static String random() {
+  static String random() {
     var bytes = new byte[32];
     new SecureRandom().nextBytes(bytes);
     return Base64.getEncoder().encodeToString(bytes);

@@ -1,11 +1,16 @@
 package io.memberlist.spring.autoconfigure.ui;
 
+import static java.util.stream.Collectors.joining;
+
 import io.memberlist.spring.ui.UiHub;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
 
 /**
  * Closes the open pages before the web server's graceful shutdown, which would wait for their
@@ -33,21 +38,33 @@ final class MemberlistUiLifecycle
 
   @Override
   public void onApplicationEvent(ApplicationReadyEvent event) {
-    var environment = event.getApplicationContext().getEnvironment();
-    var port = environment.getProperty("local.server.port");
-    if (port != null) {
+    var context = event.getApplicationContext();
+    if (context.getEnvironment().containsProperty("local.server.port")) {
       log.info(
-          "Live page (no access control of its own): {}://localhost:{}{}{}/",
-          environment.containsProperty("server.ssl.bundle")
-                  || environment.containsProperty("server.ssl.key-store")
-              ? "https"
-              : "http",
-          port,
-          environment.getProperty(
-              "server.servlet.context-path",
-              environment.getProperty("spring.webflux.base-path", "")),
-          path);
+          "Live page (no access control of its own): {}",
+          address(context.getEnvironment(), context.containsBean("servletContext"), path));
     }
+  }
+
+  static String address(Environment environment, boolean servlet, String path) {
+    boolean secure =
+        environment.getProperty("server.ssl.enabled", Boolean.class, true)
+            && Stream.of("bundle", "key-store", "certificate")
+                .map(source -> environment.getProperty("server.ssl." + source))
+                .anyMatch(StringUtils::hasText);
+    var prefixes =
+        servlet
+            ? Stream.of("server.servlet.context-path", "spring.mvc.servlet.path")
+            : Stream.of("spring.webflux.base-path");
+    var fullPath =
+        prefixes
+            .map(prefix -> environment.getProperty(prefix, "").strip())
+            .collect(joining("/", "/", path + "/"));
+    return "%s://localhost:%s%s"
+        .formatted(
+            secure ? "https" : "http",
+            environment.getProperty("local.server.port"),
+            fullPath.replaceAll("/+", "/"));
   }
 
   @Override
