@@ -50,7 +50,7 @@ class ManualCommandsTest {
     var sampleTest = "java -jar sample-app";
     var starterTests = "curl .*/actuator/memberlist";
     var instancesCommandTest = "memberlist instances --url";
-    var tutorialTest = "export GOSSIP_KEY|curl .*/prices/|grep .*\\.log|kill -9";
+    var tutorialTest = "export GOSSIP_KEY|curl .*/(prices/|actuator/health)|grep .*\\.log|kill -9";
     var known =
         String.join(
             "|",

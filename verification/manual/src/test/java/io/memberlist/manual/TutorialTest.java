@@ -3,12 +3,9 @@ package io.memberlist.manual;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -23,7 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -43,15 +39,6 @@ class TutorialTest {
   private static final Pattern CURL = Pattern.compile("curl (?:-X (\\w+) )?localhost:(\\d+)(\\S+)");
   private static final Pattern GREP = Pattern.compile("grep (-[lh] )?(?:'(.+)'|(\\w+)) (.+)");
 
-  /** What a project with the starters for web and caches has on its class path. */
-  private static final Pattern DEPENDENCY =
-      Pattern.compile(
-          ".*(memberlist-(core|cluster|spring-boot(3|-ui|-reactor|-starter))[/\\\\].*|"
-              + "[/\\\\](spring-(boot(-(autoconfigure|web-server|webmvc|servlet|tomcat|cache|jackson"
-              + "|http-converter))?|core|beans|context(-support)?|aop|expression|web|webmvc)-\\d|tomcat-"
-              + "|jackson-|logback-|slf4j-api|jul-to|commons-logging|snakeyaml|jakarta.annotation"
-              + "|micrometer-(observation|commons)|msgpack|jspecify)[^/\\\\]*)");
-
   @TempDir private Path folder;
 
   private final HttpClient http = HttpClient.newHttpClient();
@@ -64,7 +51,7 @@ class TutorialTest {
 
   @Test
   void everyStepHasTheOutputThatItShows() throws Exception {
-    host = ownLoopbackAddress();
+    host = ReadersProject.ownLoopbackAddress();
     var classes = Files.createDirectories(folder.resolve("target/classes"));
     var output = new ArrayList<Callable<String>>();
     int checked = 0;
@@ -99,16 +86,6 @@ class TutorialTest {
 
   private static void stop(List<Process> processes) {
     processes.forEach(process -> process.destroyForcibly().onExit().join());
-  }
-
-  private static String ownLoopbackAddress() {
-    var random = ThreadLocalRandom.current();
-    var address = "127.%d.%d.1".formatted(random.nextInt(1, 255), random.nextInt(255));
-    try (var unused = new ServerSocket(7946, 1, InetAddress.getByName(address))) {
-      return address;
-    } catch (IOException e) {
-      return abort("cannot bind " + address + ":7946: " + e);
-    }
   }
 
   /** A later block adds its imports, and replaces the last class. */
@@ -154,8 +131,7 @@ class TutorialTest {
   private Process start(Path classes, Path log) throws IOException {
     boolean withStarter = source.contains("io.memberlist");
     var path =
-        Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-            .filter(entry -> DEPENDENCY.matcher(entry).matches())
+        ReadersProject.dependencies()
             .filter(entry -> withStarter || !entry.matches(".*memberlist-[\\w-]+.target.*"))
             .collect(joining(File.pathSeparator));
     var process =
