@@ -212,7 +212,7 @@ class ReadmeTest {
   }
 
   /** The classes and dependencies of the application, and those of our starter. */
-  private static String besideOurs() {
+  static String besideOurs() {
     var ours =
         Stream.of(
                 "core",
@@ -238,7 +238,7 @@ class ReadmeTest {
     return HttpClient.newHttpClient().send(request.build(), BodyHandlers.discarding()).statusCode();
   }
 
-  private static String starter(String name) {
+  static String starter(String name) {
     return """
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -313,7 +313,7 @@ import org.junit.jupiter.api.Test;
       }
       """;
 
-  private static String pom(String dependencies) {
+  static String pom(String dependencies) {
     return """
     <project xmlns="http://maven.apache.org/POM/4.0.0">
       <modelVersion>4.0.0</modelVersion>
