@@ -46,6 +46,9 @@ public final class PeersFile implements EventDelegate, AutoCloseable {
   /** The local node is always the first to join. */
   private @Nullable String localName;
 
+  /** Where the local node was when it left. One that is renamed at its join returns there. */
+  private @Nullable String leftAt;
+
   private PeersFile(Path file, EventDelegate next) {
     this.file = file.toAbsolutePath();
     this.next = next;
@@ -115,6 +118,7 @@ public final class PeersFile implements EventDelegate, AutoCloseable {
   public void notifyLeave(Node node) {
     if (node.state() == NodeState.LEFT) {
       remove(node);
+      detectLeave(node);
     }
     next.notifyLeave(node);
   }
@@ -147,11 +151,20 @@ public final class PeersFile implements EventDelegate, AutoCloseable {
 
   /** A node that restarts within one process looks for the members that it knew last. */
   private synchronized void detectStart(Node joined) {
-    if (localName == null) {
+    if (localName == null
+        || joined.name().equals(localName)
+        || joined.addressText().equals(leftAt)) {
       localName = joined.name();
+      leftAt = null;
     }
     if (joined.name().equals(localName) && !lines.isEmpty()) {
       formerMembers = List.copyOf(lines.values());
+    }
+  }
+
+  private synchronized void detectLeave(Node left) {
+    if (left.name().equals(localName)) {
+      leftAt = left.addressText();
     }
   }
 

@@ -175,7 +175,9 @@ public class MemberlistLifecycle implements SmartLifecycle, BeanFactoryAware {
       public void notifyLeave(Node node) {
         lifecycle.ifUnique(
             bean -> {
-              if (node.name().equals(bean.memberlist.config().name())) {
+              // A node that is renamed at its join leaves under its old name, but goes on running.
+              if (node.name().equals(bean.memberlist.config().name())
+                  && bean.memberlist.status() != Memberlist.Status.RUNNING) {
                 bean.left = true;
               }
             });

@@ -33,10 +33,20 @@ public abstract class NodeEvent extends MemberlistEvent {
     // Not in the constructor: events are created on a background thread even if nobody listens, and
     // a call from there would corrupt the stubbing of a node that a test has wrapped in a spy.
     if (unresolved) {
-      local = node.name().equals(getMemberlist().config().name());
+      var name = getMemberlist().config().name();
+      local = node.name().equals(name) || wasRenamedTo(name);
       unresolved = false;
     }
     return local;
+  }
+
+  /** A default name that is taken gets a suffix at the join, and then means another member. */
+  private boolean wasRenamedTo(String name) {
+    return name.startsWith(node.name() + "-")
+        && getMemberlist()
+            .node(name)
+            .filter(self -> self.address().equals(node.address()))
+            .isPresent();
   }
 
   private void writeObject(ObjectOutputStream out) throws IOException {

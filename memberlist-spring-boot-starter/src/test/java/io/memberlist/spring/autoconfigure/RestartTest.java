@@ -115,6 +115,20 @@ class RestartTest {
     }
   }
 
+  /** A node that is renamed reports that its old name has left, possibly while it still has it. */
+  @Test
+  void aNodeThatOnlyGaveUpItsNameStartsAnewToo() {
+    try (var application = TestApplication.startWithoutWeb(List.of(Application.class))) {
+      var node = application.memberlist();
+      node.config().events().notifyLeave(node.localNode());
+
+      fail();
+
+      var recorder = application.context().getBean(EventRecorder.class);
+      await().until(() -> recorder.of(MemberlistStartedEvent.class).size() == 2);
+    }
+  }
+
   static class Outbox {
     final Set<Integer> open = ConcurrentHashMap.newKeySet();
 

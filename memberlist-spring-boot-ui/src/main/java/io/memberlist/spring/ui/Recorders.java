@@ -4,6 +4,8 @@ import io.memberlist.Internal;
 import java.time.Clock;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +18,7 @@ public final class Recorders {
 
   private final Map<String, ViewRecorder> byView = new ConcurrentHashMap<>();
   private final Clock clock;
+  private volatile UnaryOperator<String> firstName = UnaryOperator.identity();
 
   /** Creates recorders that use the system clock. */
   public Recorders() {
@@ -28,7 +31,14 @@ public final class Recorders {
 
   /** Returns the recorder of a view, creating it on first use. */
   public ViewRecorder of(String view) {
-    return byView.computeIfAbsent(view, name -> new ViewRecorder(clock));
+    return byView.computeIfAbsent(firstName.apply(view), name -> new ViewRecorder(clock));
+  }
+
+  /** Returns the recorder of the local view, which keeps it if its node is renamed at the join. */
+  public ViewRecorder ofLocal(String name, Supplier<String> currentName) {
+    var recorder = of(name);
+    firstName = view -> view.equals(currentName.get()) ? name : view;
+    return recorder;
   }
 
   /** Adds an entry to the timeline of every view. */

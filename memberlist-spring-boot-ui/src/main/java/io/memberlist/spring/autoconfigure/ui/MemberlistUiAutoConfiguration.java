@@ -23,6 +23,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Auto-configuration for the live page's data. Its routes are configured separately for Spring MVC
@@ -44,8 +45,10 @@ public final class MemberlistUiAutoConfiguration {
 
   /** Records the local node's events, as an event and conflict delegate. */
   @Bean
-  ViewRecorder memberlistUiRecorder(Recorders recorders, Config config) {
-    return recorders.of(config.name());
+  ViewRecorder memberlistUiRecorder(
+      Recorders recorders, Config config, ObjectProvider<Memberlist> memberlist) {
+    var node = SingletonSupplier.of(memberlist::getObject);
+    return recorders.ofLocal(config.name(), () -> node.obtain().config().name());
   }
 
   @Bean
