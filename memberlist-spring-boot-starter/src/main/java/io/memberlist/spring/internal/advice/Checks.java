@@ -65,7 +65,8 @@ final class Checks {
         SingletonSupplier.of(jobs::unguardedMethods),
         "@Scheduled methods run on every instance",
         "Add @RunOnCoordinator to those that should run on one. Leave those that work on their own"
-            + " instance's memory, files or clients, or on its share of the keys.");
+            + " instance's memory, files or clients, or on its share of the keys. If a button or"
+            + " other code also calls the method, let it call MemberlistCoordinator.runNow instead.");
     naming(
         "scheduled-in-code",
         jobs::scheduledInCode,
@@ -76,9 +77,9 @@ final class Checks {
         "quartz",
         jobs::unclusteredQuartz,
         "Quartz is not clustered, so each instance fires its triggers by itself",
-        "Set spring.quartz.job-store-type=jdbc and"
-            + " spring.quartz.properties.org.quartz.jobStore.isClustered=true, and give each"
-            + " scheduler its own instanceId, such as AUTO.");
+        "Pass the work of each job to MemberlistCoordinator.runOnce, or cluster Quartz: set"
+            + " spring.quartz.job-store-type=jdbc, and under spring.quartz.properties"
+            + " org.quartz.jobStore.isClustered=true and org.quartz.scheduler.instanceId=AUTO.");
     naming(
         "caches",
         () -> unsharedCaches.get().stream().filter(name -> !excludedCaches.contains(name)).toList(),
