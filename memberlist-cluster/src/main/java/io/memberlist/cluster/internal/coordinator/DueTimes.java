@@ -284,7 +284,7 @@ final class DueTimes {
 
   /** Notes a hand-over, which can be complete before an update sees its phase. */
   void handedOver() {
-    handedOver = phase != Phase.VACANT && phase != Phase.CUT_OFF;
+    handedOver = phase != Phase.VACANT;
   }
 
   void heldBy(@Nullable Peer other) {

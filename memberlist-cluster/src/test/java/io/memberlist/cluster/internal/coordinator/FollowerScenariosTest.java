@@ -307,7 +307,10 @@ class FollowerScenariosTest extends Scene {
         b.due(6, 7);
         leave(a.node);
       }
-      default -> kill(a.node, b);
+      default -> {
+        scripted("bystander").release();
+        kill(a.node, b);
+      }
     }
     b.untilCoordinator();
     pass(20);
@@ -467,5 +470,28 @@ class FollowerScenariosTest extends Scene {
 
     assertThat(until(() -> !ran.isEmpty())).isBetween(4900L, 5300L);
     assertSkips("WARN 1: this instance has no such job");
+  }
+
+  @Test
+  void whatIsLeftOutBeforeThereIsAHolderIsSkippedAtTheMaximumLateness() {
+    var a = app("a", builder -> builder.maxLateness(ofSeconds(1)));
+
+    a.leftOut(1);
+    pass(1300);
+
+    assertSkips("WARN 1: no coordinator announced it within");
+  }
+
+  @Test
+  void aFollowerThatWasPausedSkipsNothing() {
+    var a = holder("a");
+    var b = app("b");
+    b.due(1);
+
+    b.node.pause(ofSeconds(1));
+    pass(1500);
+    a.release();
+
+    assertThat(ran).containsExactly("b 1");
   }
 }

@@ -88,7 +88,8 @@ class HolderScenariosTest extends Scene {
     b.due(1);
 
     a.leftOut(1);
-    a.stop();
+    kill(a.node, b);
+    b.untilCoordinator();
 
     assertThat(ran).isEmpty();
     assertSkips("WARN 1: the scheduler was paused or busy");
@@ -369,6 +370,7 @@ class HolderScenariosTest extends Scene {
     var caller = a.dueOnScheduler(1);
 
     leave(b.node);
+    b.send(new Answer(b.heardRuns.get(0), true));
 
     assertThat(caller).isDone();
     assertThat(a.retire()).isDone();
@@ -424,5 +426,52 @@ class HolderScenariosTest extends Scene {
     a.due(2);
 
     assertThat(ran).containsExactly("a 1", "a 2");
+  }
+
+  @Test
+  void aHolderThatLosesItsMajorityFreesTheSchedulersThreadAtOnce() {
+    var a = app("a", builder -> builder.minMembers(2).settleTime(ofSeconds(2)));
+    var b = scripted("b");
+    a.untilCoordinator();
+    b.node.kill();
+    pass(200);
+    var caller = a.dueOnScheduler(1);
+    assertThat(caller).isNotDone();
+
+    assertThat(until(caller::isDone)).isLessThan(300);
+  }
+
+  @Test
+  void whatTheSchedulerLeavesOutDoesNotCountAgainstARunThatIsMadeUpFor() {
+    var a = coordinator("a");
+    a.slow = true;
+    a.due(1);
+    a.leftOut(2);
+    a.due(3);
+
+    a.finish();
+
+    assertThat(ran).containsExactly("a 1", "a 3");
+  }
+
+  @Test
+  void aHolderDoesNotTakeTheRunOfARivalForInterrupted() {
+    coordinator("a");
+
+    holder("b").announce(1);
+
+    assertSkips();
+  }
+
+  @Test
+  void anInstanceThatStepsUpOnTheNewsOfOneJobCatchesUpOnlyTheLatestOfEach() {
+    var a = app("a", builder -> builder.settleTime(ofMillis(1010)));
+    a.due(1, 2);
+    pass(1050 - cluster.now().toMillis());
+
+    a.runOnce("other", 1);
+    pass(400);
+
+    assertThat(ran).containsExactlyInAnyOrder("a 2", "a other 1");
   }
 }

@@ -80,12 +80,14 @@ class MixedClusterScenariosTest extends Scene {
     pass(5300);
     assertThat(b.coordinator.current()).contains("a");
 
+    b.due(1);
     a.release();
     pass(1000);
     assertThat(b.coordinator.current()).isEmpty();
     leave(a.node);
 
     assertThat(b.untilCoordinator()).isBetween(4700L, 5300L);
+    assertThat(ran).containsExactly("b 1");
   }
 
   @Test
@@ -257,5 +259,52 @@ class MixedClusterScenariosTest extends Scene {
     a.finish();
 
     assertThat(ran).containsExactly("a 1", "a 2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"knows of the run", "holds the role"})
+  void nothingIsReportedIfAnUnheardInstanceReturnsAnd(String news) {
+    var unheard = silent("unheard");
+    app("b").due(1);
+    pass(1000);
+
+    unheard.startedAt = cluster.now();
+    if (news.equals("holds the role")) {
+      unheard.role = Role.HOLDING;
+    } else {
+      unheard.runs.add(unheard.run(JOB, 1).end());
+    }
+    unheard.tell();
+
+    assertSkips();
+  }
+
+  @Test
+  void aNewcomerThatStepsUpAsAnUnheardInstanceFailsDoesNotRepeatItsRun() {
+    scripted("c", it -> it.role = Role.RETIRED);
+    var b = app("b");
+    starts.put("a", 1L);
+    var a = silent("a");
+    b.due(1);
+    pass(5000);
+
+    kill(a.node, b);
+
+    assertThat(b.coordinator.isCoordinator()).isTrue();
+    assertSkips("WARN 1: an instance that may have run it went away");
+  }
+
+  @Test
+  void besideAReleaseWithoutChannelsAHolderThatWasCutOffResumesAtOnce() {
+    var a = app("a", builder -> builder.minMembers(3));
+    idle("old");
+    scripted("b");
+    a.untilCoordinator();
+    cluster.partition("b");
+    a.untilItNamesNobody();
+
+    cluster.heal();
+
+    assertThat(a.untilCoordinator()).isLessThan(4000);
   }
 }

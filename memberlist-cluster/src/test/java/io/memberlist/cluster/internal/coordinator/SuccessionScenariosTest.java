@@ -4,6 +4,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -548,5 +549,38 @@ class SuccessionScenariosTest extends Scene {
     b.due(1);
 
     assertThat(ran).containsExactly("b 1");
+  }
+
+  @Test
+  void aLoneHolderWithoutWorkMayStopAtOnce() {
+    assertThat(coordinator("a").retire()).isDone();
+  }
+
+  @Test
+  void aShortPauseOfTheHolderDoesNotMoveTheRole() {
+    var a = coordinator("a");
+    app("b");
+
+    a.node.pause(ofSeconds(1));
+    pass(1500);
+
+    assertThat(a.coordinator.isCoordinator()).isTrue();
+    assertThat(logged(Level.INFO)).noneMatch(line -> line.startsWith("b is now"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anOldHandOverSavesANewcomerItsWaitOnlyIfAFormerHolderTellsOfIt(boolean formerHolder) {
+    var b = formerHolder ? coordinator("b") : app("b");
+    starts.put("a", 1L);
+    var a = holder("a");
+    b.retire();
+    a.release();
+    leave(a.node);
+    a.node.memberlist().shutdown();
+
+    pass(21_000);
+
+    assertThat(app("c").coordinator.isCoordinator()).isEqualTo(formerHolder);
   }
 }
