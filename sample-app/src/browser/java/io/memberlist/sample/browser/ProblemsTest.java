@@ -115,7 +115,7 @@ class ProblemsTest {
     boolean scheduled = origin == Origin.RUNNING_INSTANCE;
     return new JobStatus(
         "nightly-digest",
-        scheduled ? "cron 0 0 2 * * *" : null,
+        scheduled ? "fixed rate 24h" : null,
         scheduled ? B : null,
         last,
         failure,
@@ -129,13 +129,13 @@ class ProblemsTest {
   private static JobStatus active(String name, Instant running, Instant waiting, String behind) {
     return new JobStatus(
         name,
-        "fixed rate 5m",
+        "fixed delay 1h",
         B,
-        run(1, null, false),
+        run(running == null ? 1 : 4, null, false),
         null,
         Origin.RUNNING_INSTANCE,
         running,
-        ago(Duration.ofMinutes(-4)),
+        running == null && waiting == null ? ago(Duration.ofMinutes(-1)) : null,
         waiting,
         behind);
   }
@@ -241,7 +241,7 @@ class ProblemsTest {
     second.jobs =
         List.of(
             digest(failed, failed, Origin.RUNNING_INSTANCE),
-            active("billing", ago(Duration.ofHours(3)), null, null),
+            active("billing", ago(Duration.ofMinutes(40)), null, null),
             active("send-reminders", null, ago(Duration.ofMinutes(9)), "billing"));
     third.getBean(Planted.class).backlog =
         Optional.of(new EventBacklog(499, Duration.ofSeconds(22)));

@@ -309,7 +309,7 @@ export function memberState(m, one, problems) {
   if (m.s !== 'ALIVE') return [tone, word, ''];
   const note = WITHOUT_REPORT[one?.answer]?.[2] ?? (one?.truncated ? 'Its report is too large, so some jobs or caches are left out.' : '');
   if (problems.length && !problems.every((p) => p.code === 'NO_REPORT')) {
-    return [problemTone(problems), problems.every((p) => p.code === 'FALLING_BEHIND') ? 'Behind' : 'Has problems', note];
+    return [problemTone(problems), problems.some((p) => p.code === 'FALLING_BEHIND') ? 'Behind' : 'Has problems', note];
   }
   return WITHOUT_REPORT[one?.answer] ?? [tone, word, note];
 }
