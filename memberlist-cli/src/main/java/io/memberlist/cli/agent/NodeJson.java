@@ -6,7 +6,7 @@ import io.memberlist.cli.Json;
 import java.util.List;
 import java.util.Locale;
 
-/** Nodes as the contract writes them. */
+/** Nodes as the agent writes them in its output. */
 public final class NodeJson {
 
   private NodeJson() {}

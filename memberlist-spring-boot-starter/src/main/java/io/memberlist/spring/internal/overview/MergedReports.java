@@ -52,8 +52,8 @@ final class MergedReports {
     jobs = MergedJobs.of(reports);
   }
 
-  List<Map<String, Object>> problems(String local, Instant now) {
-    var problems = new Problems(now);
+  List<Map<String, Object>> problems(String local, Instant now, Instant schedulerTime) {
+    var problems = new Problems(now, schedulerTime);
     unreplaced().forEach(member -> problems.addFailure(member, isInstance.test(member)));
     problems.addJobs(jobs, local);
     replies.forEach(problems::addReply);

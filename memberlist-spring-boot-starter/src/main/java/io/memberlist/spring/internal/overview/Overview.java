@@ -107,7 +107,7 @@ public final class Overview implements ApplicationListener<NodeEvent>, AutoClose
     return Fields.of("application", application())
         .and("local", name())
         .and("notice", notice)
-        .and("problems", merged.problems(name(), now()))
+        .and("problems", merged.problems(name(), now(), Instant.now()))
         .and("instances", merged.instances())
         .and("replaced", merged.replaced())
         .and("jobs", merged.jobs())

@@ -50,10 +50,18 @@ final class Problems {
   private record Wait(@Nullable String instance, @Nullable String blockedBy) {}
 
   private final Instant now;
+  private final Instant schedulerTime;
   private final List<Fields> found = new ArrayList<>();
 
-  Problems(Instant now) {
+  /**
+   * Begins an empty list. The two clocks differ after the machine has slept, and in virtual time.
+   *
+   * @param now on the node's clock, which dates the runs
+   * @param schedulerTime on the system's clock, by which jobs are due
+   */
+  Problems(Instant now, Instant schedulerTime) {
     this.now = now;
+    this.schedulerTime = schedulerTime;
   }
 
   List<Map<String, Object>> toList() {
@@ -109,7 +117,9 @@ final class Problems {
   }
 
   private Duration waited(JobStatus job) {
-    return job.waitingSince() == null ? Duration.ZERO : Duration.between(job.waitingSince(), now);
+    return job.waitingSince() == null
+        ? Duration.ZERO
+        : Duration.between(job.waitingSince(), schedulerTime);
   }
 
   private void addLate(Wait wait, List<JobStatus> late, String local) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the endpoint does with the node (7.1), over HTTP. */
+/** What the endpoint does with the node, over HTTP. */
 class EndpointWriteTest {
 
   private static final String ROOT = "/actuator/memberlist";

@@ -13,7 +13,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The section {@code events} of the endpoint (7.1). */
+/** The section {@code events} of the endpoint. */
 class EventHistoryTest {
 
   private static final String PATH = "/actuator/memberlist/events";

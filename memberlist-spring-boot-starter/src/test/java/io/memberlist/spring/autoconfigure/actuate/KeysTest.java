@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The keyring over HTTP (7.4). */
+/** The keyring over HTTP. */
 class KeysTest {
 
   private static final String KEYS = "/actuator/memberlist/keys";

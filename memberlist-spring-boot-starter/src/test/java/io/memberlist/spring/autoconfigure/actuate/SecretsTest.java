@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
-/** No output of the application holds a key (7.6). */
+/** No output of the application holds a key. */
 @ExtendWith(OutputCaptureExtension.class)
 class SecretsTest {
 

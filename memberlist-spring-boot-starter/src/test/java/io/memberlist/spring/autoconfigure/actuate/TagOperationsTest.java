@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Answers of the endpoint about tags that need a special node (7.1). */
+/** Answers of the endpoint about tags that need a special node. */
 class TagOperationsTest {
 
   private static final String PATH = "/actuator/memberlist/tags/colour";

@@ -68,7 +68,7 @@ class ProblemsTest {
   }
 
   private List<String> problems() {
-    return merged().problems("a", NOW).stream()
+    return merged().problems("a", NOW, NOW).stream()
         .map(problem -> problem.get("code") + ": " + problem.get("text"))
         .toList();
   }
@@ -149,7 +149,8 @@ class ProblemsTest {
     assertThat(problems())
         .containsExactly(
             "JOB_LATE: Jobs mail and purge have not started on a 70 s after the first was due");
-    assertThat(merged().problems("a", NOW).get(0)).containsEntry("jobs", List.of("mail", "purge"));
+    assertThat(merged().problems("a", NOW, NOW).get(0))
+        .containsEntry("jobs", List.of("mail", "purge"));
   }
 
   @Test

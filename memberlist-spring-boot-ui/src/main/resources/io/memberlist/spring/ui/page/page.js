@@ -306,7 +306,7 @@ function draw() {
   place('matrix').hidden = !showsMatrix(state);
   render(place('matrix').hidden ? nothing : matrix(state), place('matrix'));
   // the controls may add cards above these, which would then jump
-  place('application').classList.toggle('waiting', Boolean(state.hello.controls) && !ui.extras.length);
+  place('lists').classList.toggle('waiting', Boolean(state.hello.controls) && !ui.extras.length);
   render(application(state, ui), place('application'));
   render(members(state, ui), place('members'));
   ui.extras.forEach((extra) => extra(state, ui));

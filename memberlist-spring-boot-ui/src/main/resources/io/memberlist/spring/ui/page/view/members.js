@@ -77,8 +77,9 @@ function compare(a, b) {
 /** The rows in the order wanted now: those with problems first, and this application before others. */
 function ordered(rows, state, ui) {
   const by = COLUMNS.find((column) => column.id === ui.sort.column)?.by;
-  const unasked = (row) => Number(!row.one && !state.hello.controls);
-  rows.sort((a, b) => (by ? (ui.sort.down ? -1 : 1) * compare(by(a, state), by(b, state)) : a.order - b.order || unasked(a) - unasked(b)) || natural(a.n, b.n));
+  const own = rows.find(({ m }) => m.self)?.m.tags?.['boot.app'];
+  const foreign = ({ m }) => Number((m.tags?.['boot.app'] ?? own) !== own);
+  rows.sort((a, b) => (by ? (ui.sort.down ? -1 : 1) * compare(by(a, state), by(b, state)) : a.order - b.order || foreign(a) - foreign(b)) || natural(a.n, b.n));
   const filter = ui.filter.trim().toLowerCase();
   return filter ? rows.filter(({ m }) => filter.split(/[\s,]+/).every((word) => text(m).includes(word))) : rows;
 }
