@@ -158,9 +158,7 @@ final class Candidates {
     if (peer.status != null && peer.status.startId() != status.startId()) {
       peer = replace(sender);
     }
-    // A process that is younger than its entry has replaced one that was never heard.
-    long listedFor = channel.nanoTime() - peer.listedAt;
-    replacedUnheard |= peer.mayHoldUnheard() && status.uptimeNanos() < listedFor - TRANSIT_NANOS;
+    replacedUnheard |= peer.mayHoldUnheard() && isFromALaterProcess(status, peer);
     heardAny = true;
     peer.status = status;
     peer.upSince = channel.nanoTime() - status.uptimeNanos();
@@ -171,6 +169,16 @@ final class Candidates {
     }
     recount();
     return peer;
+  }
+
+  /**
+   * A process that is younger than its entry has replaced the one that was listed. A slow status
+   * also seems too young, so the start in the metadata decides where there is one.
+   */
+  private boolean isFromALaterProcess(Status status, Peer peer) {
+    boolean sameStart = peer.listedStart > Roster.BY_NAME && status.start() == peer.listedStart;
+    long listedFor = channel.nanoTime() - peer.listedAt;
+    return !sameStart && status.uptimeNanos() < listedFor - TRANSIT_NANOS;
   }
 
   /** Notes a refusal. Returns a peer that must be asked again, as the refusal may be outdated. */

@@ -13,6 +13,9 @@ final class Peer {
 
   final long listedAt;
 
+  /** The start that was in the member's metadata when it was listed. */
+  final long listedStart;
+
   Node node;
 
   /** The start in the member's metadata. */
@@ -67,6 +70,7 @@ final class Peer {
     this.announcedStart = announcedStart;
     this.aliveAt = now;
     this.listedAt = now;
+    this.listedStart = announcedStart;
     this.upSince = now;
   }
 

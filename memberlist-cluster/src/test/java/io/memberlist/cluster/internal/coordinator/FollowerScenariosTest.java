@@ -62,11 +62,11 @@ class FollowerScenariosTest extends Scene {
     b.due(1, 2);
     leave(a.node);
 
-    a.runs(2);
+    a.announce(2);
     a.release();
 
     assertThat(ran).isEmpty();
-    assertSkips("WARN 1: the instance that runs it was paused");
+    assertSkips("WARN 1: the instance that runs it was paused", "WARN 2: the previous coordinator");
   }
 
   @Test
@@ -209,6 +209,9 @@ class FollowerScenariosTest extends Scene {
     pass(2000);
 
     assertThat(logged(Level.WARN)).singleElement().asString().startsWith("a has not begun the run");
+    b.runOnce("other", 1);
+    pass(1300);
+    assertThat(logged(Level.WARN)).hasSize(2);
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.memberlist.cluster.internal.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
+import io.memberlist.cluster.Roster;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -165,14 +166,32 @@ class MixedClusterScenariosTest extends Scene {
   }
 
   @Test
-  void whatAnUnheardInstanceMayHaveRunBeforeItsRestartIsNotRepeated() {
-    starts.put("unheard", 500L);
+  void aFirstStatusThatIsSlowToArriveIsNotTakenForARestart() {
+    starts.put("slow", 500L);
+    var slow = silent("slow");
+    var a = app("a");
+    a.due(1);
+    pass(1000);
+
+    slow.startedAt = cluster.now(); // Its uptime is that of a status from a second ago.
+    slow.tell();
+    a.untilCoordinator();
+
+    assertThat(ran).containsExactly("a 1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {500, Roster.BY_NAME})
+  void whatAnUnheardInstanceMayHaveRunBeforeItsRestartIsNotRepeated(long start) {
+    starts.put("unheard", start);
+    starts.put("a", Roster.BY_NAME);
     var unheard = silent("unheard");
     var a = app("a");
     a.due(1);
     pass(1000);
 
     unheard.startedAt = cluster.now();
+    starts.put("unheard", 2 * start);
     unheard.tell();
     a.untilCoordinator();
 
@@ -269,6 +288,7 @@ class MixedClusterScenariosTest extends Scene {
     pass(1000);
 
     unheard.startedAt = cluster.now();
+    starts.put("unheard", 500L);
     if (news.equals("holds the role")) {
       unheard.role = Role.HOLDING;
     } else {
