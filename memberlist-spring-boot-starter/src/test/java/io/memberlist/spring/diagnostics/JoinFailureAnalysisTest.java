@@ -315,7 +315,7 @@ class JoinFailureAnalysisTest extends StartFailures {
     }
   }
 
-  /** What a member answers to who joins: the record of itself (§7.8, 8.3). */
+  /** What a member answers to who joins: the record of itself. */
   private static byte[] stateOf(String name, int min, int max, int current) throws IOException {
     try (var packer = MessagePack.newDefaultBufferPacker()) {
       packer.packMapHeader(3);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What the endpoint shows (7.2 to 7.5), over HTTP. */
+/** What the endpoint shows, over HTTP. */
 class EndpointReadTest {
 
   private static final String ROOT = "/actuator/memberlist";
