@@ -25,7 +25,14 @@ public record JoinFailure(
 
   /** How the reasons begin that a seed causes while it is starting or stopping. */
   private static final List<String> SEED_IS_AWAY =
-      List.of(ONLY_LOCAL, TIMED_OUT, "connection refused", "unreachable", "unknown host");
+      List.of(
+          ONLY_LOCAL,
+          TIMED_OUT,
+          "connection refused",
+          "unreachable",
+          "unknown host",
+          "name server failed",
+          "no answer to this name");
 
   /** Creates an instance with a defensive copy of the list. */
   public JoinFailure {
@@ -60,9 +67,13 @@ public record JoinFailure(
   }
 
   /**
-   * Returns whether waiting for the seeds to start may help, which it does not with a wrong key.
+   * Returns whether the seeds may merely not have started yet, so that waiting can help. It cannot
+   * with a wrong key, for example.
    */
-  boolean mayPass() {
+  public boolean seedsMayBeStarting() {
+    if (seeds.isEmpty()) {
+      return true;
+    }
     boolean tooFewSeeds = result.others() > 0 && result.nameTaken().isEmpty();
     if (cause instanceof NoSeedReachableException none) {
       return none.failures().stream().allMatch(JoinFailure::isAway);

@@ -34,7 +34,7 @@ final class LoggingJoinListener implements JoinListener {
       return;
     }
     boolean mayWait = failure.alone() || clock.nanoTime() - startNanos < START_NANOS;
-    var level = mayWait && failure.mayPass() ? Level.INFO : Level.WARN;
+    var level = mayWait && failure.seedsMayBeStarting() ? Level.INFO : Level.WARN;
     log.atLevel(level == lastLevel && reason.equals(lastReason) ? Level.DEBUG : level)
         .log("Could not join the cluster, attempt {}: {}", attempt, reason);
     lastReason = reason;

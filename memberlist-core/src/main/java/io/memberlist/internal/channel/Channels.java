@@ -25,7 +25,8 @@ public final class Channels {
           "memberlist.keys",
           "memberlist.overview",
           "memberlist.ownership",
-          "memberlist.requests");
+          "memberlist.requests",
+          "memberlist.run-now");
 
   private final Map<String, OpenChannel> open = new LinkedHashMap<>();
   private final SessionIds ids = new SessionIds();

@@ -9,7 +9,6 @@ import io.memberlist.join.JoinFailure;
 import io.memberlist.spring.autoconfigure.NotEnoughSeedsException;
 import io.memberlist.transport.Address;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 /** Describes a failed attempt to join in terms of the properties that can remedy it. */
@@ -19,10 +18,6 @@ public record JoinProblem(JoinFailure failure, int minSeeds) {
   public static final String REFUSED =
       "answered, but this node refuses the members there ('memberlist.cidrs-allowed' or an"
           + " AliveDelegate)";
-
-  /** How the reasons begin for an address at which no member is running. */
-  private static final List<String> ABSENT =
-      List.of("connection refused", "timed out", "unreachable", "no answer to this name");
 
   /** Returns the exception that a fail-fast start ends with. */
   MemberlistException exception() {
@@ -49,23 +44,6 @@ public record JoinProblem(JoinFailure failure, int minSeeds) {
                         to != null
                             && to.getAddress().isLoopbackAddress()
                             && to.getPort() == ownPort));
-  }
-
-  /** Returns whether the seeds may merely not have started yet, unlike those that refuse a key. */
-  boolean mayBeStartingSeeds() {
-    if (failure.cause() instanceof NoSeedReachableException none) {
-      return none.failures().stream().allMatch(JoinProblem::isAbsent);
-    }
-    int answered = failure.result().others();
-    return failure.seeds().isEmpty()
-        || (answered > 0 && answered < minSeeds && failure.result().nameTaken().isEmpty());
-  }
-
-  /** A seed without an address has a name that is not resolved yet, or leads to this node. */
-  private static boolean isAbsent(SeedFailure seed) {
-    return seed.address() == null
-        ? !seed.reason().startsWith("not an address")
-        : ABSENT.stream().anyMatch(seed.reason()::startsWith);
   }
 
   /** Returns the reason for each seed. */

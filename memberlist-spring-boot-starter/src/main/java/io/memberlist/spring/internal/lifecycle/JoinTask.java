@@ -264,7 +264,7 @@ public final class JoinTask implements JoinListener {
 
   private Level levelOf(JoinProblem problem, int attempt, boolean repeated, Instant now) {
     boolean early = now.isBefore(startedAt.plus(USUAL_START)) && attempt <= maxRetries;
-    if (early && problem.mayBeStartingSeeds()) {
+    if (early && problem.failure().seedsMayBeStarting()) {
       return repeated ? Level.DEBUG : Level.INFO;
     }
     boolean due = !warned || !repeated || attempt % WARN_EVERY == 0;
