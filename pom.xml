@@ -722,6 +722,7 @@
       <modules>
         <module>verification/interop</module>
         <module>verification/application</module>
+        <module>verification/containers</module>
         <module>verification/eureka</module>
         <module>verification/kotlin</module>
       </modules>

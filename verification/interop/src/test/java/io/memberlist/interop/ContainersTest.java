@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Gives the manual's examples to Docker and Kubernetes, where they are installed. */
+/** Checks the manual's examples without an engine. {@code verification/containers} runs them. */
 @Execution(ExecutionMode.SAME_THREAD)
 class ContainersTest {
 
@@ -66,45 +65,13 @@ class ContainersTest {
 
   @Test
   void composeAcceptsTheExample() throws IOException {
-    assertThat(shell.run(folder, compose("orders") + " config"))
-        .contains("replicas: 3", "MEMBERLIST_SECRETKEY: " + KEY);
-  }
-
-  @Test
-  void theReplicasOfComposeFindEachOther() throws IOException {
-    assumeTrue(shell.succeeds("docker info"), "No Docker engine is running.");
-    var name = "orders-" + UUID.randomUUID();
-    var compose = compose(name);
-    Files.copy(JAR, folder.resolve("orders.jar"));
-    Files.writeString(
-        folder.resolve("Dockerfile"),
-        """
-        FROM eclipse-temurin:17-jre
-        COPY orders.jar /
-        CMD ["java", "-jar", "/orders.jar", "--sample.demo-nodes=0", "--memberlist.bind-addr=0.0.0.0"]
-        """);
-    shell.run(folder, "docker build -t " + name + " .");
-    try {
-      var replicas = shell.start(folder, compose + " up");
-      // each of the three logs the other two
-      Await.until(
-          replicas::log,
-          Shell.LIMIT,
-          () -> replicas.log().lines().filter(line -> line.contains(" joined at ")).count() >= 6);
-    } finally {
-      shell.run(folder, compose + " down --rmi all");
-    }
-  }
-
-  /** Writes the example with an image of that name, and returns the command that reads it. */
-  private String compose(String name) throws IOException {
     var program = shell.succeeds("docker compose version") ? "docker compose" : "docker-compose";
     assumeTrue(shell.succeeds(program + " version"), "Docker Compose is not installed.");
-    Files.writeString(
-        folder.resolve("compose.yaml"),
-        page.snippet("yaml", "services:").replace("example/orders", name));
+    Files.writeString(folder.resolve("compose.yaml"), page.snippet("yaml", "replicas: 3"));
     shell.export("GOSSIP_KEY", KEY);
-    return program + " -p " + name;
+
+    assertThat(shell.run(folder, program + " -p orders config"))
+        .contains("replicas: 3", "MEMBERLIST_SECRETKEY: " + KEY);
   }
 
   @Test
