@@ -20,5 +20,7 @@ memberlist:
   join.jdbc:
     enabled: true
     initialize-schema: always
-  cache-eviction.enabled: true
+  cache-eviction:
+    enabled: true
+    exclude: failed-logins
   websocket.enabled: true

@@ -75,10 +75,18 @@ final class Instance {
 
   /** Returns the cookie of a new session. */
   String logIn(String user) {
-    var form = BodyPublishers.ofString("username=" + user + "&password=" + user);
+    return logIn(user, user).headers().firstValue("Set-Cookie").orElseThrow().split(";", 2)[0];
+  }
+
+  boolean admits(String user, String password) {
+    return !logIn(user, password).headers().firstValue("Location").orElseThrow().contains("error");
+  }
+
+  private HttpResponse<String> logIn(String user, String password) {
+    var form = BodyPublishers.ofString("username=" + user + "&password=" + password);
     var request =
         request("/login").header("Content-Type", "application/x-www-form-urlencoded").POST(form);
-    return send(request).join().headers().firstValue("Set-Cookie").orElseThrow().split(";", 2)[0];
+    return send(request).join();
   }
 
   String get(String path) {

@@ -22,6 +22,9 @@ class ThreeInstancesTest {
   /** No customer changes or buys this product. */
   private static final int RARE_PRODUCT = 8;
 
+  /** No customer changes this one either. */
+  private static final int ADVERTISED_PRODUCT = 7;
+
   private static Deployment shop;
 
   @BeforeAll
@@ -81,6 +84,22 @@ class ThreeInstancesTest {
 
   @Test
   @Order(3)
+  void aListenerOnEachInstanceReadsThePriceThatItsEventAnnounces() {
+    var product = "/products/" + ADVERTISED_PRODUCT;
+    for (int price = 1; price <= 30; price++) {
+      var announced = price + ": ";
+
+      shop.serving().get(price % 3).post(product + "/price/" + price).join();
+
+      for (var each : shop.serving()) {
+        Await.until(announced + each, () -> each.get(product + "/board").startsWith(announced));
+        assertThat(each.get(product + "/board")).as("%s", each).endsWith(": EUR " + price);
+      }
+    }
+  }
+
+  @Test
+  @Order(4)
   void aRolloutInWhichNewInstancesJoinWhileOldOnesDrainLosesNothing() throws Exception {
     var old = shop.serving();
     long firstDueTime = shop.latestDueTime();
@@ -126,7 +145,19 @@ class ThreeInstancesTest {
   }
 
   @Test
-  @Order(4)
+  @Order(5)
+  void wrongPasswordsThatGoToTheInstancesInTurnLockAnAccount() {
+    assertThat(shop.serving()).allMatch(each -> each.admits("buyer", "buyer"));
+
+    for (int round = 0; round < 3; round++) {
+      assertThat(shop.serving()).noneMatch(each -> each.admits("buyer", "guess"));
+    }
+
+    assertThat(shop.serving()).noneMatch(each -> each.admits("buyer", "buyer"));
+  }
+
+  @Test
+  @Order(6)
   void theOthersTakeOverFromAKilledInstanceAndReadNoOldValue() {
     var oldest = shop.serving().get(0);
 
@@ -141,5 +172,12 @@ class ThreeInstancesTest {
 
     shop.assertEachPurchaseIsShippedOnce();
     assertThat(shop.database().list(Long.class, "select due from job_run")).doesNotHaveDuplicates();
+  }
+
+  @Test
+  @Order(7)
+  void theClearsAfterTheCrashHaveLeftTheAccountLocked() {
+    assertThat(shop.logged("Cleared cache")).isNotEmpty();
+    assertThat(shop.serving()).noneMatch(each -> each.admits("buyer", "buyer"));
   }
 }

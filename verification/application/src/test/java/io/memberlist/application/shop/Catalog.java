@@ -1,5 +1,7 @@
 package io.memberlist.application.shop;
 
+import io.memberlist.spring.cluster.ClusterEvent;
+import io.memberlist.spring.cluster.ClusterEventPublisher;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.transaction.annotation.Transactional;
@@ -12,10 +14,15 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class Catalog {
 
-  private final Products products;
+  @ClusterEvent("repriced")
+  public record Repriced(long id, long price) {}
 
-  Catalog(Products products) {
+  private final Products products;
+  private final ClusterEventPublisher publisher;
+
+  Catalog(Products products, ClusterEventPublisher publisher) {
     this.products = products;
+    this.publisher = publisher;
   }
 
   @GetMapping("/products/{id}/price")
@@ -34,5 +41,6 @@ class Catalog {
   @CacheEvict(cacheNames = "labels", key = "#id")
   public void change(@PathVariable long id, @PathVariable long price) {
     products.findById(id).orElseThrow().price = price;
+    publisher.publish(new Repriced(id, price));
   }
 }
