@@ -236,6 +236,7 @@ class ReferencesTest {
     names.addAll(Set.of("memberlist.cache.clears", "memberlist.cache.key.clears"));
     names.addAll(Set.of("memberlist.cache.overflows", "memberlist.cache.wait.timeouts"));
     names.addAll(Set.of("memberlist.job.runs", "memberlist.job.overdue"));
+    names.add("memberlist.job.awaiting.join");
     names.addAll(Set.of("memberlist.event.publish", "memberlist.event.listen"));
     names.addAll(Set.of("memberlist.request.ask", "memberlist.request.answer"));
     names.addAll(Set.of("memberlist.requests.answers", "memberlist.requests.refused"));
