@@ -6,3 +6,4 @@ create table shipment (purchase bigint not null, instance text not null);
 create index on shipment (purchase);
 
 create table job_run (due bigint not null, instance text not null);
+create table stocktaking (instance text not null);

@@ -29,7 +29,7 @@ class ThreeInstancesTest {
 
   @BeforeAll
   static void deploy() throws Exception {
-    shop = new Deployment("three");
+    shop = new Deployment("three", "--spring.profiles.include=stocktaking");
     shop.serve(shop.start(BUILD, List.of("first-1", "first-2", "first-3")));
   }
 
@@ -100,6 +100,16 @@ class ThreeInstancesTest {
 
   @Test
   @Order(4)
+  void theButtonRunsItsJobOnceWhicheverInstanceGetsTheRequest() {
+    var answers = shop.serving().stream().map(each -> each.post("/stocktaking").join()).toList();
+
+    assertThat(answers).hasSize(3).containsOnly(answers.get(0));
+    assertThat(shop.database().list(String.class, "select instance from stocktaking"))
+        .isEqualTo(answers);
+  }
+
+  @Test
+  @Order(5)
   void aRolloutInWhichNewInstancesJoinWhileOldOnesDrainLosesNothing() throws Exception {
     var old = shop.serving();
     long firstDueTime = shop.latestDueTime();
@@ -145,7 +155,7 @@ class ThreeInstancesTest {
   }
 
   @Test
-  @Order(5)
+  @Order(6)
   void wrongPasswordsThatGoToTheInstancesInTurnLockAnAccount() {
     assertThat(shop.serving()).allMatch(each -> each.admits("buyer", "buyer"));
 
@@ -157,7 +167,7 @@ class ThreeInstancesTest {
   }
 
   @Test
-  @Order(6)
+  @Order(7)
   void theOthersTakeOverFromAKilledInstanceAndReadNoOldValue() {
     var oldest = shop.serving().get(0);
 
@@ -175,7 +185,7 @@ class ThreeInstancesTest {
   }
 
   @Test
-  @Order(7)
+  @Order(8)
   void theClearsAfterTheCrashHaveLeftTheAccountLocked() {
     assertThat(shop.logged("Cleared cache")).isNotEmpty();
     assertThat(shop.serving()).noneMatch(each -> each.admits("buyer", "buyer"));
