@@ -278,12 +278,10 @@ class LifecycleTest {
             .toList();
     assertThat(failures).extracting(JoinFailedEvent::getAttempt).containsExactly(1, 2, 3);
     assertThat(failures.get(2).getNextDelay()).isNull();
-    assertThat(output).contains("Gave up joining the cluster after 3 attempts");
-    assertThat(output.toString().lines().filter(line -> line.contains("Could not join")))
-        .as("the first failure is noted, and the last is a warning")
-        .satisfiesExactly(
-            first -> assertThat(first).contains("INFO", "attempt 1"),
-            last -> assertThat(last).contains("WARN", "attempt 3"));
+    assertThat(output).contains("Gave up joining the cluster after 3 attempts: {127.0.0.1:1=");
+    assertThat(output.toString().split("Could not join the cluster, attempt", -1))
+        .as("only the first failure of a kind is logged")
+        .hasSize(2);
   }
 
   @Test

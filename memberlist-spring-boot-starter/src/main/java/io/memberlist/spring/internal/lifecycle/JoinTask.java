@@ -49,9 +49,9 @@ public final class JoinTask implements JoinListener {
   private static final long POLL_MILLIS = 10;
 
   private static final String CONSEQUENCE =
-      "Until it has joined, this instance runs all @RunOnCoordinator jobs itself once"
-          + " 'memberlist.coordinator.join-wait' has passed, unless"
-          + " 'memberlist.coordinator.min-members' is above 1, and owns no keys";
+      "Until it has joined, this instance runs all @RunOnCoordinator jobs itself once they have"
+          + " stopped waiting for that, unless 'memberlist.coordinator.min-members' is above 1, and"
+          + " owns no keys";
 
   private final CountDownLatch attempted = new CountDownLatch(1);
   private final Memberlist memberlist;
@@ -257,13 +257,13 @@ public final class JoinTask implements JoinListener {
             problem.text(),
             isCutOff() ? ". " + CONSEQUENCE : "");
     if (attempt > maxRetries) {
-      log.error("Gave up joining the cluster after {} attempts", attempt);
+      log.error("Gave up joining the cluster after {} attempts: {}", attempt, problem.text());
       events.add(origin -> new JoinAbandonedEvent(origin, attempt));
     }
   }
 
   private Level levelOf(JoinProblem problem, int attempt, boolean repeated, Instant now) {
-    boolean early = now.isBefore(startedAt.plus(USUAL_START)) && attempt <= maxRetries;
+    boolean early = now.isBefore(startedAt.plus(USUAL_START));
     if (early && problem.failure().seedsMayBeStarting()) {
       return repeated ? Level.DEBUG : Level.INFO;
     }
