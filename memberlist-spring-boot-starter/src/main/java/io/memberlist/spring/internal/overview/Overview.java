@@ -5,6 +5,7 @@ import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.cluster.ManagedOwnership;
 import io.memberlist.spring.autoconfigure.InvalidMemberlistPropertyException;
+import io.memberlist.spring.autoconfigure.MemberlistEventPublisher;
 import io.memberlist.spring.discovery.ServiceTags;
 import io.memberlist.spring.event.NodeEvent;
 import io.memberlist.spring.event.NodeJoinedEvent;
@@ -43,6 +44,14 @@ public final class Overview implements ApplicationListener<NodeEvent>, AutoClose
   private final @Nullable ReportChannel channel;
   private final AtomicBoolean advised = new AtomicBoolean();
 
+  private final String nameAtStart;
+
+  /**
+   * Whether the events have named no other member so far. Until then no background thread calls the
+   * node, because that would corrupt the stubbing of a node that a test has wrapped in a spy.
+   */
+  private volatile boolean knownToBeAlone;
+
   /** The question that is under way, whose answer all who look meanwhile share. */
   private @Nullable CompletableFuture<Map<String, Object>> current;
 
@@ -60,6 +69,9 @@ public final class Overview implements ApplicationListener<NodeEvent>, AutoClose
     // A mock has no configuration and no channels; a node that never starts stands in for it.
     node =
         memberlist.config() == null ? Memberlist.of(Config.lan().name("mock").build()) : memberlist;
+    nameAtStart = name();
+    knownToBeAlone =
+        context.getBeanNamesForType(MemberlistEventPublisher.class, true, false).length > 0;
     environment = context.getEnvironment();
     this.ownership = ownership;
     advice = new Advice(node, context, unsharedCaches);
@@ -86,7 +98,9 @@ public final class Overview implements ApplicationListener<NodeEvent>, AutoClose
 
     @Override
     public void membersChanged() {
-      failed.update();
+      if (!knownToBeAlone) {
+        failed.update();
+      }
     }
   }
 
@@ -228,8 +242,14 @@ public final class Overview implements ApplicationListener<NodeEvent>, AutoClose
 
   @Override
   public void onApplicationEvent(NodeEvent event) {
-    if (event instanceof NodeJoinedEvent || event instanceof NodeUpdatedEvent) {
-      adviseIfSecondInstance(event.getNode());
+    if (!knownToBeAlone) {
+      if (event instanceof NodeJoinedEvent || event instanceof NodeUpdatedEvent) {
+        adviseIfSecondInstance(event.getNode());
+      }
+    } else if (!event.getNode().name().equals(nameAtStart)) {
+      knownToBeAlone = false;
+      failed.update();
+      node.members().forEach(this::adviseIfSecondInstance);
     }
   }
 
