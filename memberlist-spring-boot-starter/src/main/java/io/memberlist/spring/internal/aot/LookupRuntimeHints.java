@@ -13,8 +13,10 @@ final class LookupRuntimeHints implements RuntimeHintsRegistrar {
   /** {@code AotHintsTest} fails if the code asks for a type that is not listed here. */
   private static final List<String> OPTIONAL_TYPES =
       List.of(
+          "com.github.benmanes.caffeine.cache.AsyncCache",
           "com.github.benmanes.caffeine.cache.Cache",
           "com.github.benmanes.caffeine.jcache.spi.CaffeineCachingProvider",
+          "com.google.common.cache.Cache",
           "com.hazelcast.cache.ICache",
           "com.hazelcast.core.DistributedObject",
           "com.hazelcast.spring.cache.HazelcastCache",
@@ -23,8 +25,10 @@ final class LookupRuntimeHints implements RuntimeHintsRegistrar {
           "io.micrometer.core.instrument.MeterRegistry",
           "java.sql.Timestamp",
           "javax.cache.Cache",
+          "org.ehcache.Cache",
           "org.ehcache.jsr107.EhcacheCachingProvider",
           "org.hibernate.cache.spi.DomainDataRegion",
+          "org.quartz.Scheduler",
           "org.redisson.jcache.JCache",
           "org.redisson.spring.cache.RedissonCache",
           "org.springframework.batch.core.Job",
@@ -41,9 +45,14 @@ final class LookupRuntimeHints implements RuntimeHintsRegistrar {
           "org.springframework.cloud.task.listener.TaskLifecycleListener",
           "org.springframework.data.couchbase.cache.CouchbaseCache",
           "org.springframework.data.redis.cache.RedisCache",
+          "org.springframework.jdbc.datasource.embedded.EmbeddedDatabase",
           "org.springframework.r2dbc.connection.R2dbcTransactionManager",
           "org.springframework.transaction.TransactionManager",
+          "org.springframework.web.bind.annotation.RequestMapping",
+          "org.springframework.web.context.request.RequestContextHolder",
           "org.springframework.web.servlet.function.ServerResponse",
+          "org.springframework.web.servlet.mvc.method.annotation.SseEmitter",
+          "org.springframework.web.socket.config.annotation.WebSocketMessageBrokerConfigurer",
           "org.springframework.web.socket.sockjs.support.SockJsHttpRequestHandler",
           "reactor.core.publisher.Flux",
           "reactor.core.publisher.Mono");
