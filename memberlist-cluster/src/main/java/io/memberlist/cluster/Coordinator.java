@@ -190,11 +190,7 @@ public final class Coordinator implements AutoCloseable {
     return election.vacancy();
   }
 
-  /**
-   * Returns the implementation. This is for the starter, and may change in any release.
-   *
-   * @hidden
-   */
+  /** Returns the implementation. This is for the starter, and may change in any release. */
   public Election election() {
     return election;
   }

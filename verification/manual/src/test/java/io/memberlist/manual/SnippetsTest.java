@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.memberlist.manual.Pages.Block;
 import io.memberlist.spring.autoconfigure.actuate.MemberlistDescriptor;
 import io.memberlist.spring.autoconfigure.actuate.OperationDescriptors;
+import io.memberlist.spring.cluster.RunOnCoordinator;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +25,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.factory.config.YamlMapFactoryBean;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.io.ByteArrayResource;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -254,11 +257,21 @@ class SnippetsTest {
     try (var application =
         Application.startWithWeb(
             "memberlist.encryption.keys=MDEyMzQ1Njc4OWFiY2RlZg==,ZmVkY2JhOTg3NjU0MzIxMA==",
-            "management.endpoint.memberlist.access=unrestricted")) {
+            "management.endpoint.memberlist.access=unrestricted",
+            "memberlist.coordinator.settle-time=0",
+            "spring.main.sources=" + Billing.class.getName())) {
       for (var call : calls) {
         assertThat(answer(application, call).statusCode()).as(call).isBetween(200, 299);
       }
     }
+  }
+
+  /** The job that the pages run on demand. */
+  @EnableScheduling
+  static class Billing {
+    @Scheduled(cron = "0 0 2 1 1 *")
+    @RunOnCoordinator(name = "billing")
+    public void bill() {}
   }
 
   private static HttpResponse<String> answer(Application application, String call) {
