@@ -157,7 +157,7 @@ public class MemberlistLifecycle implements SmartLifecycle, BeanFactoryAware {
     StartupLog.log(memberlist, autoConfigured ? properties.getPreset() : null, seeds.configured());
     InetSocketAddress address = memberlist.localNode().address();
     events.add(origin -> new MemberlistStartedEvent(origin, address));
-    if (hasSeeds) {
+    if (seeds.any()) { // After a restart, the start has added the members of the last run.
       join(waitForJoin);
     }
     if (keepAlive != null && properties.isKeepAlive()) {
