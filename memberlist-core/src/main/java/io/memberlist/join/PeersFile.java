@@ -81,7 +81,7 @@ public final class PeersFile implements EventDelegate, AutoCloseable {
     }
   }
 
-  /** Returns the members that were known before the node last started, as in the file. */
+  /** Returns the members that were known before the node last left or started, as in the file. */
   public synchronized List<String> formerMembers() {
     return formerMembers;
   }
@@ -149,7 +149,6 @@ public final class PeersFile implements EventDelegate, AutoCloseable {
     next.notifyFailure(why);
   }
 
-  /** A node that restarts within one process looks for the members that it knew last. */
   private synchronized void detectStart(Node joined) {
     if (localName == null
         || joined.name().equals(localName)
@@ -157,14 +156,22 @@ public final class PeersFile implements EventDelegate, AutoCloseable {
       localName = joined.name();
       leftAt = null;
     }
-    if (joined.name().equals(localName) && !lines.isEmpty()) {
-      formerMembers = List.copyOf(lines.values());
+    if (joined.name().equals(localName)) {
+      keepForNextJoin();
     }
   }
 
   private synchronized void detectLeave(Node left) {
     if (left.name().equals(localName)) {
       leftAt = left.addressText();
+      keepForNextJoin(); // The event of the next start may come after the join has begun.
+    }
+  }
+
+  /** A node that restarts within one process looks for the members that it knew last. */
+  private void keepForNextJoin() {
+    if (!lines.isEmpty()) {
+      formerMembers = List.copyOf(lines.values());
     }
   }
 

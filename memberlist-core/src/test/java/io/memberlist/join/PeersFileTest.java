@@ -71,6 +71,18 @@ class PeersFileTest {
   }
 
   @Test
+  void aNodeThatHasLeftKnowsWhomToJoinBeforeItHearsOfItsNextStart() throws IOException {
+    try (var peers = containing("")) {
+      peers.notifyJoin(node("me", 1, NodeState.ALIVE));
+      peers.notifyJoin(node("b", 2, NodeState.ALIVE));
+
+      peers.notifyLeave(node("me", 1, NodeState.LEFT));
+
+      assertThat(peers.formerMembers()).containsExactly("b/10.0.0.1:2");
+    }
+  }
+
+  @Test
   void aFormerMemberIsJoinedAndAStrangerAtItsAddressIsNot() throws IOException {
     try (var a = start("a");
         var other = start("other")) {
