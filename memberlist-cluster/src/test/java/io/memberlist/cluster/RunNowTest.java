@@ -130,6 +130,20 @@ class RunNowTest {
 
   @ParameterizedTest
   @MethodSource(SEEDS)
+  void aDueTimeThatHasWaitedStartsAsSoonAsTheRunEnds(long seed) {
+    start(seed);
+    length = Duration.ofSeconds(3);
+    var unused = requests.get(1).runNow(JOB);
+    stage.run(1000);
+    dueEverywhere();
+
+    stage.until(() -> log.contains("ended"));
+
+    assertThat(stage.until(() -> log.contains("scheduled on 0"))).isLessThan(Duration.ofMillis(30));
+  }
+
+  @ParameterizedTest
+  @MethodSource(SEEDS)
   void aPeriodicCallWaitsForItAndIsNotReplacedByIt(long seed) {
     start(seed);
     length = Duration.ofSeconds(3);

@@ -167,7 +167,10 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
             result.completeExceptionally(new RunNowException(Reason.NO_INSTANCE, job));
             return;
           }
-          var turn = duty.dueTimes.isBusy(true) ? Optional.<Turn>empty() : duty.turns.openManual();
+          var turn =
+              duty.dueTimes.isBusy(true)
+                  ? Optional.<Turn>empty()
+                  : duty.turns.openManual(duty.dueTimes::reviewAll);
           turn.ifPresentOrElse(
               result::complete,
               () -> result.completeExceptionally(new RunNowException(Reason.ALREADY_RUNNING, job)));

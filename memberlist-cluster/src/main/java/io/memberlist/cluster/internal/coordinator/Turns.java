@@ -132,8 +132,12 @@ final class Turns {
     return manual;
   }
 
-  /** Returns the turn of a run on demand, or empty if another turn is open. */
-  synchronized Optional<Turn> openManual() {
+  /**
+   * Returns the turn of a run on demand, or empty if another turn is open.
+   *
+   * @param ended runs in turn with the channel once that turn is closed
+   */
+  synchronized Optional<Turn> openManual(Runnable ended) {
     if (open > 0) {
       return Optional.empty();
     }
@@ -142,7 +146,7 @@ final class Turns {
         open(
             () -> {
               manual = false;
-              shared.inTurn().execute(() -> {});
+              shared.inTurn().execute(ended);
             }));
   }
 
