@@ -212,7 +212,7 @@ public final class Coordinator implements AutoCloseable {
     private Duration handOverTimeout = Duration.ofSeconds(15);
     private Duration maxLateness = Duration.ofMinutes(10);
     private Duration joinWait = Duration.ZERO;
-    private BooleanSupplier joining = () -> false;
+    private BooleanSupplier searching = () -> false;
     private Roster roster = (local, member) -> true;
     private BooleanSupplier ready = () -> true;
     private @Nullable InstantSource clock;
@@ -260,7 +260,7 @@ public final class Coordinator implements AutoCloseable {
      */
     public Builder joinWait(Duration limit, BooleanSupplier searching) {
       joinWait = notNegative("joinWait", limit);
-      joining = Objects.requireNonNull(searching, "searching");
+      this.searching = Objects.requireNonNull(searching, "searching");
       return this;
     }
 
@@ -333,7 +333,7 @@ public final class Coordinator implements AutoCloseable {
               handOverTimeout,
               maxLateness,
               joinWait,
-              joining,
+              searching,
               missed,
               ready,
               clock);

@@ -15,7 +15,7 @@ public record CoordinatorSettings(
     Duration handOverTimeout,
     Duration maxLateness,
     Duration joinWait,
-    BooleanSupplier joining,
+    BooleanSupplier searching,
     @Nullable BiConsumer<String, Instant> missed,
     BooleanSupplier ready,
     @Nullable InstantSource clock) {

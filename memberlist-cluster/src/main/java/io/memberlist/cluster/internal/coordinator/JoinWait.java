@@ -15,7 +15,7 @@ final class JoinWait {
   private final Candidates candidates;
 
   private boolean tookDutiesAlone;
-  private long joiningAt;
+  private long searchedAt;
   private boolean logged;
   private long heldUntilUptime;
   private volatile boolean holding;
@@ -35,18 +35,18 @@ final class JoinWait {
 
   /** Decides anew, before any duty does. */
   void update(long now) {
-    boolean joining = settings.joining().getAsBoolean();
+    boolean searching = settings.searching().getAsBoolean();
     long uptime = candidates.uptimeNanos();
     boolean expired = uptime >= CoordinatorSettings.nanos(settings.joinWait());
-    joiningAt = joining ? now : joiningAt;
-    tookDutiesAlone &= now - joiningAt < AGREEMENT_NANOS || candidates.awaitsFirstWord();
-    if (holding && logged && joining && expired) {
+    searchedAt = searching ? now : searchedAt;
+    tookDutiesAlone &= now - searchedAt < AGREEMENT_NANOS || candidates.awaitsFirstWord();
+    if (holding && logged && searching && expired) {
       Election.LOG.warn(
           "{} has reached no other member within the join-wait of {}, and now runs all jobs itself",
           candidates.localName(),
           settings.joinWait());
     }
-    holding = !expired && (joining || tookDutiesAlone);
+    holding = !expired && (searching || tookDutiesAlone);
     heldUntilUptime = holding ? uptime + 1 : heldUntilUptime;
     sinceEndNanos = uptime - Math.max(heldUntilUptime, settings.settleNanos());
   }
@@ -58,7 +58,7 @@ final class JoinWait {
 
   /** Notes that this instance has a duty, and whether any scheduled run depends on that. */
   void hasDuty(boolean withRuns, long now) {
-    if (!holding || now != joiningAt) {
+    if (!holding || now != searchedAt) {
       return;
     }
     tookDutiesAlone = true;

@@ -12,6 +12,7 @@ import io.memberlist.cluster.internal.eviction.CacheMessage.Echo;
 import io.memberlist.cluster.internal.eviction.CacheMessage.Evict;
 import io.memberlist.cluster.internal.eviction.CacheMessage.LastHeard;
 import io.memberlist.cluster.internal.eviction.Counters.Last;
+import io.memberlist.cluster.internal.standing.Channels;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -179,7 +180,7 @@ public final class EvictionChannel implements AutoCloseable {
     }
     long pauseNanos = EventGate.LONGEST_WAIT.toNanos();
     if (progress.shouldAsk(from, mark.id(), channel.nanoTime(), pauseNanos)) {
-      sendIfRunning(reportChannel, from, new Echo(mark.id()).encode());
+      Channels.sendIfRunning(reportChannel, List.of(from), new Echo(mark.id()).encode());
     }
     return true;
   }
@@ -190,14 +191,6 @@ public final class EvictionChannel implements AutoCloseable {
 
   void overtaken(String from) {
     listener.overtaken(from);
-  }
-
-  private static void sendIfRunning(Channel on, String member, byte[] echo) {
-    try {
-      on.send(member, echo);
-    } catch (IllegalStateException stopped) {
-      // The event that waits for the echo goes on when its time is up, which is reported.
-    }
   }
 
   private void clearAll(Reason reason) {
@@ -290,7 +283,7 @@ public final class EvictionChannel implements AutoCloseable {
     @Override
     public void received(String from, byte[] bytes) {
       if (bytes.length > 0 && bytes[0] == CacheMessage.ECHO) {
-        sendIfRunning(channel, from, bytes);
+        Channels.sendIfRunning(channel, List.of(from), bytes);
       } else {
         channel.execute(() -> handler.received(from, bytes));
       }

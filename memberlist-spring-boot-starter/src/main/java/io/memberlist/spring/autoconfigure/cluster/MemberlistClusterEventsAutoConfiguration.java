@@ -38,7 +38,7 @@ import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Auto-configuration for cluster-wide application events. An application that imports it alone also
- * gets the parts of {@link MemberlistCacheEvictionAutoConfiguration}, as it always has.
+ * gets the parts of {@link MemberlistCacheEvictionAutoConfiguration}.
  */
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
 @ConditionalOnNotExcluded

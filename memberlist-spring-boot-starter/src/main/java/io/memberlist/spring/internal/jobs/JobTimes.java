@@ -40,7 +40,11 @@ final class JobTimes {
    * @param lastEnd when the latest run on any instance ended
    */
   synchronized void refused(Instant due, boolean elsewhere, @Nullable Instant lastEnd) {
-    unserved = elsewhere ? null : owed(lastEnd).isPresent() ? unserved : due;
+    if (elsewhere) {
+      unserved = null;
+    } else if (owed(lastEnd).isEmpty()) {
+      unserved = due;
+    }
   }
 
   /** Notes the end of a run that the scheduler had called for. */

@@ -88,10 +88,10 @@ public final class ScheduledJobs {
   }
 
   /** Tells the election of the jobs, now and whenever they change. */
-  public synchronized void announceWith(JobRunner election) {
-    if (runner == null) {
-      runner = election;
-      jobs.forEach((name, job) -> election.add(name, job.schedule, run -> runManually(job, run)));
+  public synchronized void announceWith(JobRunner runner) {
+    if (this.runner == null) {
+      this.runner = runner;
+      jobs.forEach((name, job) -> runner.add(name, job.schedule, run -> runManually(job, run)));
     }
   }
 
