@@ -39,6 +39,7 @@ public class ChannelMessagesFuzzTest {
     EVENTS("memberlist.events"),
     EVICTIONS("memberlist.caches"),
     COORDINATOR("memberlist.coordinator"),
+    RUN_NOW("memberlist.run-now"),
     OWNERSHIP("memberlist.ownership"),
     REQUESTS("memberlist.requests"),
     KEY_ROTATION("memberlist.keys") {
