@@ -66,20 +66,19 @@ class AdviceTest {
   void quartzIsNamedUntilItIsClustered() throws IOException {
     var starters = ReadmeTest.starter("quartz") + ReadmeTest.starter("jdbc");
     Files.writeString(folder.resolve("pom.xml"), ReadmeTest.pom(starters + LIBRARIES));
-    var sources = Files.createDirectories(folder.resolve("src/main/java/org/example"));
-    Files.writeString(sources.resolve("Orders.java"), APPLICATION);
+    Files.writeString(folder.resolve("Orders.java"), APPLICATION);
     var jvm = String.join(" ", ExternalProcess.SHORT_LIVED_JVM);
     shell.export("MAVEN_OPTS", jvm);
     shell.run(
         folder,
-        Readme.ROOT.resolve("mvnw")
-            + " -B -q compile dependency:copy-dependencies -DincludeScope=runtime");
+        Readme.ROOT.resolve("mvnw") + " -B -q dependency:copy-dependencies -DincludeScope=runtime");
+    // The starter is not in the POM, because it may never have been installed.
+    var classPath = ReadmeTest.besideOurs();
+    shell.run(folder, "javac -d target/classes -cp '%s' Orders.java".formatted(classPath));
     shell.export("MEMBERLIST_BINDADDR", "127.0.0.1");
     shell.export("MEMBERLIST_BINDPORT", "0");
 
-    var output =
-        shell.run(
-            folder, "java %s -cp '%s' org.example.Orders".formatted(jvm, ReadmeTest.besideOurs()));
+    var output = shell.run(folder, "java %s -cp '%s' org.example.Orders".formatted(jvm, classPath));
 
     assertThat(output.lines().filter(line -> line.startsWith("plain: ")))
         .singleElement()
