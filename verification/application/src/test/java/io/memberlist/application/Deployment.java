@@ -3,6 +3,7 @@ package io.memberlist.application;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,12 @@ final class Deployment implements AutoCloseable {
   Deployment(String name, String... commonArguments) throws Exception {
     this.folder = Path.of("target", "deployments", name).toAbsolutePath();
     this.commonArguments = List.of(commonArguments);
-    FileSystemUtils.deleteRecursively(folder);
+    // A test that has failed is run once more, and its logs must outlast that.
+    var previous = folder.resolveSibling(name + "-previous");
+    FileSystemUtils.deleteRecursively(previous);
+    if (Files.exists(folder)) {
+      Files.move(folder, previous);
+    }
   }
 
   Database database() {

@@ -134,12 +134,19 @@ class ThreeInstancesTest {
   private static void replaceDuringASlowPurchase(Instance replaced) throws Exception {
     try (var lock = shop.database().connect()) {
       lock.setAutoCommit(false);
-      lock.createStatement()
-          .execute("select from product where id = " + RARE_PRODUCT + " for update");
+      var holder =
+          lock.createStatement()
+              .executeQuery(
+                  "select pg_backend_pid() from product where id = "
+                      + RARE_PRODUCT
+                      + " for update");
+      holder.next();
+      // The customers also wait for locks now and then, which says nothing about this purchase.
+      var waiting =
+          "select count(*) from pg_stat_activity where %d = any(pg_blocking_pids(pid))"
+              .formatted(holder.getInt(1));
       var purchase = replaced.post("/products/" + RARE_PRODUCT + "/purchases");
-      Await.until(
-          "the purchase to wait",
-          () -> shop.database().number("select count(*) from pg_locks where not granted") > 0);
+      Await.until("the purchase to wait", () -> shop.database().number(waiting) > 0);
       shop.withdraw(replaced);
       replaced.beginToStop();
       shop.serve(shop.start(BUILD, List.of(replaced.name().replace("first", "second"))));
