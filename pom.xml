@@ -290,6 +290,8 @@
               <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
               <additionalJOption>-J-XX:+UseSerialGC</additionalJOption>
             </additionalJOptions>
+            <!-- the default says "All rights reserved" -->
+            <bottom>Memberlist for Java is licensed under the Apache License, Version 2.0.</bottom>
             <!-- without "missing": a tag that repeats the sentence above it helps nobody -->
             <doclint>all,-missing</doclint>
             <!-- would start another Maven for each sibling module whose Javadoc is not built yet -->
