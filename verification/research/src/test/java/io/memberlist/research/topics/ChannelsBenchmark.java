@@ -1,6 +1,7 @@
 package io.memberlist.research.topics;
 
 import io.memberlist.research.peers.Benchmarks;
+import io.memberlist.research.topics.SimulatedTopic.Cost;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.text.NumberFormat;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -32,7 +34,11 @@ class ChannelsBenchmark {
   private final StringBuilder compared =
       new StringBuilder(
           "| | members | this library | the other | ratio |\n|---|---|---|---|---|\n");
-  private final StringBuilder alone = new StringBuilder("| | |\n|---|---|\n");
+  private final StringBuilder alone =
+      new StringBuilder("| this library alone | result |\n|---|---|\n");
+  private final StringBuilder costs =
+      new StringBuilder(
+          "| the sender's cost, simulated | 100 receivers | 1,000 receivers |\n|---|---|---|\n");
 
   private static List<String> setting(String name, String otherwise) {
     return List.of(System.getProperty(name, otherwise).split(","));
@@ -51,19 +57,21 @@ class ChannelsBenchmark {
     if (ROWS.contains("evictions")) {
       var result = TrialProcess.launch(EvictionTrial.class);
       row(
-          "10,000 evictions among 3 instances that have just started: from the first call until the"
-              + " last / until no entry is stale, s",
+          "making 10,000 evictions on one of 3 instances that have just started takes",
           result.get("evicting"),
-          result.get("stale"));
+          "s");
+      row(
+          "from the first of those evictions until no instance has a stale entry takes",
+          result.get("stale"),
+          "s");
     }
     if (ROWS.contains("loss")) {
       loss();
     }
     if (ROWS.contains("receivers")) {
-      receivers(100);
-      receivers(1000);
+      receivers();
     }
-    var tables = compared + "\n" + alone;
+    var tables = String.join("\n", compared, alone, costs);
     if (String.join(",", ROWS).equals(ALL_ROWS) && String.join(",", SIZES).equals(ALL_SIZES)) {
       Benchmarks.report("channels", tables);
     } else {
@@ -97,12 +105,14 @@ class ChannelsBenchmark {
     ratio("one event alone, ms, beside Hazelcast's topic", members, "latency", ours, theirs);
     if (measures.contains("tenfold")) {
       row(
-          "ten times the events at that rate, among %s: times as long".formatted(members),
-          ours.get("tenfoldSeconds") / ours.get("onceSeconds"));
+          "ten times as many events among %s instances take".formatted(members),
+          ours.get("tenfoldSeconds") / ours.get("onceSeconds"),
+          "times as long");
       row(
-          "the heap of all of them after the events / after ten times as many, MiB",
+          "the heap of all %s instances after the shorter run is".formatted(members),
           ours.get("onceHeap") / MIB,
-          ours.get("tenfoldHeap") / MIB);
+          "MiB");
+      row("their heap after ten times as many events is", ours.get("tenfoldHeap") / MIB, "MiB");
     }
   }
 
@@ -135,23 +145,28 @@ class ChannelsBenchmark {
     var topic = new SimulatedTopic(100, 0.3);
     var single = IntStream.range(0, 21).mapToDouble(i -> topic.publish(1).seconds()).toArray();
     row(
-        "simulated, 100 members at 30 % packet loss: until all have one message (median) / 10,000,"
-            + " s",
-        TopicTrial.median(single), topic.publish(10_000).seconds());
+        "one message reaches 100 simulated members at 30 % packet loss in a median of",
+        TopicTrial.median(single), "s");
+    row("10,000 messages reach those members in", topic.publish(10_000).seconds(), "s");
   }
 
-  private void receivers(int count) {
-    var topic = new SimulatedTopic(count + 1, 0);
-    var one = topic.publish(1);
-    var burst = topic.publish(1000);
-    var title = "simulated, " + text(count) + " receivers: ";
-    row(title + "packets / kB that one message costs its sender", one.packets(), one.bytes() / 1e3);
-    row(
-        title + "packets / writes to streams / kB sent / kB of backlog for 1,000 at once",
-        burst.packets(),
-        burst.streamWrites(),
-        burst.bytes() / 1e3,
-        burst.backlog() / 1e3);
+  private void receivers() {
+    var one = new ArrayList<Cost>();
+    var burst = new ArrayList<Cost>();
+    for (int count : new int[] {100, 1000}) {
+      var topic = new SimulatedTopic(count + 1, 0);
+      one.add(topic.publish(1));
+      burst.add(topic.publish(1000));
+    }
+    cost("packets for one message", one, Cost::packets);
+    cost("kB sent for one message", one, each -> each.bytes() / 1e3);
+    cost("packets for 1,000 messages at once", burst, Cost::packets);
+    cost("writes to TCP connections for 1,000 messages at once", burst, Cost::streamWrites);
+    cost("kB sent for 1,000 messages at once", burst, each -> each.bytes() / 1e3);
+    cost(
+        "kB kept until the receivers have confirmed those 1,000 messages",
+        burst,
+        each -> each.backlog() / 1e3);
   }
 
   private void ratio(
@@ -168,9 +183,13 @@ class ChannelsBenchmark {
     }
   }
 
-  private void row(String title, double... values) {
-    var texts = IntStream.range(0, values.length).mapToObj(i -> text(values[i])).toList();
-    alone.append("| %s | %s |\n".formatted(title, String.join(" / ", texts)));
+  private void row(String title, double value, String unit) {
+    alone.append("| %s | %s %s |\n".formatted(title, text(value), unit));
+  }
+
+  private void cost(String title, List<Cost> columns, ToDoubleFunction<Cost> figure) {
+    var cells = columns.stream().map(each -> text(figure.applyAsDouble(each))).toList();
+    costs.append("| %s | %s |\n".formatted(title, String.join(" | ", cells)));
   }
 
   private static String text(double value) {
