@@ -102,9 +102,12 @@
               <targetClasses>
                 <class>io.memberlist.cluster.internal.coordinator.Succession</class>
                 <class>io.memberlist.cluster.internal.coordinator.DueTimes</class>
+                <class>io.memberlist.cluster.internal.coordinator.JoinWait</class>
+                <class>io.memberlist.cluster.internal.runnow.RunRequests</class>
               </targetClasses>
               <targetTests>
                 <class>io.memberlist.cluster.internal.coordinator.*ScenariosTest</class>
+                <class>io.memberlist.cluster.RunNowTest</class>
               </targetTests>
               <mutators>
                 <mutator>DEFAULTS</mutator>

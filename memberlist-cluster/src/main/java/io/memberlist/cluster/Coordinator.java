@@ -4,6 +4,7 @@ import io.memberlist.Memberlist;
 import io.memberlist.cluster.internal.coordinator.CoordinatorSettings;
 import io.memberlist.cluster.internal.coordinator.Election;
 import io.memberlist.cluster.internal.coordinator.JobView;
+import io.memberlist.cluster.internal.coordinator.Period;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -142,13 +143,13 @@ public final class Coordinator implements AutoCloseable {
   /**
    * Returns a turn for a job that each instance repeats on its own timer, if this instance runs
    * that job. Otherwise the call is kept. If this instance takes the job over, it is made once the
-   * last {@linkplain #ran recorded} run is a period ago.
+   * last {@linkplain #ran recorded} run ended a period ago, unless the timer calls sooner.
    *
    * @param period zero for a job that is not repeated, which is deferred as by {@link #call}
    * @param later gets the turn of a call that was kept; it must not block
    */
   public Optional<Turn> periodic(String job, Duration period, Consumer<Turn> later) {
-    return election.periodic(job, period, later, () -> {});
+    return election.periodic(job, new Period(period, false), later, () -> {});
   }
 
   /**
@@ -167,7 +168,8 @@ public final class Coordinator implements AutoCloseable {
 
   /**
    * Gives up the role, and any claim to it until the node is started again. The successor takes
-   * over as soon as the open turns are closed or {@link Builder#handOverTimeout} has passed.
+   * over as soon as the open turns are closed or {@link Builder#handOverTimeout} has passed. A job
+   * that is still running then is not started anywhere for another 30 s.
    *
    * @return completes when the node may leave
    */

@@ -11,8 +11,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs on demand among three instances, of which the first has the job. */
 class RunNowTest {
@@ -167,6 +169,65 @@ class RunNowTest {
     assertThat(reasonOf(requests.get(1).runNow(JOB))).isEqualTo(Reason.ALREADY_RUNNING);
     turn.close();
     assertThat(reasonOf(requests.get(1).runNow(JOB))).isNull();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void eachOfTwoCallsFromOneInstanceGetsItsOwnAnswer(int caller) {
+    start(1);
+    length = Duration.ofSeconds(3);
+    var first = requests.get(caller).runNow(JOB);
+    stage.run(1000);
+
+    var second = requests.get(caller).runNow(JOB);
+
+    assertThat(reasonOf(second)).isEqualTo(Reason.ALREADY_RUNNING);
+    assertThat(second.handle((run, e) -> e.getMessage()).join()).endsWith(stage.line.get(0).name());
+    assertThat(first).isNotDone();
+    assertThat(outcomeOf(first).duration()).isEqualTo(length);
+  }
+
+  @Test
+  void aCallIsNotEndedByWhatHappensToAnotherInstance() {
+    start(1);
+    length = Duration.ofSeconds(20);
+    var call = requests.get(1).runNow(JOB);
+    stage.run(500);
+    stage.until(requests.get(2).runNow(JOB)::isDone);
+
+    stage.deployment.stop(stage.line.get(2));
+
+    assertThat(reasonOf(call)).isNull();
+  }
+
+  @Test
+  void aCallWaitsASecondForAJobToBeTaken() {
+    start(1);
+    var call = requests.get(1).runNow("export");
+    stage.run(300);
+    stage.coordinator(0).addJob("export", "nightly");
+    assertThat(reasonOf(call)).isNull();
+
+    assertThat(stage.until(requests.get(1).runNow("unknown")::isDone))
+        .isBetween(Duration.ofSeconds(1), Duration.ofMillis(1100));
+  }
+
+  @Test
+  void closingEndsTheCallsThatWaitAndAnInstanceThatStopsEndsThoseThatItServes() {
+    start(1);
+    stage.coordinator(0).addJob("export", "nightly");
+    stage.run(1000);
+    length = Duration.ofMinutes(5);
+    var closed = requests.get(1).runNow(JOB);
+    var served = requests.get(2).runNow("export");
+    stage.run(6000);
+
+    requests.get(1).close();
+    assertThat(closed).isCompletedExceptionally();
+    stage.line.get(0).memberlist().shutdown();
+
+    assertThat(stage.until(served::isDone)).isLessThan(Duration.ofMillis(500));
+    assertThat(reasonOf(served)).isEqualTo(Reason.INSTANCE_GONE);
   }
 
   @ParameterizedTest

@@ -86,6 +86,11 @@ public final class RateLimitedLog {
     this.clock = clock;
   }
 
+  /** Returns a log that writes to SLF4J, given a monotonic clock in nanoseconds. */
+  public static RateLimitedLog of(Logger log, LongSupplier clock) {
+    return new RateLimitedLog(new Process(log), clock);
+  }
+
   boolean isRateLimited() {
     return sink.isRateLimited();
   }
@@ -103,6 +108,18 @@ public final class RateLimitedLog {
   /** Logs the text like {@link #log(Level, String)}, treating lines with equal keys as repeats. */
   public void logWithKey(String key, Level level, String text) {
     log(key, level, text, null, Map.of());
+  }
+
+  /** Logs a line whose untrusted parts are escaped already, and which is therefore not cut. */
+  public void logEscaped(Level level, String line) {
+    long suppressed = tryAcquire(level, line);
+    if (suppressed >= 0) {
+      sink.write(level, withCount(line, suppressed), null, Map.of());
+    }
+  }
+
+  private static String withCount(String line, long suppressed) {
+    return suppressed == 0 ? line : line + " (" + suppressed + " lines suppressed)";
   }
 
   void write(LogEvent event) {
@@ -125,10 +142,7 @@ public final class RateLimitedLog {
     long suppressed =
         tryAcquire(level, UntrustedText.escape(key)); // escaping also truncates the key
     if (suppressed >= 0) {
-      var line =
-          UntrustedText.escape(text)
-              + (suppressed == 0 ? "" : " (" + suppressed + " lines suppressed)");
-      sink.write(level, line, cause, attributes);
+      sink.write(level, withCount(UntrustedText.escape(text), suppressed), cause, attributes);
     }
   }
 

@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -175,16 +176,20 @@ public final class MemberlistCoordinator
   /**
    * Runs a {@code @Scheduled @RunOnCoordinator} job once, now, on the instance that has it. Any
    * instance may call this. The run has a thread of its own, leaves a record in {@link #jobs}, and
-   * replaces no due time: the job's scheduled runs wait for it, and so does a hand-over.
+   * replaces no due time: the job's scheduled runs wait for it, and so do a hand-over and a stop.
+   * It has the scheduler's {@code TaskDecorator} and an observation, but not its {@code
+   * ErrorHandler}.
    *
    * <p>Another instance obeys only if it has a key, or {@code memberlist.trusted-network} is set.
    *
    * @param name the job's name, as in {@link #jobs}
    * @return completes when the run has ended, however long that takes, and also if the job threw.
    *     It fails with a {@link RunNowException} if the job was not started or its outcome is
-   *     unknown. The run is never repeated, and cancelling the future does not stop it.
+   *     unknown, which is also logged. The run is never repeated, and cancelling the future does
+   *     not stop it.
    */
   public CompletableFuture<Job.Run> runNow(String name) {
+    Objects.requireNonNull(name, "name");
     return runner()
         .map(jobs -> jobs.manualRuns().runNow(name))
         .orElseGet(

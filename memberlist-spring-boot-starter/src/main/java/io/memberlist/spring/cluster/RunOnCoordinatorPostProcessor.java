@@ -4,6 +4,7 @@ import io.memberlist.Internal;
 import io.memberlist.spring.event.MemberlistEvent;
 import io.memberlist.spring.internal.events.HeardTypes;
 import io.memberlist.spring.internal.jobs.CronScheduler;
+import io.memberlist.spring.internal.jobs.EarlyProxies;
 import io.memberlist.spring.internal.jobs.JobGuard;
 import io.memberlist.spring.internal.jobs.JobShapes;
 import io.memberlist.spring.internal.jobs.Occasions;
@@ -76,6 +77,7 @@ public final class RunOnCoordinatorPostProcessor
 
   private final Set<String> guardedNames = ConcurrentHashMap.newKeySet();
   private volatile @Nullable ScheduledJobs jobs;
+  private volatile @Nullable EarlyProxies early;
   private volatile boolean singletonsExist;
   private Occasions occasions = new Occasions(null, Thread.currentThread());
   private @Nullable BeanFactory beans;
@@ -113,17 +115,53 @@ public final class RunOnCoordinatorPostProcessor
     return new JobGuard(beanName, type, () -> coordinator.get().runner(), occasions);
   }
 
+  /** Guards a bean that is injected before it is finished, in a circular reference. */
   @Override
-  public Object postProcessAfterInitialization(Object bean, String beanName) {
-    if (isOfSpring(bean.getClass()) || !isGuarded(AopProxyUtils.ultimateTargetClass(bean))) {
+  public Object getEarlyBeanReference(Object bean, String beanName) {
+    if (!needsGuard(bean) || !(beans instanceof ConfigurableBeanFactory factory)) {
       return bean;
     }
-    var type = ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean));
+    var proxy = proxy(bean, beanName);
+    earlyProxies().add(beanName, proxy, factory);
+    return proxy;
+  }
+
+  private synchronized EarlyProxies earlyProxies() {
+    var known = early;
+    if (known == null) {
+      known = new EarlyProxies();
+      early = known;
+    }
+    return known;
+  }
+
+  private boolean needsGuard(Object bean) {
+    return !isOfSpring(bean.getClass()) && isGuarded(AopProxyUtils.ultimateTargetClass(bean));
+  }
+
+  private static Class<?> typeOf(Object bean) {
+    return ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean));
+  }
+
+  private Object proxy(Object bean, String beanName) {
+    var type = typeOf(bean);
     var shapes = new JobShapes(type);
     shapes.checkClass(bean);
     boolean ofClass = !AopUtils.isJdkDynamicProxy(bean) && shapes.needsClassProxy();
     var proxy = Proxies.guard(bean, beanName, guard(beanName, type), beans, ofClass);
     shapes.checkMethods(proxy);
+    return proxy;
+  }
+
+  @Override
+  public Object postProcessAfterInitialization(Object bean, String beanName) {
+    if (!needsGuard(bean)) {
+      return bean;
+    }
+    var known = early;
+    var injected = known == null ? null : known.swap(bean, beanName);
+    var proxy = injected != null ? injected : proxy(bean, beanName);
+    var shapes = new JobShapes(typeOf(bean));
     warnOfClusterListeners(shapes);
     // Spring schedules the target of a scoped proxy, which is a bean of its own.
     if (!(bean instanceof AopInfrastructureBean) && isSchedulingEnabled()) {
@@ -210,8 +248,9 @@ public final class RunOnCoordinatorPostProcessor
     }
     var scheduler = registrar.getScheduler();
     if (scheduler != null && !(scheduler instanceof CronScheduler)) {
+      jobs().observeWith(registrar);
       registrar.setTaskScheduler(
-          new CronScheduler(scheduler, guardedNames::contains, this::offerJobs));
+          new CronScheduler(scheduler, guardedNames::contains, jobs(), this::offerJobs));
     }
   }
 

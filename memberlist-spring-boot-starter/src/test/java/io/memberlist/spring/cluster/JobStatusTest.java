@@ -1,6 +1,7 @@
 package io.memberlist.spring.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
 import io.memberlist.spring.internal.status.FeatureStatus;
@@ -11,6 +12,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,6 +25,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
 
 /** What an instance says about scheduled jobs that are waiting, and why they wait. */
 @Tag("long")
@@ -80,6 +83,24 @@ class JobStatusTest {
 
   private static double gauge(TestApplication application, String name) {
     return application.context().getBean(MeterRegistry.class).get(name).gauge().value();
+  }
+
+  @EnableScheduling
+  static class Spread {
+    @Scheduled(fixedRate = 3_600_000, initialDelayString = "${random.int(1000000,900000000)}")
+    @RunOnCoordinator(name = "spread")
+    public void run() {}
+  }
+
+  @Test
+  void theFirstRunAfterARandomDelayIsTheOneThatSpringHasScheduled() {
+    try (var app = start(List.of(Spread.class), "memberlist.name=a", "memberlist.join.seeds=")) {
+      var task =
+          app.context().getBean(ScheduledTaskHolder.class).getScheduledTasks().iterator().next();
+
+      assertThat(status(app, "spread").nextRun())
+          .isCloseTo(task.nextExecution(), within(1, ChronoUnit.MINUTES));
+    }
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.memberlist.spring.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 import static org.awaitility.Awaitility.await;
 
 import io.memberlist.cluster.Job;
@@ -12,21 +13,30 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 import reactor.core.publisher.Mono;
 
 /** A worker has the jobs, and a web instance without any guarded method starts them. */
 @Tag("long")
+@ExtendWith(OutputCaptureExtension.class)
 class RunNowTest {
 
   private static final String YEARLY = "0 0 2 1 1 *";
@@ -76,6 +86,10 @@ class RunNowTest {
     public void failing() {
       throw new ArithmeticException();
     }
+
+    @Scheduled(cron = "-")
+    @RunOnCoordinator(name = "off")
+    public void off() {}
 
     @Scheduled(cron = YEARLY)
     @RunOnCoordinator(name = "slow")
@@ -169,7 +183,7 @@ class RunNowTest {
   }
 
   @Test
-  void withoutAKeyOnlyTheJobsOwnInstanceCanStartIt() {
+  void withoutAKeyOnlyTheJobsOwnInstanceCanStartIt(CapturedOutput output) {
     var untrusted = "memberlist.trusted-network=false";
     try (var open = worker(untrusted);
         var caller = beside(open, untrusted, "spring.main.web-application-type=none")) {
@@ -177,13 +191,14 @@ class RunNowTest {
 
       assertThat(refusal.reason()).isEqualTo(RunNowException.Reason.NOT_TRUSTED);
       assertThat(refusal).hasMessageContainingAll("memberlist.secret-key", "trusted-network");
+      assertThat(output).containsPattern("WARN.*" + Pattern.quote(refusal.getMessage()));
       assertThat(jobs(open).runs("plain")).hasValue(0);
       assertThat(coordinator(open).runNow("plain").join().instance()).isEqualTo("worker");
     }
   }
 
   @Test
-  void aStandaloneInstanceRunsItAtOnceAndOneAtATime() {
+  void aStandaloneInstanceRunsItAtOnceAndOneAtATime(CapturedOutput output) {
     try (var alone =
         TestApplication.startWithoutWeb(List.of(Jobs.class), "memberlist.standalone=true")) {
       var first = coordinator(alone).runNow("slow");
@@ -194,6 +209,79 @@ class RunNowTest {
       assertThat(second.reason()).isEqualTo(RunNowException.Reason.ALREADY_RUNNING);
       assertThat(failureOf(coordinator(alone).runNow("unknown")).reason())
           .isEqualTo(RunNowException.Reason.UNKNOWN_JOB);
+      assertThat(output).containsPattern("INFO.*runNow failed: The job 'slow' is already running");
     }
+  }
+
+  @Test
+  void aRefusalIsLoggedButNotForEveryCall(CapturedOutput output) {
+    var calls = Stream.generate(() -> coordinator(web).runNow("biling")).limit(30).toList();
+    calls.forEach(RunNowTest::failureOf);
+
+    assertThat(output.toString())
+        .containsPattern("WARN.*runNow failed: .*'biling'")
+        .containsOnlyOnce("'biling'");
+    assertThatNullPointerException().isThrownBy(() -> coordinator(web).runNow(null));
+  }
+
+  @Test
+  void aJobWhoseScheduleIsSwitchedOffIsUnknownAndTheMessageSaysWhy() {
+    var refusal = failureOf(coordinator(worker).runNow("off"));
+
+    assertThat(refusal.reason()).isEqualTo(RunNowException.Reason.UNKNOWN_JOB);
+    assertThat(refusal).hasMessageContainingAll("'off'", "switched off", "never matches");
+  }
+
+  /** Stops in the phase before the scheduler's, or in the one after it. */
+  private record Step(int phase, Runnable action) implements SmartLifecycle {
+    @Override
+    public void start() {}
+
+    @Override
+    public void stop() {
+      action.run();
+    }
+
+    @Override
+    public boolean isRunning() {
+      return true;
+    }
+
+    @Override
+    public int getPhase() {
+      return ExecutorConfigurationSupport.DEFAULT_PHASE + phase;
+    }
+  }
+
+  @Test
+  void aStopWaitsForItInTheSchedulersPhaseAlthoughTheHandOverHasGivenUp() {
+    var app =
+        TestApplication.startWithoutWeb(
+            List.of(Jobs.class),
+            "memberlist.standalone=true",
+            "memberlist.coordinator.hand-over-timeout=0");
+    var jobs = jobs(app);
+    var coordinator = coordinator(app);
+    var unused = coordinator.runNow("slow");
+    await().atMost(LONG).until(() -> jobs.runs("slow").get() == 1);
+    var phaseIsNext = new AtomicBoolean();
+    var ranAfterIt = new AtomicBoolean();
+    var beans = app.context().getBeanFactory();
+    beans.registerSingleton("before", new Step(1, () -> phaseIsNext.set(true)));
+    beans.registerSingleton("after", new Step(-1, () -> ranAfterIt.set(true)));
+
+    var closer = new Thread(app::close);
+    closer.start();
+    await()
+        .atMost(LONG)
+        .until(
+            () ->
+                ranAfterIt.get()
+                    || (phaseIsNext.get() && closer.getState() == Thread.State.TIMED_WAITING));
+    boolean waited = !ranAfterIt.get();
+    jobs.letSlowEnd();
+
+    assertThat(waited).isTrue();
+    await().atMost(Duration.ofSeconds(20)).until(() -> !closer.isAlive());
   }
 }

@@ -57,6 +57,10 @@ class SkippedCallsTest {
     @RunOnCoordinator(name = "billing")
     public void bill() {}
 
+    @Scheduled(cron = "-")
+    @RunOnCoordinator
+    public void switchedOff() {}
+
     @Scheduled(fixedDelay = 10)
     @RunOnCoordinator
     public void often() {}
@@ -138,6 +142,7 @@ class SkippedCallsTest {
           work.everywhere();
           second.context().publishEvent(new Local());
           work.bill();
+          work.switchedOff();
           second.postNothing("/export");
         }
 
@@ -163,6 +168,10 @@ class SkippedCallsTest {
                       .singleElement()
                       .asString()
                       .contains("runNow(\"billing\")");
+                  assertThat(warnings(output, "switchedOff"))
+                      .singleElement()
+                      .asString()
+                      .contains("switched off", "never matches");
                 });
         for (var method : List.of("often", "everywhere", "local")) {
           assertThat(warnings(output, method)).isEmpty();

@@ -20,6 +20,7 @@ interface CoordinatorMessage {
   byte RUN = 2;
   byte ANSWER = 3;
   byte OUTCOMES = 4;
+  byte UNFINISHED = 5;
 
   /**
    * The state of an instance.
@@ -347,6 +348,20 @@ interface CoordinatorMessage {
     }
   }
 
+  /**
+   * Tells of a job that a stopping instance has given up while it was running.
+   *
+   * @param waitNanos for how much longer no instance is to start it
+   */
+  record Unfinished(String job, long waitNanos) implements CoordinatorMessage {
+    @Override
+    public void write(DataOutputStream out) throws IOException {
+      out.writeByte(UNFINISHED);
+      out.writeUTF(job);
+      out.writeLong(waitNanos);
+    }
+  }
+
   void write(DataOutputStream out) throws IOException;
 
   default byte[] encode() {
@@ -368,6 +383,7 @@ interface CoordinatorMessage {
         case RUN -> Optional.of(Run.read(in));
         case ANSWER -> Optional.of(new Answer(Run.read(in), in.readBoolean()));
         case OUTCOMES -> Optional.of(Outcomes.read(in));
+        case UNFINISHED -> Optional.of(new Unfinished(Run.readJob(in), in.readLong()));
         default -> Optional.empty();
       };
     } catch (IOException e) {

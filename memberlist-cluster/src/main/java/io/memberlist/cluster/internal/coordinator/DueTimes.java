@@ -57,7 +57,9 @@ final class DueTimes {
   private final Turns turns;
   private final Skips skips;
   private final BlindPeriods blindPeriods;
+  private final JoinWait joinWait;
   private final RunHistory history;
+  private final UnfinishedRuns unfinished;
   private final PendingRuns pendingRuns = new PendingRuns();
   private final AdoptedRuns adoptedRuns;
   private final RunsToPassOn runsToPassOn;
@@ -92,7 +94,9 @@ final class DueTimes {
     this.turns = turns;
     this.skips = shared.skips();
     this.blindPeriods = shared.blindPeriods();
+    this.joinWait = shared.joinWait();
     this.history = shared.history();
+    this.unfinished = shared.unfinished();
     this.adoptedRuns = new AdoptedRuns(channel, settings.missed());
     this.runsToPassOn = new RunsToPassOn(shared, line, pendingRuns);
   }
@@ -114,7 +118,7 @@ final class DueTimes {
       return;
     }
     time.since = channel.nanoTime();
-    time.overlapped = history.isRunning(time.job);
+    time.overlapped = history.isRunning(time.job) || unfinished.holdsBack(time.job);
     if (time.later != null
         && makingUp.containsKey(time.job)
         && makingUp.merge(time.job, 1, Integer::sum) > 1) {
@@ -176,10 +180,12 @@ final class DueTimes {
 
   /** Says why an instance announces a later due time without having run this one. */
   private Reason passedBy(@Nullable Peer announcer, DueTime time) {
-    if (time.cameIn == Phase.STARTING) {
+    boolean firstRun = !history.knows(time.job);
+    if (time.cameIn == Phase.STARTING
+        || (firstRun && announcer != null && joinWait.mayHaveHeldBack(announcer, time))) {
       return AT_THE_START;
     }
-    return !history.knows(time.job) && announcer != null && announcer != time.cameUnder
+    return firstRun && announcer != null && announcer != time.cameUnder
         ? expected("the job is new, and begins with a later run now that another instance has it")
         : lost("the instance that runs it was paused, busy or starting");
   }
@@ -405,7 +411,7 @@ final class DueTimes {
   private void advance(Deque<DueTime> queue) {
     while (!queue.isEmpty() && !makingUp.containsKey(queue.getFirst().job)) {
       var time = queue.getFirst();
-      if (time.announced == null && phase != Phase.HERE) {
+      if (time.announced == null && (phase != Phase.HERE || unfinished.holdsBack(time.job))) {
         return;
       }
       if (time.leftOut && time.announced == null) {

@@ -2,10 +2,12 @@ package io.memberlist.cluster.internal.coordinator;
 
 import static io.memberlist.UntrustedText.escape;
 
+import io.memberlist.cluster.Coordinator.Turn;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Claim;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Status;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** What one instance at a time does: be the coordinator, or run one job. */
@@ -31,6 +33,11 @@ final class Duty {
   private boolean warnedOfOlderVersion;
   private volatile boolean removed;
   private volatile @Nullable String named;
+
+  /** Whether another instance is finishing its work, and when one last was. */
+  private volatile boolean drainingElsewhere;
+
+  private volatile @Nullable Long drainedElsewhereAt;
 
   /** What the others were last told. */
   private Claim declared = Claim.NONE;
@@ -63,6 +70,7 @@ final class Duty {
   void end() {
     begun = false;
     named = null;
+    drainingElsewhere = false;
     phase = Phase.STARTING;
     turns.enter(Phase.ELSEWHERE, false);
     turns.update(0);
@@ -116,6 +124,10 @@ final class Duty {
     named = succession.named();
     var previous = phase;
     phase = succession.phase(now, legacy);
+    drainingElsewhere = holder != null && phase == Phase.HAND_OVER;
+    if (drainingElsewhere) {
+      drainedElsewhereAt = now;
+    }
     // Whoever hears of the role may ask for a turn at once.
     turns.enter(phase, holder != null && !holder.takesPart());
     if (previous == Phase.ELSEWHERE && phase == Phase.VACANT && before != null) {
@@ -168,7 +180,46 @@ final class Duty {
           this,
           shared.settings().handOverTimeout());
     }
+    if (!available) {
+      tellOfUnfinishedRuns();
+    }
     succession.release(now, available);
+  }
+
+  /** Keeps the successor from starting what is still running here. It precedes the hand-over. */
+  void tellOfUnfinishedRuns() {
+    var job = line.job();
+    if (!role().occupies() || turns.isIdle()) {
+      return;
+    }
+    if (job != null) {
+      shared.unfinished().givenUp(job);
+      return;
+    }
+    for (var run : shared.history().all()) {
+      if (!run.ended() && run.startId() == shared.candidates().startId()) {
+        shared.unfinished().givenUp(run.job());
+      }
+    }
+  }
+
+  /**
+   * Returns for how long no other instance has been finishing this duty's work; negative while one
+   * is. May be called from any thread.
+   */
+  long nanosSinceDrainElsewhere() {
+    var at = drainedElsewhereAt;
+    if (drainingElsewhere) {
+      return -1;
+    }
+    return at == null ? Long.MAX_VALUE : shared.channel().nanoTime() - at;
+  }
+
+  /** Returns the turn for a run on demand, or empty if the job may be running anywhere. */
+  Optional<Turn> manualTurn(String job) {
+    return dueTimes.isBusy(true) || shared.unfinished().holdsBack(job)
+        ? Optional.empty()
+        : turns.openManual(dueTimes::reviewAll);
   }
 
   /**

@@ -18,6 +18,7 @@ import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Answer;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Outcomes;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Run;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Status;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Unfinished;
 import io.memberlist.cluster.internal.standing.QuorumGuard;
 import java.time.Duration;
 import java.time.Instant;
@@ -85,6 +86,7 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
             new JoinWait(settings, candidates),
             new RunHistory(clocks),
             new JobRecords(channel, clocks),
+            new UnfinishedRuns(channel, candidates),
             new Skips());
     duties = new Duties(shared, this::askAll);
     statusExchange = new StatusExchange(node, shared, duties);
@@ -140,17 +142,24 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
    *     the role; it must not block
    */
   public Optional<Turn> call(Object call, Consumer<Turn> later, Runnable leftToAnother) {
-    return duties.role().turns.call(call, new Turns.Call(false, 0, later, leftToAnother), mayAct());
+    return duties
+        .role()
+        .turns
+        .call(call, new Turns.Call(false, Period.NONE, later, leftToAnother), mayAct());
   }
 
   /** Returns a turn for a periodic job, unless the call is kept for later. */
   public Optional<Turn> periodic(
-      String job, Duration period, Consumer<Turn> later, Runnable leftToAnother) {
-    long nanos = Math.max(0, CoordinatorSettings.nanos(period));
+      String job, Period period, Consumer<Turn> later, Runnable leftToAnother) {
     return duties
         .of(checked(job))
         .turns
-        .call(job, new Turns.Call(true, nanos, later, leftToAnother), mayAct());
+        .call(job, new Turns.Call(true, period, later, leftToAnother), mayAct());
+  }
+
+  /** Returns whether a call of a periodic job is kept for later. */
+  public boolean keepsCall(String job) {
+    return duties.of(job).turns.isDeferred(job);
   }
 
   /**
@@ -167,20 +176,25 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
             result.completeExceptionally(new RunNowException(Reason.NO_INSTANCE, job));
             return;
           }
-          var turn =
-              duty.dueTimes.isBusy(true)
-                  ? Optional.<Turn>empty()
-                  : duty.turns.openManual(duty.dueTimes::reviewAll);
-          turn.ifPresentOrElse(
-              result::complete,
-              () -> result.completeExceptionally(new RunNowException(Reason.ALREADY_RUNNING, job)));
+          duty.manualTurn(job)
+              .ifPresentOrElse(
+                  result::complete,
+                  () ->
+                      result.completeExceptionally(
+                          new RunNowException(Reason.ALREADY_RUNNING, job)));
         });
     return result;
   }
 
-  /** Returns for how long the waits at the node's start have been over; negative until they are. */
-  public Duration sinceStartWait() {
-    return shared.joinWait().sinceEnd();
+  /**
+   * Returns for how long the waits have been over that a job observes on purpose: those at the
+   * node's start, and those for a run on an instance that hands it over. It is negative until then.
+   */
+  public Duration sinceWaits(String job) {
+    long sinceHandOver =
+        Math.min(
+            duties.of(job).nanosSinceDrainElsewhere(), shared.unfinished().nanosSinceWait(job));
+    return Duration.ofNanos(Math.min(shared.joinWait().nanosSinceEnd(), sinceHandOver));
   }
 
   /** Returns whether scheduled runs are held back until the node has joined. */
@@ -244,7 +258,10 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
     if (channel.isRunning()) {
       inTurn(() -> duties.of(job).dueTimes.add(time));
     } else {
-      duties.of(job).turns.call(job, new Turns.Call(true, 0, later, () -> {}), false);
+      duties
+          .of(job)
+          .turns
+          .call(job, new EarlyDueTime(shared, job, time.due, later).asCall(), false);
       time.releaseCaller();
     }
   }
@@ -333,6 +350,7 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
     quorum.started();
     shared.blindPeriods().reset();
     shared.joinWait().reset();
+    shared.unfinished().reset();
     jobList.reset();
     running = true;
     beginNewDuties();
@@ -343,6 +361,7 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
   public void stopping() {
     if (running) {
       statusExchange.tellOutcomes();
+      duties.all().forEach(Duty::tellOfUnfinishedRuns);
       statusExchange.declareEnd(channel.nanoTime());
       end();
     }
@@ -382,6 +401,8 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
       duties.of(answer.run().job()).dueTimes.received(sender, answer);
     } else if (message instanceof Outcomes outcomes) {
       outcomes.all().forEach(shared.records()::heard);
+    } else if (message instanceof Unfinished run) {
+      shared.unfinished().heard(run);
     } else {
       LOG.debug("Ignored a message from {} that this version cannot read", escape(sender));
     }

@@ -139,10 +139,18 @@ final class JobRecords {
     return names;
   }
 
-  /** Returns whether a run of the job is known to have ended within the given time. */
-  synchronized boolean ranWithin(String job, long nanos) {
+  synchronized boolean knows(String job) {
+    return entries.containsKey(job);
+  }
+
+  /** Returns whether the latest known run of the job is less than a period ago. */
+  synchronized boolean ranWithin(String job, Period period) {
     var entry = entries.get(job);
-    return entry != null && entry.asOf(channel.nanoTime()).ageNanos() < nanos;
+    if (entry == null) {
+      return false;
+    }
+    var run = entry.asOf(channel.nanoTime());
+    return run.ageNanos() + (period.isRate() ? run.durationNanos() : 0) < period.nanos();
   }
 
   /** Returns the schedule that the job had at its last run, or null if it had none. */

@@ -52,8 +52,8 @@ final class JoinWait {
   }
 
   /** Returns the time since both this wait and the settle time ended. Any thread may ask. */
-  Duration sinceEnd() {
-    return Duration.ofNanos(sinceEndNanos);
+  long nanosSinceEnd() {
+    return sinceEndNanos;
   }
 
   /** Notes that this instance has a duty, and whether any scheduled run depends on that. */
@@ -70,6 +70,12 @@ final class JoinWait {
           candidates.localName(),
           settings.joinWait());
     }
+  }
+
+  /** Returns whether a peer may have been waiting for this instance when a due time came. */
+  boolean mayHaveHeldBack(Peer peer, DueTime time) {
+    return time.since - peer.upSince < CoordinatorSettings.nanos(settings.joinWait())
+        && time.since - peer.listedAt < 2 * AGREEMENT_NANOS;
   }
 
   /** Returns whether scheduled runs must wait. May be called from any thread. */

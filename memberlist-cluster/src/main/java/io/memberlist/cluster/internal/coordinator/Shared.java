@@ -20,4 +20,5 @@ record Shared(
     JoinWait joinWait,
     RunHistory history,
     JobRecords records,
+    UnfinishedRuns unfinished,
     Skips skips) {}

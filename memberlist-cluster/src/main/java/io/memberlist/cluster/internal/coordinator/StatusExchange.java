@@ -130,6 +130,7 @@ final class StatusExchange {
       if (known == null) {
         candidates.askedByStranger(sender);
       }
+      shared.unfinished().all().forEach(run -> candidates.tell(List.of(sender), run));
       var outcomes = shared.records().all();
       if (!outcomes.isEmpty()) {
         candidates.tell(List.of(sender), new Outcomes(outcomes));

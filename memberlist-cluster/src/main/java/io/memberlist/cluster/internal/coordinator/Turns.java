@@ -3,12 +3,10 @@ package io.memberlist.cluster.internal.coordinator;
 import io.memberlist.cluster.Coordinator.Turn;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
@@ -16,7 +14,8 @@ import java.util.function.Consumer;
  * Hands out the turns of one duty, counts the open ones, and keeps deferred calls. Thread-safe.
  *
  * <p>The latest call of a periodic job is kept for as long as another instance has the job. Without
- * that, an instance that lives for less than a period would never run it.
+ * that, an instance that lives for less than a period would never run it. After a move, the kept
+ * call is made a period after the last run, and the scheduler's next call sets the new rhythm.
  */
 final class Turns {
 
@@ -26,24 +25,24 @@ final class Turns {
    * A request for a turn.
    *
    * @param scheduled whether a scheduler makes the call
-   * @param periodNanos zero unless the call is that of a periodic job
+   * @param period none unless the call is that of a periodic job
    * @param later gets the turn if the call is made after it was deferred
    * @param leftToAnother is told if the call is dropped because another instance has the duty
    */
-  record Call(boolean scheduled, long periodNanos, Consumer<Turn> later, Runnable leftToAnother) {}
+  record Call(boolean scheduled, Period period, Consumer<Turn> later, Runnable leftToAnother) {}
 
   private static final class Deferred {
     final Call call;
 
-    /** Whether it came during a run on demand, which must not count as the run of its period. */
-    final boolean behindManualRun;
+    /** Whether it came during a run that must not count as the run of its period. */
+    final boolean behindRun;
 
     boolean dated;
     long since;
 
-    Deferred(Call call, boolean behindManualRun) {
+    Deferred(Call call, boolean behindRun) {
       this.call = call;
-      this.behindManualRun = behindManualRun;
+      this.behindRun = behindRun;
     }
   }
 
@@ -54,10 +53,13 @@ final class Turns {
   private final Map<Object, Deferred> deferred = new LinkedHashMap<>();
 
   /** The deferred calls that are running, which an equal call must not overlap. */
-  private final Set<Object> beingMade = new HashSet<>();
+  private final Map<Object, Deferred> beingMade = new HashMap<>();
 
-  /** When the kept call of a periodic job was made, until its next call. */
-  private final Map<Object, Long> caughtUp = new HashMap<>();
+  /**
+   * When a periodic job's first run of all was made up for, until its next call. If the wait at the
+   * start took most of a period, that run stands for both calls.
+   */
+  private final Map<Object, Long> firstRuns = new HashMap<>();
 
   private Phase phase = Phase.STARTING;
   private boolean holderIsIdle;
@@ -74,16 +76,24 @@ final class Turns {
 
   /** Grants, defers or drops a call. After a pause, the coordinator lacks its quorum. */
   Optional<Turn> call(Object call, Call request, boolean goodStanding) {
-    long periodNanos = request.periodNanos;
+    long periodNanos = request.period.nanos();
     long now = shared.channel().nanoTime();
     Phase seen;
     boolean idleHolder;
     synchronized (this) {
-      var caughtUpAt = caughtUp.remove(call);
-      if (beingMade.contains(call) || (caughtUpAt != null && now - caughtUpAt < periodNanos / 2)) {
+      var firstRun = firstRuns.remove(call);
+      if (firstRun != null && now - firstRun < periodNanos / 2) {
         return Optional.empty();
       }
-      if (phase == Phase.HERE && goodStanding && !mustWait(request)) {
+      var running = beingMade.get(call);
+      if (running != null) {
+        // Only one in a row, or a job that is slower than its rate would be made up for forever.
+        if (request.period.isRate() && !running.behindRun) {
+          deferred.put(call, new Deferred(request, true));
+        }
+        return Optional.empty();
+      }
+      if (phase == Phase.HERE && goodStanding && !mustWait(call, request)) {
         deferred.remove(call);
         return Optional.of(open(() -> {}));
       }
@@ -118,8 +128,13 @@ final class Turns {
     return phase == Phase.STARTING || phase == Phase.HAND_OVER || phase == Phase.HERE;
   }
 
-  private boolean mustWait(Call request) {
-    return request.scheduled && holdsScheduledRuns();
+  private boolean mustWait(Object call, Call request) {
+    return request.scheduled
+        && (holdsScheduledRuns() || shared.unfinished().holdsBack(call.toString()));
+  }
+
+  synchronized boolean isDeferred(Object call) {
+    return deferred.containsKey(call);
   }
 
   /** Returns whether scheduled runs must wait, even if this instance has the duty. */
@@ -174,7 +189,8 @@ final class Turns {
 
   /** Forgets the deferred calls, because another instance has had the role and made its own. */
   synchronized void forget() {
-    var forgotten = deferred.values().stream().filter(each -> each.call.periodNanos == 0).toList();
+    var forgotten =
+        deferred.values().stream().filter(each -> each.call.period.nanos() == 0).toList();
     forgotten.forEach(each -> each.call.leftToAnother.run());
     deferred.values().removeAll(forgotten);
   }
@@ -208,20 +224,18 @@ final class Turns {
   private boolean keeps(Object call, Deferred each, long now, List<Runnable> actions) {
     each.since = each.dated ? each.since : now;
     each.dated = true;
-    long periodNanos = each.call.periodNanos;
-    if (phase == Phase.HERE && mustWait(each.call)) {
+    if (phase == Phase.HERE && (mustWait(call, each.call) || beingMade.containsKey(call))) {
       each.dated = false;
       return true;
     }
-    if (periodNanos > 0) {
-      if (phase != Phase.HERE) {
+    if (each.call.period.nanos() > 0) {
+      var job = call.toString();
+      if (phase != Phase.HERE
+          || (!each.behindRun && shared.records().ranWithin(job, each.call.period))) {
         return true;
       }
-      if (!each.behindManualRun) {
-        if (shared.records().ranWithin(call.toString(), periodNanos)) {
-          return true;
-        }
-        caughtUp.put(call, now);
+      if (!shared.records().knows(job)) {
+        firstRuns.put(call, now);
       }
     } else if (phase == Phase.ELSEWHERE || phase == Phase.UNANNOUNCED) {
       actions.add(each.call.leftToAnother);
@@ -231,7 +245,7 @@ final class Turns {
       return false;
     }
     if (phase == Phase.HERE) {
-      beingMade.add(call);
+      beingMade.put(call, each);
       var turn = open(() -> made(call));
       actions.add(() -> give(turn, each.call.later, why -> skips.call(call, why)));
     }

@@ -34,4 +34,12 @@ public final class RunFailures {
         };
     return new RunNowException(reason, text.formatted(escape(job), escape(instance)));
   }
+
+  /** Returns the exception for a job that no instance schedules, and whose cron is "-" here. */
+  public static RunNowException switchedOff(String job) {
+    var text =
+        "No instance has the job '%s', because its schedule is switched off with the cron '-'. To"
+            + " run it only on demand, give it a cron that never matches, such as '0 0 0 30 2 *'";
+    return new RunNowException(Reason.UNKNOWN_JOB, text.formatted(escape(job)));
+  }
 }

@@ -176,6 +176,9 @@ abstract class Scene {
   /** Whether instances that are added from now on take on due times from before their start. */
   boolean adopting;
 
+  /** What instances that are added from now on do before their node starts. */
+  Consumer<App> beforeStart = app -> {};
+
   private final Roster roster =
       new Roster() {
         @Override
@@ -228,6 +231,7 @@ abstract class Scene {
     for (var job : jobs) {
       app.coordinator.addJob(job, "cron");
     }
+    beforeStart.accept(app);
     start(app.node);
     return app;
   }

@@ -1,11 +1,13 @@
 package io.memberlist.spring.internal.jobs;
 
-import java.lang.reflect.Method;
+import io.memberlist.cluster.internal.coordinator.Period;
+import io.memberlist.spring.internal.jobs.JobCall.Due;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -27,42 +29,14 @@ import org.springframework.scheduling.support.SimpleTriggerContext;
  */
 public final class CronScheduler implements TaskScheduler {
 
-  /**
-   * A call by the scheduler.
-   *
-   * @param instant the due time of a cron job; null for any other
-   * @param period the delay or rate of such another job; zero if it runs once
-   * @param scheduler runs a task where the job itself would run
-   * @param leftOut the due times that have come while this one was late, which Spring leaves out
-   * @param manual the run on demand that the call stands for, which already has its turn
-   */
-  record Due(
-      String method,
-      @Nullable Instant instant,
-      Duration period,
-      Executor scheduler,
-      List<Instant> leftOut,
-      @Nullable JobRun manual) {
-
-    Due(
-        String method,
-        @Nullable Instant instant,
-        Duration period,
-        Executor scheduler,
-        List<Instant> leftOut) {
-      this(method, instant, period, scheduler, leftOut, null);
-    }
-  }
-
   private record Cron(String method, Trigger trigger, Executor alike, ScheduledFuture<?> future) {}
 
   /** The most due times that are reported after one pause. The log says if there were more. */
   private static final int MOST_LEFT_OUT = 1000;
 
-  private static final ThreadLocal<Due> RUNNING = new ThreadLocal<>();
-
   private final TaskScheduler scheduler;
   private final Predicate<String> isGuarded;
+  private final ScheduledJobs jobs;
   private final Consumer<CronScheduler> inUse;
   private final Queue<Cron> schedules = new ConcurrentLinkedQueue<>();
 
@@ -72,20 +46,14 @@ public final class CronScheduler implements TaskScheduler {
    * @param inUse is told whenever one that matches has been scheduled
    */
   public CronScheduler(
-      TaskScheduler scheduler, Predicate<String> isGuarded, Consumer<CronScheduler> inUse) {
+      TaskScheduler scheduler,
+      Predicate<String> isGuarded,
+      ScheduledJobs jobs,
+      Consumer<CronScheduler> inUse) {
+    this.jobs = jobs;
     this.inUse = inUse;
     this.scheduler = scheduler;
     this.isGuarded = isGuarded;
-  }
-
-  /** Returns why the scheduler calls the method on this thread, or null for any other call. */
-  static @Nullable Due take(Method method) {
-    var due = RUNNING.get();
-    if (due == null || !due.method.equals(method.getName())) {
-      return null;
-    }
-    RUNNING.remove();
-    return due;
   }
 
   @Override
@@ -94,6 +62,7 @@ public final class CronScheduler implements TaskScheduler {
     if (!(trigger instanceof CronTrigger) || !isGuarded.test(method)) {
       return scheduler.schedule(task, trigger);
     }
+    jobs.scheduled(task, Schedule.Part.cron(end -> after(trigger, end)));
     // A scheduler with virtual threads asks for the next instant before the task has begun.
     var instants = new ConcurrentSkipListSet<Instant>();
     Executor alike = alike(task);
@@ -104,7 +73,7 @@ public final class CronScheduler implements TaskScheduler {
             task.run();
           } else {
             var leftOut = leftOut(task.toString(), trigger, instant, instants.higher(instant));
-            run(new Due(method, instant, Duration.ZERO, alike, leftOut), task);
+            new Due(method, task, alike, instant, Period.NONE, leftOut).run();
           }
         };
     var future =
@@ -135,13 +104,15 @@ public final class CronScheduler implements TaskScheduler {
     return late -> scheduler.schedule(new Routed(task, late), getClock().instant());
   }
 
-  private Runnable periodic(Runnable task, Duration period) {
+  private Runnable periodic(Runnable task, Instant start, Period period) {
     var method = methodOf(task);
     if (!isGuarded.test(method)) {
       return task;
     }
-    var due = new Due(method, null, period, alike(task), List.of());
-    return new Routed(task, () -> run(due, task));
+    var first = Instant.now().plus(Duration.between(getClock().instant(), start));
+    jobs.scheduled(task, Schedule.Part.periodic(period, first));
+    var alike = alike(task);
+    return new Routed(task, () -> new Due(method, task, alike, null, period, List.of()).run());
   }
 
   private List<Instant> leftOut(
@@ -164,34 +135,16 @@ public final class CronScheduler implements TaskScheduler {
     return trigger.nextExecution(new SimpleTriggerContext(instant, instant, instant));
   }
 
-  /** Makes a call count as a due time, if a method of that name has such a schedule. */
-  void runAsDue(String method, Instant instant, Runnable call) {
+  /** Returns where a method of that name runs, if its schedule has such a due time. */
+  Optional<Executor> schedulerOf(String method, Instant instant) {
     if (instant.isAfter(getClock().instant())) {
-      return; // An instance whose clock is ahead must not make the job run early.
+      return Optional.empty(); // An instance whose clock is ahead must not make the job run early.
     }
-    schedules.stream()
+    return schedules.stream()
         .filter(each -> each.method.equals(method) && !each.future.isCancelled())
         .filter(each -> instant.equals(after(each.trigger, instant.minusSeconds(1))))
         .findFirst()
-        .ifPresent(
-            each -> run(new Due(method, instant, Duration.ZERO, each.alike, List.of()), call));
-  }
-
-  /**
-   * Makes a call count as a run on demand, and returns whether it has reached the method's guard.
-   */
-  static boolean runAsManual(String method, JobRun manual, Runnable call) {
-    return run(new Due(method, null, Duration.ZERO, Runnable::run, List.of(), manual), call);
-  }
-
-  private static boolean run(Due due, Runnable call) {
-    RUNNING.set(due);
-    try {
-      call.run();
-      return RUNNING.get() == null;
-    } finally {
-      RUNNING.remove();
-    }
+        .map(Cron::alike);
   }
 
   /** Runs {@code work} on the scheduler that the {@code original} task names. */
@@ -219,26 +172,30 @@ public final class CronScheduler implements TaskScheduler {
 
   @Override
   public ScheduledFuture<?> schedule(Runnable task, Instant start) {
-    return scheduler.schedule(periodic(task, Duration.ZERO), start);
+    return scheduler.schedule(periodic(task, start, Period.NONE), start);
   }
 
   @Override
   public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, Instant start, Duration period) {
-    return scheduler.scheduleAtFixedRate(periodic(task, period), start, period);
+    return scheduler.scheduleAtFixedRate(
+        periodic(task, start, new Period(period, true)), start, period);
   }
 
   @Override
   public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, Duration period) {
-    return scheduler.scheduleAtFixedRate(periodic(task, period), period);
+    return scheduler.scheduleAtFixedRate(
+        periodic(task, getClock().instant(), new Period(period, true)), period);
   }
 
   @Override
   public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, Instant start, Duration delay) {
-    return scheduler.scheduleWithFixedDelay(periodic(task, delay), start, delay);
+    return scheduler.scheduleWithFixedDelay(
+        periodic(task, start, new Period(delay, false)), start, delay);
   }
 
   @Override
   public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, Duration delay) {
-    return scheduler.scheduleWithFixedDelay(periodic(task, delay), delay);
+    return scheduler.scheduleWithFixedDelay(
+        periodic(task, getClock().instant(), new Period(delay, false)), delay);
   }
 }

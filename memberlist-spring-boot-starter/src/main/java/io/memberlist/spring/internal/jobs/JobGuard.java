@@ -1,7 +1,7 @@
 package io.memberlist.spring.internal.jobs;
 
-import io.memberlist.spring.internal.jobs.CronScheduler.Due;
-import io.memberlist.spring.internal.jobs.JobRun.Cause;
+import io.memberlist.spring.internal.jobs.JobCall.Due;
+import io.memberlist.spring.internal.jobs.JobCall.Granted;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -22,6 +22,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.KotlinDetector;
+import org.springframework.util.ReflectionUtils;
 
 /** Lets the guarded methods of one bean run only when the coordinator gives them a turn. */
 public final class JobGuard implements MethodInterceptor {
@@ -37,12 +38,13 @@ public final class JobGuard implements MethodInterceptor {
       AtomicBoolean warned) {
 
     /** Returns the occasion of a call that the scheduler has not made, given that of its thread. */
-    @Nullable Occasion occasion(@Nullable Occasion ofThread) {
+    @Nullable Occasion occasion(@Nullable Occasion ofThread, boolean switchedOff) {
       if (declared != null) {
         return declared;
       }
       if (scheduled && JobShapes.eventTypes(method).isEmpty()) {
-        return ofThread == Occasion.START ? ofThread : Occasion.BY_HAND;
+        var byHand = switchedOff ? Occasion.SWITCHED_OFF : Occasion.BY_HAND;
+        return ofThread == Occasion.START ? ofThread : byHand;
       }
       return ofThread;
     }
@@ -54,8 +56,16 @@ public final class JobGuard implements MethodInterceptor {
     }
   }
 
-  /** What the calling thread knows about a call. */
-  private record Caller(Thread thread, @Nullable Due due, @Nullable Occasion occasion) {}
+  /**
+   * What the calling thread knows about a call.
+   *
+   * @param again repeats the call from where that thread was
+   */
+  private record Caller(
+      Thread thread,
+      @Nullable JobCall why,
+      @Nullable Occasion occasion,
+      ProxyMethodInvocation again) {}
 
   /**
    * Identifies a deferred call. Its text is logged, and so leaves out the arguments. Its hash is
@@ -128,58 +138,95 @@ public final class JobGuard implements MethodInterceptor {
     }
   }
 
-  private static void runLate(MethodInvocation invocation, JobRun late) {
+  /** Makes a deferred call. One that came through {@code @Async} goes to that executor again. */
+  private void runLate(ProxyMethodInvocation invocation, JobRun late) {
+    var carried = carriedBy(invocation);
     try {
-      run(invocation, late);
+      if (carried == null) {
+        run(invocation, late);
+      } else {
+        new Granted(invocation.getMethod(), late).run(() -> submitAgain(carried.again));
+      }
     } catch (Throwable e) {
       log.error("{} failed", invocation.getMethod(), e);
+    }
+  }
+
+  private void submitAgain(MethodInvocation call) {
+    try {
+      beforeAsync().invoke(call);
+    } catch (Throwable e) {
+      ReflectionUtils.rethrowRuntimeException(e);
     }
   }
 
   /** Returns the advice that goes before {@code @Async}, which moves the call to another thread. */
   public MethodInterceptor beforeAsync() {
     return call -> {
-      ((ProxyMethodInvocation) call).setUserAttribute(Caller.class.getName(), caller(call));
+      var invocation = (ProxyMethodInvocation) call;
+      invocation.setUserAttribute(Caller.class.getName(), caller(invocation));
       return call.proceed();
     };
   }
 
-  private Caller caller(MethodInvocation call) {
+  private static @Nullable Caller carriedBy(ProxyMethodInvocation call) {
+    return (Caller) call.getUserAttribute(Caller.class.getName());
+  }
+
+  private Caller caller(ProxyMethodInvocation call) {
     return new Caller(
-        Thread.currentThread(), CronScheduler.take(call.getMethod()), occasions.current());
+        Thread.currentThread(),
+        JobCall.take(call.getMethod()),
+        occasions.current(),
+        (ProxyMethodInvocation) call.invocableClone());
   }
 
   /**
-   * Returns a run that may begin now. Otherwise, {@code late} may get one on a scheduler's thread.
+   * Returns a run that may begin now. Otherwise a job's task may run again later, or {@code late}
+   * gets the run of any other call on a scheduler's thread.
    */
   Optional<JobRun> ask(ProxyMethodInvocation invocation, Consumer<JobRun> late) {
     var method = invocation.getMethod();
-    var guarded = guarded(method);
-    var carried = (Caller) invocation.getUserAttribute(Caller.class.getName());
+    var carried = carriedBy(invocation);
     var caller = carried != null ? carried : caller(invocation);
     // A reactive method is called once, and the scheduler only subscribes at each due time.
-    var due = caller.due != null ? caller.due : CronScheduler.take(method);
+    var why = caller.why != null ? caller.why : JobCall.take(method);
+    var run =
+        why instanceof Granted granted
+            ? Optional.of(granted.run)
+            : runner.get().flatMap(jobs -> ask(jobs, invocation, why, caller.occasion, late));
+    run.ifPresent(
+        each ->
+            each.detached =
+                caller.thread != Thread.currentThread() || JobShapes.isReactive(method));
+    return run;
+  }
+
+  private Optional<JobRun> ask(
+      JobRunner jobs,
+      ProxyMethodInvocation invocation,
+      @Nullable JobCall why,
+      @Nullable Occasion ofThread,
+      Consumer<JobRun> late) {
+    var method = invocation.getMethod();
+    var guarded = guarded(method);
     // A periodic method that calls a guarded one of the same name does not make that one periodic.
-    if (due != null && (guarded.scheduled || due.instant() != null)) {
-      var cause =
-          caller.thread != Thread.currentThread() || JobShapes.isReactive(method)
-              ? Cause.ASYNC_SCHEDULER
-              : Cause.SCHEDULER;
-      // Of scheduled calls, only that of a job with nothing but an initial delay is ever dropped.
-      Runnable skipped = () -> guarded.warnOnce(Occasion.START);
-      return runner
-          .get()
-          .flatMap(jobs -> jobs.askScheduled(guarded.name, due, cause, late, skipped));
+    if (why instanceof Due due && (guarded.scheduled || due.instant != null)) {
+      // The task of such an outer method must not run again.
+      boolean ownTask = ScheduledJobs.isTaskOf(due.task, guarded.method, invocation.getProxy());
+      return jobs.askScheduled(
+          guarded.name,
+          due,
+          ownTask ? run -> new Granted(method, run).run(due.task) : late,
+          // Of scheduled calls, only that of a job with nothing but an initial delay is dropped.
+          () -> guarded.warnOnce(Occasion.START));
     }
     var arguments = Arrays.asList(invocation.getArguments());
     int continuation = KotlinDetector.isSuspendingFunction(method) ? 1 : 0;
     var call =
         new Call(this, method, guarded.name, arguments.subList(0, arguments.size() - continuation));
-    var occasion = guarded.occasion(caller.occasion);
-    return runner
-        .get()
-        .flatMap(
-            jobs -> jobs.askCalled(guarded.name, call, late, () -> guarded.warnOnce(occasion)));
+    var occasion = guarded.occasion(ofThread, jobs.manualRuns().isSwitchedOff(guarded.name));
+    return jobs.askCalled(guarded.name, call, late, () -> guarded.warnOnce(occasion));
   }
 
   private Guarded guarded(Method invoked) {

@@ -10,12 +10,9 @@ import org.jspecify.annotations.Nullable;
 /** One run of a guarded method or of {@code runOnce}, from getting its turn to giving it back. */
 final class JobRun implements AutoCloseable {
 
-  /** On whose behalf, and so on which thread, the job runs. */
+  /** On whose behalf the job runs. */
   enum Cause {
-    /** The scheduler, whose thread it occupies. */
     SCHEDULER,
-    /** The scheduler, which {@code @Async} has freed. */
-    ASYNC_SCHEDULER,
     /** Any other caller of the method. */
     CALL,
     RUN_NOW
@@ -27,6 +24,9 @@ final class JobRun implements AutoCloseable {
 
   /** Completes once the turn is back, so that whoever waits for it can ask for the next. */
   final CompletableFuture<Job.Run> closed = new CompletableFuture<>();
+
+  /** Whether the method runs apart from its caller, being {@code @Async} or reactive. */
+  volatile boolean detached;
 
   private final JobRunner runner;
   private final Turn turn;
@@ -47,6 +47,10 @@ final class JobRun implements AutoCloseable {
     started = Instant.now();
     runner.began(this);
     return this;
+  }
+
+  boolean holdsScheduler() {
+    return cause == Cause.SCHEDULER && !detached;
   }
 
   /** Returns when the run began, or null if it has not. */

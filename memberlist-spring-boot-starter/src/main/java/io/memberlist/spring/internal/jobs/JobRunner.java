@@ -6,8 +6,11 @@ import io.memberlist.cluster.Coordinator.Turn;
 import io.memberlist.cluster.Job;
 import io.memberlist.cluster.internal.coordinator.Election;
 import io.memberlist.cluster.internal.coordinator.JobView;
-import io.memberlist.spring.internal.jobs.CronScheduler.Due;
+import io.memberlist.cluster.internal.coordinator.Period;
+import io.memberlist.spring.internal.jobs.JobCall.Due;
+import io.memberlist.spring.internal.jobs.JobCall.Granted;
 import io.memberlist.spring.internal.jobs.JobRun.Cause;
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -27,6 +30,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.core.task.TaskDecorator;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.util.ClassUtils;
 
@@ -48,6 +52,7 @@ public final class JobRunner {
   private final Election election;
   private final BooleanSupplier alone;
   private final @Nullable ConfigurableApplicationContext context;
+  private final TaskDecorator decorator;
   private final ManualRuns manualRuns;
   private final Map<String, JobTimes> times = new ConcurrentHashMap<>();
   private final Set<JobRun> running = ConcurrentHashMap.newKeySet();
@@ -71,6 +76,7 @@ public final class JobRunner {
     this.election = coordinator.election();
     this.alone = alone;
     this.context = context;
+    decorator = new SchedulerDecorator(context == null ? null : context.getBeanFactory());
     manualRuns = new ManualRuns(node, this, context == null ? null : context.getEnvironment());
   }
 
@@ -99,10 +105,10 @@ public final class JobRunner {
     }
   }
 
-  /** Adds a scheduled job, with what calls its method for a run on demand. */
-  void add(String job, Schedule schedule, Consumer<JobRun> method) {
+  /** Adds a scheduled job, with its method and the task that calls that for a run on demand. */
+  void add(String job, Schedule schedule, Method method, Runnable task) {
     times.put(job, new JobTimes(schedule, Instant.now()));
-    manualRuns.add(job, method);
+    manualRuns.add(job, run -> new Granted(method, run).run(() -> decorator.decorate(task).run()));
     election.addJob(job, schedule.toString());
     var present = meters;
     if (present != null) {
@@ -138,44 +144,60 @@ public final class JobRunner {
    *
    * @param skipped is told if the call is dropped for good, because another instance has the job
    */
-  Optional<JobRun> askScheduled(
-      String job, Due due, Cause cause, Consumer<JobRun> late, Runnable skipped) {
-    if (due.manual() != null) {
-      return Optional.of(due.manual());
-    }
+  Optional<JobRun> askScheduled(String job, Due due, Consumer<JobRun> late, Runnable skipped) {
     var now = Instant.now();
-    var instant = due.instant();
+    var instant = due.instant;
     var own = times.get(job);
     if (own != null) {
       // A scheduler may call a moment early, and the next due time must follow this one even so.
       own.called(instant != null && instant.isAfter(now) ? instant : now);
+      var unused = due.returned.thenAccept(own::returned);
     }
-    var later =
-        onScheduler(due.scheduler(), turn -> late.accept(new JobRun(this, job, job, cause, turn)));
+    var later = onScheduler(due.scheduler, turn -> late.accept(scheduledRun(job, turn)));
     Optional<Turn> turn;
     if (isAlone()) {
       manualRuns.awaitEnd(job);
       turn = Optional.of(() -> {});
     } else if (instant == null) {
-      turn = election.periodic(job, due.period(), later, skipped);
+      turn = election.periodic(job, due.period, later, skipped);
     } else {
       var answer = coordinator.due(job, instant, later);
-      due.leftOut().forEach(each -> election.leftOut(job, each));
+      due.leftOut.forEach(each -> election.leftOut(job, each));
       turn = await(answer);
     }
     if (turn.isEmpty() && own != null) {
+      noteRefusal(job, due, own, now);
+    }
+    return turn.map(granted -> scheduledRun(job, granted));
+  }
+
+  private void noteRefusal(String job, Due due, JobTimes own, Instant now) {
+    if (due.period.equals(Period.NONE)) {
       var view = election.job(job);
       var holder = view.job().instance();
       boolean elsewhere = holder != null && !holder.equals(node.config().name());
-      own.refused(instant != null ? instant : now, elsewhere, lastEnd(view));
+      own.refused(due.instant != null ? due.instant : now, elsewhere, lastRun(view));
+    } else if (election.keepsCall(job)) {
+      own.kept(now, due.period);
     }
-    return turn.map(granted -> new JobRun(this, job, job, cause, granted));
   }
 
-  /** Returns when the latest run ended or was lost; null if none is known. */
-  static @Nullable Instant lastEnd(JobView view) {
-    var run = view.lost() != null ? view.lost() : view.job().lastRun();
-    return run == null ? null : run.started().plus(run.duration());
+  /** Supplies the work for a due time from before this instance's scheduler began. */
+  void supply(String job, Instant due, Executor scheduler, Consumer<JobRun> late) {
+    election.due(
+        job,
+        due,
+        CompletableFuture.completedFuture(Optional.empty()),
+        onScheduler(scheduler, turn -> late.accept(scheduledRun(job, turn))));
+  }
+
+  private JobRun scheduledRun(String job, Turn turn) {
+    return new JobRun(this, job, job, Cause.SCHEDULER, turn);
+  }
+
+  /** Returns the latest run that has ended or was lost; null if none is known. */
+  static Job.@Nullable Run lastRun(JobView view) {
+    return view.lost() != null ? view.lost() : view.job().lastRun();
   }
 
   /** Like {@link #askScheduled}, for any other caller. Equal calls are deferred only once. */
@@ -241,8 +263,8 @@ public final class JobRunner {
 
   void closed(JobRun run) {
     var own = times.get(run.job);
-    if (own != null && (run.cause == Cause.SCHEDULER || run.cause == Cause.ASYNC_SCHEDULER)) {
-      own.ended(Instant.now());
+    if (own != null && run.cause == Cause.SCHEDULER) {
+      own.ended();
     }
     running.remove(run);
   }
@@ -255,8 +277,13 @@ public final class JobRunner {
   private void submit(@Nullable Executor own, Runnable job) {
     try {
       (own != null ? own : scheduler()).execute(job);
-    } catch (RejectedExecutionException e) {
-      job.run(); // The application is stopping, but the hand-over waits for this job.
+    } catch (RejectedExecutionException stopping) {
+      // The scheduler has ended, but the hand-over waits for this job.
+      try {
+        decorator.decorate(job).run();
+      } catch (RuntimeException | Error e) {
+        JobGuard.log.error("A job failed while the application was stopping", e);
+      }
     }
   }
 

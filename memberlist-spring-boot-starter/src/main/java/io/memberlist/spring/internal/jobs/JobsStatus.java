@@ -28,10 +28,14 @@ public final class JobsStatus implements FeatureStatus {
     this.runner = runner;
   }
 
-  /** Registers the status, unless another coordinator of the application has done so. */
+  /**
+   * Registers the status, and the bean that makes a stop wait for runs on demand, unless another
+   * coordinator of the application has done so.
+   */
   public static void register(SingletonBeanRegistry beans, Memberlist node, JobRunner runner) {
     if (!beans.containsSingleton(BEAN_NAME)) {
       beans.registerSingleton(BEAN_NAME, new JobsStatus(node, runner));
+      beans.registerSingleton("memberlistManualRuns", runner.manualRuns());
     }
   }
 
@@ -56,17 +60,23 @@ public final class JobsStatus implements FeatureStatus {
     var times = runner.times(job.name());
     boolean here = node.config().name().equals(job.instance());
     boolean elsewhere = !here && job.instance() != null;
+    var last = JobRunner.lastRun(view);
+    var notBefore = now.minus(runner.election().sinceWaits(job.name()));
     Optional<Instant> next = Optional.empty();
-    if (times != null && (!elsewhere || times.schedule.isCron())) {
-      next = runningSince != null ? times.nextCallAfterRun(now) : times.nextCall();
+    if (times != null && !elsewhere) {
+      next = times.nextRun(now, last, notBefore);
+    } else if (times != null && times.schedule.isCron()) {
+      next = times.nextCall(now);
     }
-    var waitingSince = runningSince != null || elsewhere ? null : waitingSince(view, times, now);
-    var blockers = running.stream().filter(run -> run.cause == JobRun.Cause.SCHEDULER).toList();
+    boolean mayWait =
+        runningSince == null && !elsewhere && node.status() == Memberlist.Status.RUNNING;
+    var waitingSince = mayWait ? waitingSince(view, times, now, notBefore).orElse(null) : null;
+    var blockers = running.stream().filter(JobRun::holdsScheduler).toList();
     return new JobStatus(
         job.name(),
         job.schedule(),
         job.instance(),
-        run(view.lost() != null ? view.lost() : job.lastRun(), view.lost() != null),
+        run(last, view.lost() != null),
         run(view.lastFailure(), true),
         origin(view),
         runningSince,
@@ -79,23 +89,22 @@ public final class JobsStatus implements FeatureStatus {
     return runs.stream().min(Comparator.comparing(run -> Objects.requireNonNull(run.started())));
   }
 
-  /** What was due during the wait at the start counts as due at the end of that wait. */
-  private @Nullable Instant waitingSince(JobView view, @Nullable JobTimes times, Instant now) {
-    var sinceStartWait = runner.election().sinceStartWait();
-    if (sinceStartWait.isNegative() || node.status() != Memberlist.Status.RUNNING) {
-      return null;
-    }
-    var from = now.minus(sinceStartWait);
-    var job = view.job();
-    var lastEnd = JobRunner.lastEnd(view);
-    Optional<Instant> due = Optional.empty();
+  /** What was due during a wait that ends at {@code notBefore} counts as due then. */
+  private static Optional<Instant> waitingSince(
+      JobView view, @Nullable JobTimes times, Instant now, Instant notBefore) {
+    var last = JobRunner.lastRun(view);
     if (times != null) {
-      due = times.waitingSince(now, lastEnd);
-    } else if (view.addedBy() == JobView.AddedBy.FAILED_INSTANCE && job.schedule() != null) {
-      var after = lastEnd != null ? lastEnd : from;
-      due = Schedule.parse(job.schedule()).next(after, after).filter(now::isAfter);
+      return times.waitingSince(now, last, notBefore);
     }
-    return due.map(each -> each.isBefore(from) ? from : each).orElse(null);
+    var schedule = view.job().schedule();
+    if (view.addedBy() != JobView.AddedBy.FAILED_INSTANCE || schedule == null) {
+      return Optional.empty();
+    }
+    var after = last != null ? JobTimes.end(last) : notBefore;
+    return Schedule.parse(schedule)
+        .next(after, after)
+        .map(due -> JobTimes.latest(due, notBefore))
+        .filter(now::isAfter);
   }
 
   private Origin origin(JobView view) {

@@ -3,25 +3,33 @@ package io.memberlist.spring.internal.jobs;
 import io.memberlist.Memberlist;
 import io.memberlist.cluster.Coordinator.Turn;
 import io.memberlist.cluster.Job;
+import io.memberlist.cluster.RunNowException;
 import io.memberlist.cluster.RunNowException.Reason;
+import io.memberlist.cluster.internal.coordinator.JobView.AddedBy;
 import io.memberlist.cluster.internal.runnow.RunFailures;
 import io.memberlist.cluster.internal.runnow.RunRequests;
+import io.memberlist.internal.log.LogEvent.Level;
+import io.memberlist.internal.log.RateLimitedLog;
 import io.memberlist.spring.autoconfigure.InvalidMemberlistPropertyException;
 import io.memberlist.spring.internal.config.KeyRequirement;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 
 /**
- * Starts this instance's scheduled jobs on demand, and asks the other instances to start theirs.
+ * Starts this instance's scheduled jobs on demand, and asks the other instances to start theirs. A
+ * stop of the application waits for these runs together with those of Spring's scheduler.
  */
-public final class ManualRuns {
+public final class ManualRuns implements SmartLifecycle {
 
   /** Not the scheduler's, so that a job can be run while another one hangs. */
   private static final Executor NEW_THREAD = new SimpleAsyncTaskExecutor("run-now-");
@@ -32,6 +40,8 @@ public final class ManualRuns {
   private final Map<String, Consumer<JobRun>> methods = new ConcurrentHashMap<>();
   private final Map<String, JobRun> running = new ConcurrentHashMap<>();
   private final RunRequests requests;
+  private final RateLimitedLog refusals = RateLimitedLog.of(JobGuard.log, System::nanoTime);
+  private volatile Set<String> switchedOff = Set.of();
 
   ManualRuns(Memberlist node, JobRunner runner, @Nullable Environment environment) {
     this.node = node;
@@ -48,6 +58,15 @@ public final class ManualRuns {
     methods.remove(job);
   }
 
+  /** Sets the jobs whose cron is "-" on this instance. The set may change later. */
+  void switchedOff(Set<String> jobs) {
+    switchedOff = jobs;
+  }
+
+  boolean isSwitchedOff(String job) {
+    return switchedOff.contains(job);
+  }
+
   /** Runs a job wherever it is. The future's dependent stages may block. */
   public CompletableFuture<Job.Run> runNow(String job) {
     var run = runner.isAlone() ? start(job, () -> {}) : requests.runNow(job);
@@ -58,11 +77,24 @@ public final class ManualRuns {
               if (failure == null) {
                 result.complete(outcome);
               } else {
-                result.completeExceptionally(failure);
+                result.completeExceptionally(
+                    failure instanceof RunNowException refusal ? report(job, refusal) : failure);
               }
             },
             NEW_THREAD);
     return result;
+  }
+
+  /** Logs a refusal, because the button of a long job does not wait for the future. */
+  private RunNowException report(String job, RunNowException given) {
+    boolean unscheduled =
+        (given.reason() == Reason.UNKNOWN_JOB || given.reason() == Reason.NO_INSTANCE)
+            && runner.election().job(job).addedBy() == AddedBy.NOBODY;
+    var refusal = unscheduled && isSwitchedOff(job) ? RunFailures.switchedOff(job) : given;
+    refusals.logEscaped(
+        refusal.reason() == Reason.ALREADY_RUNNING ? Level.INFO : Level.WARN,
+        "runNow failed: " + refusal.getMessage());
+    return refusal;
   }
 
   /** The election knows neither of calls by hand, nor of the runs of an instance that is alone. */
@@ -79,7 +111,11 @@ public final class ManualRuns {
     NEW_THREAD.execute(
         () -> {
           JobGuard.log.info("Running {} on demand", job);
-          method.accept(run);
+          try {
+            method.accept(run);
+          } catch (RuntimeException | Error e) {
+            JobGuard.log.error("{} failed", job, e);
+          }
         });
     return run.closed;
   }
@@ -111,6 +147,30 @@ public final class ManualRuns {
     } catch (InvalidMemberlistPropertyException e) {
       return false; // The caller is told of the reason and the remedy.
     }
+  }
+
+  @Override
+  public int getPhase() {
+    return ExecutorConfigurationSupport.DEFAULT_PHASE;
+  }
+
+  @Override
+  public boolean isRunning() {
+    return !running.isEmpty();
+  }
+
+  @Override
+  public void start() {}
+
+  @Override
+  public void stop() {}
+
+  /** Spring waits for the callback, for at most its timeout per shutdown phase. */
+  @Override
+  public void stop(Runnable callback) {
+    var ends =
+        running.values().stream().map(run -> run.closed).toArray(CompletableFuture<?>[]::new);
+    var unused = CompletableFuture.allOf(ends).whenComplete((all, cancelled) -> callback.run());
   }
 
   /** Ends the calls that are waiting, because a node that fails does not tell its channels. */

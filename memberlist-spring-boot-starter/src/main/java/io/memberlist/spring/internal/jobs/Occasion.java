@@ -7,6 +7,10 @@ enum Occasion {
   BY_HAND(
       "it is a scheduled job and was called by hand",
       "Call MemberlistCoordinator.runNow(\"%s\") instead, which works on every instance"),
+  SWITCHED_OFF(
+      "it is a job whose schedule is switched off, and was called by hand",
+      "To run it only on demand, give it a cron that never matches, such as '0 0 0 30 2 *', and"
+          + " call MemberlistCoordinator.runNow(\"%s\")"),
   WEB_REQUEST(
       "it was called in a web request, which only this instance gets",
       "Remove @RunOnCoordinator from methods that serve requests"),

@@ -1,5 +1,7 @@
 package io.memberlist.spring.internal.jobs;
 
+import io.micrometer.observation.ObservationRegistry;
+import io.micrometer.observation.contextpropagation.ObservationThreadLocalAccessor;
 import java.lang.reflect.Method;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -8,6 +10,9 @@ import org.springframework.core.CoroutinesUtils;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.ReactiveAdapterRegistry;
+import org.springframework.scheduling.support.DefaultScheduledTaskObservationConvention;
+import org.springframework.scheduling.support.ScheduledTaskObservationContext;
+import org.springframework.scheduling.support.ScheduledTaskObservationDocumentation;
 import org.springframework.util.ReflectionUtils;
 import reactor.core.publisher.Flux;
 
@@ -41,13 +46,22 @@ final class ReactiveJobs {
   }
 
   /** Calls a scheduled method and subscribes to its result, as Spring's scheduler does. */
-  static void subscribe(Method method, Object bean) {
+  static void subscribe(Method method, Object bean, ObservationRegistry registry) {
     var result =
         KotlinDetector.isSuspendingFunction(method)
             ? CoroutinesUtils.invokeSuspendingFunction(
                 method, bean, (Object[]) method.getParameters())
             : ReflectionUtils.invokeMethod(method, bean);
-    toFlux(result).subscribe(value -> {}, e -> JobGuard.log.error("{} failed", method, e));
+    var context = new ScheduledTaskObservationContext(bean, method);
+    var observation =
+        ScheduledTaskObservationDocumentation.TASKS_SCHEDULED_EXECUTION.start(
+            null, new DefaultScheduledTaskObservationConvention(), () -> context, registry);
+    toFlux(result)
+        .doOnComplete(() -> context.setComplete(true))
+        .doOnError(observation::error)
+        .doFinally(signal -> observation.stop())
+        .contextWrite(outer -> outer.put(ObservationThreadLocalAccessor.KEY, observation))
+        .subscribe(value -> {}, e -> JobGuard.log.error("{} failed", method, e));
   }
 
   private static void runLate(ProxyMethodInvocation invocation, JobRun late) {

@@ -1,5 +1,6 @@
 package io.memberlist.spring.internal.jobs;
 
+import io.memberlist.cluster.internal.coordinator.Period;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,7 +11,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,14 +32,37 @@ import org.springframework.util.StringUtils;
  */
 final class Schedule {
 
-  /** One annotation. From the start and the end of a run it tells the next, if there is one. */
-  private record Part(String text, BiFunction<Instant, Instant, @Nullable Instant> next) {
-    boolean isCron() {
-      return text.startsWith("cron ");
+  /**
+   * The times of one annotation.
+   *
+   * @param first the first due time of a periodic job, once the scheduler has got it
+   * @param next tells from the start and the end of a run when the next is due, if one is
+   */
+  record Part(
+      boolean isCron,
+      @Nullable Instant first,
+      BiFunction<Instant, Instant, @Nullable Instant> next) {
+
+    static Part cron(Function<Instant, @Nullable Instant> after) {
+      return new Part(true, null, (start, end) -> after.apply(end));
+    }
+
+    /** After a run that took longer than its rate, the next is due at once. */
+    static Part periodic(Period period, @Nullable Instant first) {
+      return new Part(
+          false,
+          first,
+          (start, end) ->
+              period.equals(Period.NONE) ? null : JobTimes.latest(period.after(start, end), end));
     }
   }
 
-  private final List<Part> parts = new ArrayList<>();
+  private final List<String> texts = new ArrayList<>();
+  private final List<Part> declared = new ArrayList<>();
+
+  /** What the scheduler got, which differs if a placeholder has a random value. */
+  private final List<Part> scheduled = new CopyOnWriteArrayList<>();
+
   private final Instant created = Instant.now();
   private Duration initialDelay = Duration.ZERO;
 
@@ -75,7 +101,7 @@ final class Schedule {
         add(each, resolver);
       } catch (RuntimeException e) {
         // Spring refuses the same annotation next, and says which method has it.
-        parts.add(new Part("unreadable", (start, end) -> null));
+        add("unreadable", Part.periodic(Period.NONE, null));
       }
     }
   }
@@ -95,31 +121,32 @@ final class Schedule {
     } else if (rate != null) {
       addRate(rate);
     } else if (initial != null) {
-      parts.add(new Part("initialDelay " + initial, (start, end) -> null));
+      add("initialDelay " + initial, Part.periodic(Period.NONE, null));
     }
     initialDelay = initial == null ? initialDelay : initial;
   }
 
-  private void addDelay(Duration delay) {
-    parts.add(new Part("fixedDelay " + delay, (start, end) -> end.plus(delay)));
+  private void add(String text, Part part) {
+    texts.add(text);
+    declared.add(part);
   }
 
-  /** After a run that took longer than its period, the next is due at once. */
+  private void addDelay(Duration delay) {
+    add("fixedDelay " + delay, Part.periodic(new Period(delay, false), null));
+  }
+
   private void addRate(Duration rate) {
-    parts.add(
-        new Part(
-            "fixedRate " + rate,
-            (start, end) -> start.plus(rate).isAfter(end) ? start.plus(rate) : end));
+    add("fixedRate " + rate, Part.periodic(new Period(rate, true), null));
   }
 
   private void addCron(String cron, String zone) {
     var expression = CronExpression.parse(cron);
     var id =
         zone.isBlank() ? ZoneId.systemDefault() : StringUtils.parseTimeZoneString(zone).toZoneId();
-    parts.add(
-        new Part(
-            ("cron " + cron + " " + zone).strip(),
-            (start, end) -> {
+    add(
+        ("cron " + cron + " " + zone).strip(),
+        Part.cron(
+            end -> {
               var next = expression.next(end.atZone(id));
               return next == null ? null : next.toInstant();
             }));
@@ -133,28 +160,41 @@ final class Schedule {
   }
 
   boolean isActive() {
-    return !parts.isEmpty();
+    return !declared.isEmpty();
+  }
+
+  /** Notes what the scheduler has got for one of the annotations. */
+  void scheduled(Part part) {
+    scheduled.add(part);
+  }
+
+  boolean isScheduled() {
+    return scheduled.size() >= declared.size();
+  }
+
+  private Stream<Part> parts() {
+    return (isScheduled() ? scheduled : declared).stream();
   }
 
   /** Returns whether all instances with this schedule have the same due times. */
   boolean isCron() {
-    return parts.stream().allMatch(Part::isCron);
+    return parts().allMatch(Part::isCron);
   }
 
   /** Returns the first due time of a job that is scheduled at the given instant. */
-  Optional<Instant> first(Instant scheduled) {
+  Optional<Instant> first(Instant begin) {
     return earliest(
-        parts.stream()
+        parts()
             .map(
                 part ->
-                    part.isCron()
-                        ? part.next.apply(scheduled, scheduled)
-                        : scheduled.plus(initialDelay)));
+                    part.isCron
+                        ? part.next.apply(begin, begin)
+                        : Objects.requireNonNullElse(part.first, begin.plus(initialDelay))));
   }
 
   /** Returns the due time that follows a run. */
   Optional<Instant> next(Instant start, Instant end) {
-    return earliest(parts.stream().map(part -> part.next.apply(start, end)));
+    return earliest(parts().map(part -> part.next.apply(start, end)));
   }
 
   private static Optional<Instant> earliest(Stream<@Nullable Instant> instants) {
@@ -169,6 +209,6 @@ final class Schedule {
 
   @Override
   public String toString() {
-    return parts.stream().map(Part::text).sorted().collect(Collectors.joining(", "));
+    return texts.stream().sorted().collect(Collectors.joining(", "));
   }
 }

@@ -1,15 +1,23 @@
 package io.memberlist.spring.internal.jobs;
 
 import io.memberlist.spring.cluster.RunOnCoordinator;
+import io.memberlist.spring.internal.jobs.JobCall.Granted;
+import io.micrometer.observation.ObservationRegistry;
 import java.lang.reflect.Method;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+import org.springframework.scheduling.support.ScheduledMethodRunnable;
 import org.springframework.util.ReflectionUtils;
 
 /** The jobs that this instance has: the guarded methods for which {@code @Scheduled} is active. */
@@ -19,7 +27,13 @@ public final class ScheduledJobs {
       String beanName, Object target, Object proxy, Method method, Schedule schedule) {}
 
   private final Map<String, Job> jobs = new ConcurrentHashMap<>();
+  private final Set<String> switchedOff = ConcurrentHashMap.newKeySet();
+
+  /** The jobs whose tasks the scheduler has yet to get, in the order in which it will. */
+  private final List<Job> unscheduled = new ArrayList<>();
+
   private volatile @Nullable JobRunner runner;
+  private volatile @Nullable ScheduledTaskRegistrar registrar;
 
   /** Returns the name by which the instances know a method of a bean's class. */
   static String name(String beanName, Method method) {
@@ -42,10 +56,15 @@ public final class ScheduledJobs {
       var job = new Job(beanName, targetOf(proxy), proxy, method, new Schedule(method, resolver));
       if (job.schedule.isActive()) {
         refuseNamesake(name, job);
-        jobs.put(name, job);
+        var replaced = jobs.put(name, job);
+        unscheduled.removeIf(each -> each == replaced);
+        unscheduled.add(job);
+        switchedOff.remove(name);
         if (runner != null) {
-          runner.add(name, job.schedule, run -> runManually(job, run));
+          runner.add(name, job.schedule, method, task(job));
         }
+      } else {
+        switchedOff.add(name);
       }
     }
   }
@@ -65,7 +84,7 @@ public final class ScheduledJobs {
     }
   }
 
-  private static Object targetOf(Object bean) {
+  static Object targetOf(Object bean) {
     var target = AopProxyUtils.getSingletonTarget(bean);
     return target == null ? bean : targetOf(target);
   }
@@ -79,6 +98,7 @@ public final class ScheduledJobs {
   /** Hands over the jobs of a bean that is destroyed, which Spring no longer schedules. */
   public synchronized void remove(Object bean) {
     var target = targetOf(bean);
+    unscheduled.removeIf(job -> job.target == target);
     jobs.forEach(
         (name, job) -> {
           if (job.target == target && jobs.remove(name, job) && runner != null) {
@@ -91,7 +111,8 @@ public final class ScheduledJobs {
   public synchronized void announceWith(JobRunner runner) {
     if (this.runner == null) {
       this.runner = runner;
-      jobs.forEach((name, job) -> runner.add(name, job.schedule, run -> runManually(job, run)));
+      runner.manualRuns().switchedOff(switchedOff);
+      jobs.forEach((name, job) -> runner.add(name, job.schedule, job.method, task(job)));
     }
   }
 
@@ -103,51 +124,63 @@ public final class ScheduledJobs {
     }
   }
 
+  /** Sets what knows the registry in which Spring observes scheduled runs. */
+  public void observeWith(ScheduledTaskRegistrar tasks) {
+    registrar = tasks;
+  }
+
+  /** Notes the times for which the scheduler has got a task. */
+  synchronized void scheduled(Runnable task, Schedule.Part times) {
+    unscheduled.stream()
+        .filter(job -> isTaskOf(task, job.method, job.proxy))
+        .findFirst()
+        .ifPresent(job -> job.schedule.scheduled(times));
+    unscheduled.removeIf(job -> job.schedule.isScheduled());
+  }
+
   /**
-   * Calls a job as the scheduler would have at the instant, if it has the job on such a schedule.
+   * Spring's task tells of its method only in its text, as "Class.method". The class is the one
+   * that declares the method, or the proxy's for a reactive one.
    */
+  static boolean isTaskOf(Runnable task, Method method, Object proxy) {
+    var text = task.toString();
+    var suffix = "." + method.getName();
+    if (method.getParameterCount() > 0 || !text.endsWith(suffix)) {
+      return false;
+    }
+    var declaring = AopUtils.selectInvocableMethod(method, proxy.getClass()).getDeclaringClass();
+    return text.equals(declaring.getName() + suffix)
+        || text.equals(proxy.getClass().getName() + suffix);
+  }
+
+  /** Supplies a due time that the scheduler has not seen, if it has the job on such a schedule. */
   public void fire(String name, Instant instant, CronScheduler scheduler) {
     var job = jobs.get(name);
-    if (job != null) {
-      scheduler.runAsDue(job.method.getName(), instant, () -> call(job));
+    var present = runner;
+    if (job != null && present != null) {
+      Consumer<JobRun> late = run -> new Granted(job.method, run).run(task(job));
+      scheduler
+          .schedulerOf(job.method.getName(), instant)
+          .ifPresent(executor -> present.supply(name, instant, executor, late));
     }
   }
 
-  /** The guard ends the run, unless the call fails before it, as when an executor rejects it. */
-  private static void runManually(Job job, JobRun run) {
-    Throwable failure = null;
-    try {
-      if (!CronScheduler.runAsManual(job.method.getName(), run, () -> invoke(job))) {
-        failure = new IllegalStateException("Another proxy of the bean has kept the call");
+  /** Returns a task like Spring's, whose own cannot be told apart for two beans of one class. */
+  private Runnable task(Job job) {
+    return () -> {
+      var method = AopUtils.selectInvocableMethod(job.method, job.proxy.getClass());
+      if (JobShapes.isReactive(method)) {
+        ReflectionUtils.makeAccessible(method);
+        ReactiveJobs.subscribe(method, job.proxy, observations());
+      } else {
+        new ScheduledMethodRunnable(job.proxy, method, null, this::observations).run();
       }
-    } catch (RuntimeException | Error e) {
-      failure = e;
-    }
-    if (failure != null) {
-      JobGuard.log.error("{} failed", job.method, failure);
-      if (run.started() == null) {
-        try (run) {
-          run.begin().end(failure);
-        }
-      }
-    }
+    };
   }
 
-  private static void call(Job job) {
-    try {
-      invoke(job);
-    } catch (RuntimeException e) {
-      JobGuard.log.error("{} failed", job.method, e);
-    }
-  }
-
-  private static void invoke(Job job) {
-    var method = AopUtils.selectInvocableMethod(job.method, job.proxy.getClass());
-    ReflectionUtils.makeAccessible(method);
-    if (JobShapes.isReactive(method)) {
-      ReactiveJobs.subscribe(method, job.proxy);
-    } else {
-      ReflectionUtils.invokeMethod(method, job.proxy);
-    }
+  private ObservationRegistry observations() {
+    var tasks = registrar;
+    var registry = tasks == null ? null : tasks.getObservationRegistry();
+    return registry != null ? registry : ObservationRegistry.NOOP;
   }
 }

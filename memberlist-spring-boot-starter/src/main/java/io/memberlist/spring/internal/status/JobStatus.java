@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param runningSince when the run began that is in progress on this instance; null if none is
  * @param nextRun null if this instance cannot tell
  * @param waitingSince when the earliest run was due that this instance should have started and has
- *     not; null if there is none, or if the job's own run or the wait at the start is the reason
+ *     not; null if there is none, or if the job's own run or a wait at a start or a hand-over is
+ *     the reason
  * @param blockedBy the guarded job that holds this instance's scheduler while this one is waiting
  */
 public record JobStatus(
