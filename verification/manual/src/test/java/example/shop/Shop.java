@@ -1,5 +1,7 @@
 package example.shop;
 
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
 import io.memberlist.cluster.Ownership;
 import io.memberlist.spring.cluster.ClusterEvent;
 import io.memberlist.spring.cluster.RunOnCoordinator;
@@ -99,6 +101,22 @@ class Shop {
 
     public int sent() {
       return sent.get();
+    }
+  }
+
+  @Component
+  @EnableScheduling
+  static class Reindexing {
+    private final AtomicInteger runs = new AtomicInteger();
+
+    @Scheduled(cron = "0 0 0 30 2 *")
+    @RunOnCoordinator(name = "reindex")
+    public void reindex() {
+      runs.incrementAndGet();
+    }
+
+    public int runs() {
+      return runs.get();
     }
   }
 }

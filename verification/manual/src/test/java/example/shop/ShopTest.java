@@ -1,5 +1,7 @@
 package example.shop;
 
+import io.memberlist.spring.cluster.MemberlistCoordinator;
+import example.shop.Shop.Reindexing;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,6 +28,7 @@ class ShopTest {
   @Autowired ClusterEventPublisher publisher;
   @Autowired Prices prices;
   @Autowired Reports reports;
+  @Autowired Reindexing reindexing;
 
   @Test
   void myEventReachesTheOtherInstance(TestCluster cluster) {
@@ -57,5 +60,15 @@ class ShopTest {
     cluster.advance(ofSeconds(10));
 
     assertThat(reports.sent() + theirs.sent()).isEqualTo(1);
+  }
+
+  @Test
+  void myButtonRunsTheJob(TestCluster cluster) {
+    var theirs = cluster.startInstance().bean(MemberlistCoordinator.class);
+
+    var run = theirs.runNow("reindex").join();
+
+    assertThat(run.exceptionType()).isNull();
+    assertThat(reindexing.runs()).isEqualTo(1);
   }
 }

@@ -70,7 +70,7 @@ class TestingPageTest {
             .map(Pages.Block::text);
 
     assertThat(tests)
-        .hasSize(3)
+        .hasSize(4)
         .allSatisfy(
             test -> {
               assertThat(source).contains(test.indent(2).replaceAll("(?m)^ +$", ""));
