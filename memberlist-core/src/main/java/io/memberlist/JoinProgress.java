@@ -27,4 +27,16 @@ public interface JoinProgress {
 
   /** Returns when the next attempt is due; null if none is. */
   @Nullable Instant nextAttempt();
+
+  /**
+   * Supplies the current progress.
+   *
+   * @hidden
+   */
+  @FunctionalInterface
+  interface Source {
+
+    /** Returns the progress without blocking. */
+    JoinProgress get();
+  }
 }

@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
  * @hidden
  */
 @Internal
-public final class JoinBoard implements Supplier<JoinProgress>, FeatureStatus {
+public final class JoinBoard implements JoinProgress.Source, FeatureStatus {
 
   private volatile JoinStatus status = JoinStatus.initial(List.of());
   private volatile boolean alone;

@@ -2,7 +2,7 @@ package io.memberlist.spring.autoconfigure;
 
 import io.memberlist.Internal;
 import io.memberlist.Memberlist;
-import java.util.function.UnaryOperator;
+import io.memberlist.spring.internal.Decorator;
 
 /**
  * Decorates the auto-configured node. Beans of this type are applied in order.
@@ -11,4 +11,4 @@ import java.util.function.UnaryOperator;
  */
 @Internal
 @FunctionalInterface
-public interface NodeDecorator extends UnaryOperator<Memberlist> {}
+public interface NodeDecorator extends Decorator<Memberlist> {}

@@ -4,7 +4,6 @@ import io.memberlist.Internal;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -16,7 +15,7 @@ import org.springframework.beans.factory.ObjectProvider;
  * @hidden
  */
 @Internal
-public final class Seeds implements Supplier<List<String>> {
+public final class Seeds {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.join");
 
@@ -52,7 +51,6 @@ public final class Seeds implements Supplier<List<String>> {
   }
 
   /** Returns all seeds and former members, without duplicates. */
-  @Override
   public List<String> get() {
     if (standalone) {
       return List.of();

@@ -12,7 +12,6 @@ import io.memberlist.spring.ui.UiHub;
 import io.memberlist.spring.ui.ViewRecorder;
 import java.time.Clock;
 import java.util.List;
-import java.util.function.Supplier;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -73,7 +72,7 @@ public final class MemberlistUiAutoConfiguration {
   UiHub memberlistUiHub(
       ClusterViews views,
       Recorders recorders,
-      Supplier<JoinProgress> join,
+      JoinProgress.Source join,
       MemberlistUiProperties properties,
       ObjectProvider<Clock> clock,
       ObjectProvider<OverviewSource> overview,
@@ -84,7 +83,7 @@ public final class MemberlistUiAutoConfiguration {
             views,
             recorders,
             new PageHead(application, properties.isTraffic()),
-            join,
+            join::get,
             clock.getIfUnique(Clock::systemUTC),
             UiPaths.maxClients(properties));
     overview.ifUnique(hub::show);
