@@ -34,7 +34,7 @@ public interface JoinProgress {
    * @hidden
    */
   @FunctionalInterface
-  interface Source {
+  public interface Source {
 
     /** Returns the progress without blocking. */
     JoinProgress get();

@@ -2,7 +2,7 @@ package io.memberlist.spring.autoconfigure;
 
 import io.memberlist.Internal;
 import io.memberlist.Memberlist;
-import io.memberlist.spring.internal.Decorator;
+import io.memberlist.spring.internal.delegate.Decorator;
 
 /**
  * Decorates the auto-configured node. Beans of this type are applied in order.

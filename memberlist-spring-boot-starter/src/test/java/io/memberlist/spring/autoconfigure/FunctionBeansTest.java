@@ -48,7 +48,8 @@ class FunctionBeansTest {
 
       assertThat(beans).containsKeys("memberlistSeeds", "memberlistObservation", "memberlistUiHub");
       assertThat(beans.keySet())
-          .filteredOn(name -> isOurs(name, beans.get(name)) && isFunction(beans.get(name).getClass()))
+          .filteredOn(
+              name -> isOurs(name, beans.get(name)) && isFunction(beans.get(name).getClass()))
           .isEmpty();
     }
   }

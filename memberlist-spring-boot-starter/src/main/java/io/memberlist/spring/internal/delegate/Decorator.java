@@ -1,4 +1,4 @@
-package io.memberlist.spring.internal;
+package io.memberlist.spring.internal.delegate;
 
 /**
  * Stands in for {@code UnaryOperator} in the type of a bean, which Spring Cloud Stream would take
