@@ -132,16 +132,22 @@ public final class MemberlistEndpointAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     MemberlistEndpointWebExtension memberlistEndpointWebExtension(
-        MemberlistEndpoint endpoint, Memberlist memberlist, JoinBoard board, Seeds seeds) {
-      return new MemberlistEndpointWebExtension(endpoint, memberlist, board, seeds);
+        MemberlistEndpoint endpoint,
+        Memberlist memberlist,
+        JoinBoard board,
+        Seeds seeds,
+        Environment environment) {
+      return new MemberlistEndpointWebExtension(
+          endpoint, memberlist, board, seeds, WriteAccess.of(environment));
     }
 
     @Bean
     @ConditionalOnAvailableEndpoint(
         endpoint = MemberlistEndpoint.class,
         exposure = EndpointExposure.JMX)
-    MemberlistEndpointJmxExtension memberlistEndpointJmxExtension(MemberlistEndpoint endpoint) {
-      return new MemberlistEndpointJmxExtension(endpoint);
+    MemberlistEndpointJmxExtension memberlistEndpointJmxExtension(
+        MemberlistEndpoint endpoint, Environment environment) {
+      return new MemberlistEndpointJmxExtension(endpoint, WriteAccess.of(environment));
     }
   }
 }

@@ -1,11 +1,9 @@
 package io.memberlist.spring.autoconfigure.actuate;
 
-import java.time.Duration;
 import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.jmx.annotation.EndpointJmxExtension;
-import org.springframework.boot.convert.DurationStyle;
 import org.springframework.lang.Nullable;
 
 /**
@@ -17,9 +15,11 @@ import org.springframework.lang.Nullable;
 public class MemberlistEndpointJmxExtension {
 
   private final MemberlistEndpoint delegate;
+  private final WriteAccess access;
 
-  MemberlistEndpointJmxExtension(MemberlistEndpoint delegate) {
+  MemberlistEndpointJmxExtension(MemberlistEndpoint delegate, WriteAccess access) {
     this.delegate = delegate;
+    this.access = access;
   }
 
   /** Delegates to {@link MemberlistEndpoint#section}. */
@@ -42,22 +42,21 @@ public class MemberlistEndpointJmxExtension {
       @Nullable String timeout,
       @Nullable String key,
       @Nullable Boolean primary) {
-    return delegate.operate(operation, seeds, duration(timeout), key, primary);
-  }
-
-  private static @Nullable Duration duration(@Nullable String text) {
-    return text == null || text.isBlank() ? null : DurationStyle.detectAndParse(text.strip());
+    access.require();
+    return delegate.operate(operation, seeds, Timeouts.parse(timeout), key, primary);
   }
 
   /** Delegates to {@link MemberlistEndpoint#change}. */
   @WriteOperation
   public Object change(String section, String name, @Nullable String value) {
+    access.require();
     return delegate.change(section, new String[] {name}, value);
   }
 
   /** Delegates to {@link MemberlistEndpoint#remove}. */
   @DeleteOperation
   public void remove(String section, String name) {
+    access.require();
     delegate.remove(section, name);
   }
 }

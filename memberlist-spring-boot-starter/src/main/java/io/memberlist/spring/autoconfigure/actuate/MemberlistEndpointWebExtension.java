@@ -31,9 +31,15 @@ public class MemberlistEndpointWebExtension {
   private final Memberlist memberlist;
   private final JoinBoard board;
   private final Seeds seeds;
+  private final WriteAccess access;
 
   MemberlistEndpointWebExtension(
-      MemberlistEndpoint delegate, Memberlist memberlist, JoinBoard board, Seeds seeds) {
+      MemberlistEndpoint delegate,
+      Memberlist memberlist,
+      JoinBoard board,
+      Seeds seeds,
+      WriteAccess access) {
+    this.access = access;
     this.board = board;
     this.seeds = seeds;
     this.delegate = delegate;
@@ -54,10 +60,21 @@ public class MemberlistEndpointWebExtension {
     };
   }
 
-  /** Dispatches to {@link #operate}, or to {@link #change} if the path includes a name. */
+  /** Takes every POST, and checks the access and the timeout before {@link #write}. */
   @WriteOperation
-  public WebEndpointResponse<Object> write(
+  public WebEndpointResponse<Object> post(
       @Selector(match = Match.ALL_REMAINING) String[] path,
+      @Nullable String seeds,
+      @Nullable String timeout,
+      @Nullable String key,
+      @Nullable Boolean primary,
+      @Nullable String value) {
+    return ifAllowed(() -> write(path, seeds, Timeouts.parse(timeout), key, primary, value));
+  }
+
+  /** Dispatches to {@link #operate}, or to {@link #change} if the path includes a name. */
+  public WebEndpointResponse<Object> write(
+      String[] path,
       @Nullable String seeds,
       @Nullable Duration timeout,
       @Nullable String key,
@@ -74,7 +91,17 @@ public class MemberlistEndpointWebExtension {
   /** Dispatches to {@link #remove}. */
   @DeleteOperation
   public WebEndpointResponse<Object> delete(@Selector(match = Match.ALL_REMAINING) String... path) {
-    return path.length == 0 ? error(missingOperation()) : remove(path[0], rest(path));
+    return ifAllowed(
+        () -> path.length == 0 ? error(missingOperation()) : remove(path[0], rest(path)));
+  }
+
+  private WebEndpointResponse<Object> ifAllowed(Supplier<WebEndpointResponse<Object>> operation) {
+    try {
+      access.require();
+      return operation.get();
+    } catch (EndpointException e) {
+      return error(e);
+    }
   }
 
   private static EndpointException missingOperation() {

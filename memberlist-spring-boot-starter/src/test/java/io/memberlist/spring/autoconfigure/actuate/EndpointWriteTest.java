@@ -12,11 +12,14 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the endpoint does with the node, over HTTP. */
 class EndpointWriteTest {
@@ -296,5 +299,17 @@ class EndpointWriteTest {
     var peer = peers.join(name, application.seed());
     await().until(() -> node().node(name).isPresent());
     return peer;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1min", "9999999999999999s", "99999999999999999999"})
+  void aTimeoutThatCannotBeReadIsRefusedWithTheReason(String timeout) {
+    for (var operation : List.of("/leave", "/jobs/billing")) {
+      var refusal = application.post(ROOT + operation, "{\"timeout\":\"" + timeout + "\"}");
+
+      assertThat(refusal.status()).isEqualTo(400);
+      assertThat(refusal.json().at("/error").asString()).contains(timeout, "30s", "milliseconds");
+    }
+    assertThat(node().status()).isEqualTo(Memberlist.Status.RUNNING);
   }
 }
