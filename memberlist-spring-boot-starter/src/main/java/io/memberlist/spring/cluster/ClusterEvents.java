@@ -19,6 +19,7 @@ import io.memberlist.spring.internal.events.EventReader;
 import io.memberlist.spring.internal.events.EventSettings;
 import io.memberlist.spring.internal.events.EventWriter;
 import io.memberlist.spring.internal.events.LocalOnlyWarning;
+import io.memberlist.spring.internal.events.TransactionalListeners;
 import io.memberlist.spring.internal.events.legacy.Envelope;
 import io.memberlist.spring.internal.events.legacy.OldMembers;
 import io.memberlist.spring.internal.status.EventBacklog;
@@ -37,6 +38,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.util.Assert;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -181,6 +183,9 @@ public final class ClusterEvents
     parts.listeners().release();
     connection.tryOpen(0);
     watchTransactions(false);
+    if (publisher instanceof AbstractApplicationContext context) {
+      TransactionalListeners.check(context, types);
+    }
   }
 
   private void watchTransactions(boolean publishing) {

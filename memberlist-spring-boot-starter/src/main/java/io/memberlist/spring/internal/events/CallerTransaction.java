@@ -6,7 +6,7 @@ import org.springframework.util.ClassUtils;
 /** Tells whether the calling thread is in a transaction. Works without spring-tx. */
 public final class CallerTransaction {
 
-  private static final boolean PRESENT =
+  static final boolean PRESENT =
       ClassUtils.isPresent(
           "org.springframework.transaction.TransactionManager",
           CallerTransaction.class.getClassLoader());

@@ -3,14 +3,18 @@ package io.memberlist.spring.internal.events;
 import io.memberlist.spring.cluster.ClusterEvent;
 import io.memberlist.spring.cluster.ReceivedClusterEvent;
 import io.memberlist.spring.event.MemberlistEvent;
+import io.memberlist.spring.internal.BeanClasses;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.HierarchicalBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -25,6 +29,7 @@ import org.springframework.core.MethodIntrospector.MetadataLookup;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.util.ClassUtils;
 
 /**
  * The types of cluster events that listeners of an application hear, by the declarations of its
@@ -34,6 +39,7 @@ public final class HeardTypes {
 
   private final Set<Class<?>> types = new LinkedHashSet<>();
   private final Map<AbstractApplicationContext, Integer> listenerCounts = new HashMap<>();
+  private final Map<String, List<ResolvableType>> transactional = new TreeMap<>();
   private boolean open;
 
   /**
@@ -68,6 +74,11 @@ public final class HeardTypes {
     return open;
   }
 
+  /** The events of each method that runs only in a transaction, by {@code Class.method}. */
+  Map<String, List<ResolvableType>> transactional() {
+    return transactional;
+  }
+
   /** Whether listeners have been added or removed since this instance was created. */
   public boolean isOutdated() {
     return listenerCounts.entrySet().stream()
@@ -76,7 +87,7 @@ public final class HeardTypes {
 
   private void look(ConfigurableListableBeanFactory beans, String name) {
     try {
-      look(beans, name, AutoProxyUtils.determineTargetClass(beans, name));
+      look(beans, name, BeanClasses.of(beans, name));
     } catch (RuntimeException | LinkageError e) {
       // of a bean that needs a missing library, for example, nothing can be said
     }
@@ -106,11 +117,15 @@ public final class HeardTypes {
   }
 
   private void look(Class<?> type, Method method, EventListener listener) {
-    for (var event : listener.classes()) {
-      hear(ResolvableType.forClass(event));
-    }
-    if (listener.classes().length == 0 && method.getParameterCount() == 1) {
-      hear(ResolvableType.forMethodParameter(method, 0, type));
+    var events =
+        listener.classes().length == 0 && method.getParameterCount() == 1
+            ? List.of(ResolvableType.forMethodParameter(method, 0, type))
+            : Stream.of(listener.classes()).map(ResolvableType::forClass).toList();
+    events.forEach(this::hear);
+    // @TransactionalEventListener overrides this attribute with its fallbackExecution.
+    if (!listener.defaultExecution()) {
+      var name = ClassUtils.getUserClass(type).getSimpleName() + "." + method.getName();
+      transactional.computeIfAbsent(name, any -> new ArrayList<>()).addAll(events);
     }
   }
 

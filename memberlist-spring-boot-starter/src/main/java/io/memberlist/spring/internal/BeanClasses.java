@@ -1,0 +1,21 @@
+package io.memberlist.spring.internal;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.SpringProxy;
+import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.InfrastructureProxy;
+
+/** Finds the class of a bean behind Spring's proxies and ours. It creates no bean. */
+public final class BeanClasses {
+
+  private BeanClasses() {}
+
+  public static @Nullable Class<?> of(ConfigurableListableBeanFactory beans, String name) {
+    return beans.containsSingleton(name)
+            && beans.getSingleton(name) instanceof InfrastructureProxy proxy
+            && !(proxy instanceof SpringProxy)
+        ? proxy.getWrappedObject().getClass()
+        : AutoProxyUtils.determineTargetClass(beans, name);
+  }
+}
