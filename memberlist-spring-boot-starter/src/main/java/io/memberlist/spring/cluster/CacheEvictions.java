@@ -17,6 +17,7 @@ import io.memberlist.spring.internal.cache.Intercepted;
 import io.memberlist.spring.internal.cache.SecondLevel;
 import io.memberlist.spring.internal.cache.SharedCaches;
 import io.memberlist.spring.internal.cache.UnsharedCaches;
+import io.memberlist.spring.internal.config.NameLists;
 import io.memberlist.spring.internal.lifecycle.BackgroundTasks;
 import io.memberlist.spring.internal.lifecycle.NodeKeeper;
 import io.memberlist.spring.internal.status.CacheStatus;
@@ -45,6 +46,7 @@ import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.AbstractCacheInvoker;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ApplicationEventPublisherAware;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.EventListener;
 
 /**
@@ -134,7 +136,7 @@ public final class CacheEvictions
       Set<String> sharedStoreManagers,
       Supplier<ClusterEventPublisher> publisher,
       Supplier<Iterable<CacheManager>> managers) {
-    this.sharedStoreManagers = CacheNames.wordsOf(sharedStoreManagers);
+    this.sharedStoreManagers = NameLists.words(sharedStoreManagers);
     this.publisher = publisher;
     this.managers = managers;
     this.caches =
@@ -155,6 +157,9 @@ public final class CacheEvictions
   @Override
   public void setApplicationEventPublisher(ApplicationEventPublisher listeners) {
     this.listeners = listeners;
+    if (listeners instanceof ConfigurableApplicationContext context) {
+      cacheBeans.setContext(context);
+    }
   }
 
   @Override

@@ -3,13 +3,16 @@ package io.memberlist.spring.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.memberlist.spring.internal.events.HeardTypes;
 import jakarta.annotation.Resource;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.UnsatisfiedDependencyException;
@@ -25,6 +28,9 @@ import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 import org.springframework.context.event.EventListener;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
 
 /** A manager whose class is final, as every Kotlin class is by default, can still be injected. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -237,18 +243,81 @@ class FinalCacheManagerTest extends EvictingContext {
     assertThat(context.getBean(CircularUser.class).manager).isSameAs(primary);
   }
 
-  static final class Listening extends CaffeineCacheManager {
+  @EnableScheduling
+  static class Calls {
+    final List<Object> all = new ArrayList<>();
+
     @EventListener
-    public void on(String event) {}
+    void on(Integer result) {
+      all.add(result);
+    }
   }
 
-  @Test
-  void methodsThatItsProxyHidesFromSpringAreReported(CapturedOutput output) {
-    start(Listening.class, Extended.class);
+  @ClusterEvent("settings-changed")
+  record Changed(String key) {}
 
-    assertThat(output.getOut())
-        .containsOnlyOnce("methods are not called")
-        .contains("class " + Listening.class.getName());
+  static final class Listening extends CaffeineCacheManager {
+    @Autowired Calls calls;
+
+    @EventListener(condition = "!#event.key().isEmpty()")
+    int on(Changed event) {
+      calls.all.add(event.key());
+      return 1;
+    }
+
+    @Scheduled(cron = "0 0 2 29 2 *")
+    void sweep() {
+      calls.all.add("swept");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, false", "true, false", "true, true"})
+  void itsListenersAndJobsRunAsWithoutSharing(boolean shared, boolean lazy, CapturedOutput output) {
+    context.registerBean(Listening.class, it -> it.setLazyInit(lazy));
+    if (shared) {
+      start(Calls.class);
+    } else {
+      context.register(Calls.class);
+      context.refresh();
+    }
+
+    context.publishEvent(new Changed(""));
+    context.publishEvent(new Changed("tea"));
+    var jobs = context.getBean(ScheduledTaskHolder.class).getScheduledTasks();
+    jobs.forEach(job -> job.getTask().getRunnable().run());
+
+    assertThat(context.getBean(Calls.class).all).containsExactly("tea", 1, "swept");
+    assertThat(new HeardTypes(context).types()).contains(Changed.class);
+    assertThat(context.getBeansOfType(CacheManager.class)).hasSize(1);
+    assertThat(output).doesNotContain("cannot be extended");
+  }
+
+  static class ListeningParent extends CaffeineCacheManager {
+    @Autowired Calls calls;
+
+    @EventListener
+    public void inherited(Changed event) {
+      calls.all.add(event.key());
+    }
+  }
+
+  static final class Inheriting extends ListeningParent {}
+
+  static final class Mixed extends ListeningParent {
+    @EventListener
+    public void own(Changed event) {}
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {Inheriting.class, Mixed.class})
+  void anInheritedListenerRunsOnceAndHiddenOnesAreReported(Class<?> type, CapturedOutput output) {
+    start(Calls.class, type);
+
+    context.publishEvent(new Changed("tea"));
+
+    assertThat(context.getBean(Calls.class).all).containsExactly("tea");
+    assertThat(output.getOut().contains("methods are not called")).isEqualTo(type == Mixed.class);
   }
 
   record Listed(List<Extended> managers) {}

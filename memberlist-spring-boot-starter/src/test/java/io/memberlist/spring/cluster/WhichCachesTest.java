@@ -32,6 +32,7 @@ import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.support.NoOpCache;
+import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.cache.support.SimpleCacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -251,14 +252,37 @@ class WhichCachesTest {
   }
 
   @Test
-  void aMisspeltExclusionIsWarnedOf(CapturedOutput output) {
+  void anExclusionOfACacheThatCodeCreatesLaterIsNoWarning(CapturedOutput output) {
     runner
-        .withPropertyValues(ENABLED, "memberlist.cache-eviction.exclude=prcies")
+        .withPropertyValues(ENABLED, "memberlist.cache-eviction.exclude=failed-logins,pins")
+        .withUserConfiguration(Dynamic.class, Prices.class)
+        .run(context -> assertThat(context).hasNotFailed());
+
+    assertThat(output.toString().lines().filter(line -> line.contains("does not exist yet")))
+        .hasSize(2)
+        .allMatch(line -> line.contains("INFO"));
+    assertThat(output).doesNotContain("Unknown cache");
+  }
+
+  @Test
+  void withCachingSwitchedOffNothingIsSaidToBeShared(CapturedOutput output) {
+    runner
+        .withPropertyValues(ENABLED)
+        .withBean(CacheManager.class, NoOpCacheManager::new)
+        .run(
+            context -> assertThat(output).contains("no cache is shared").doesNotContain("Sharing"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"prcies", "price", "PRICES", "prizes"})
+  void aMisspeltExclusionIsWarnedOf(String name, CapturedOutput output) {
+    runner
+        .withPropertyValues(ENABLED, "memberlist.cache-eviction.exclude=" + name)
         .withUserConfiguration(Dynamic.class, Prices.class)
         .run(
             context ->
                 assertThat(output)
-                    .contains("Unknown cache 'prcies' in memberlist.cache-eviction.exclude"));
+                    .contains("Unknown cache '" + name + "' in memberlist.cache-eviction.exclude"));
   }
 
   @Test

@@ -13,6 +13,7 @@ import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -31,6 +32,7 @@ public final class CacheBeans implements SmartInstantiationAwareBeanPostProcesso
   private final Set<String> cachesWithoutProxy = ConcurrentHashMap.newKeySet();
   private @Nullable ConfigurableListableBeanFactory beans;
   private @Nullable FinalManagers finalManagers;
+  private @Nullable ConfigurableApplicationContext context;
 
   /** Creates an instance that changes nothing yet. */
   public CacheBeans(SharedCaches caches) {
@@ -42,6 +44,11 @@ public final class CacheBeans implements SmartInstantiationAwareBeanPostProcesso
     this.beans = beans;
     finalManagers = FinalManagers.makeInjectable(beans);
     beans.addBeanPostProcessor(this);
+  }
+
+  /** Sets where the listeners of a manager that cannot be extended are registered. */
+  public void setContext(ConfigurableApplicationContext context) {
+    this.context = context;
   }
 
   @Override
@@ -90,7 +97,7 @@ public final class CacheBeans implements SmartInstantiationAwareBeanPostProcesso
           type.getName());
     }
     if (finalManagers != null) {
-      finalManagers.created(name, bean, proxy);
+      finalManagers.created(name, bean, proxy, context);
     }
     return proxy;
   }

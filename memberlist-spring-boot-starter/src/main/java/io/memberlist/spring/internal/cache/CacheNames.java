@@ -1,6 +1,8 @@
 package io.memberlist.spring.internal.cache;
 
 import io.memberlist.SettingText;
+import io.memberlist.spring.internal.config.NameLists;
+import io.memberlist.spring.internal.config.Spelling;
 import java.lang.reflect.AnnotatedElement;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -24,26 +26,16 @@ public final class CacheNames {
   static final String CACHES = "memberlist.cache-eviction.caches";
   static final String EXCLUDE = "memberlist.cache-eviction.exclude";
 
-  private final Set<String> words;
+  private static final String UNKNOWN =
+      "Unknown cache '{}' in {}; available caches: {}. Names must match exactly. If the"
+          + " application creates this cache later, {} all the same";
 
-  /** Whole items, because the name of a cache may have a blank in it. */
-  private final Set<String> items = new LinkedHashSet<>();
+  private final Set<String> words;
+  private final Set<String> items;
 
   CacheNames(Collection<String> typed) {
-    words = new LinkedHashSet<>(wordsOf(typed));
-    for (var item : typed) {
-      for (var name : item.split(",", -1)) {
-        items.add(SettingText.plain(name));
-      }
-    }
-  }
-
-  /** Reads a list. If one pair of quotes stood around all of it, binding has torn that apart. */
-  public static List<String> wordsOf(Collection<String> typed) {
-    return SettingText.list(typed).stream()
-        .map(word -> word.replaceAll("^[\"']|[\"']$", ""))
-        .filter(word -> !word.isEmpty())
-        .toList();
+    words = new LinkedHashSet<>(NameLists.words(typed));
+    items = NameLists.items(typed);
   }
 
   Set<String> words() {
@@ -76,29 +68,32 @@ public final class CacheNames {
     return names;
   }
 
-  /** Warns of each name that no manager lists and no annotation uses, without creating a cache. */
+  /**
+   * Reports each name that no manager lists and no annotation uses, without creating a cache. An
+   * excluded cache is often created by code, so its name is only suspect if another is similar.
+   */
   public static void check(SharedCaches caches, ConfigurableListableBeanFactory beans) {
     var known = new TreeSet<>(caches.existing());
     if (!known.containsAll(caches.listed().words) || !known.containsAll(caches.excluded().words)) {
       known.addAll(annotated(beans));
     }
-    caches.listed().warnUnlessIn(known, CACHES, "its evictions are sent");
-    caches.excluded().warnUnlessIn(known, EXCLUDE, "it is excluded");
-  }
-
-  private void warnUnlessIn(Set<String> known, String property, String effect) {
-    var ofKnownItems = SettingText.list(items.stream().filter(known::contains).toList());
-    for (var name : words) {
-      if (!known.contains(name) && !ofKnownItems.contains(name)) {
-        log.warn(
-            "Unknown cache '{}' in {}; available caches: {}. Names must match exactly. If the"
-                + " application creates this cache later, {} all the same",
-            name,
-            property,
-            known,
-            effect);
+    for (var name : caches.listed().notIn(known)) {
+      log.warn(UNKNOWN, name, CACHES, known, "its evictions are sent");
+    }
+    var excluded = caches.excluded();
+    for (var name : excluded.notIn(known)) {
+      if (known.stream().anyMatch(it -> !excluded.contains(it) && Spelling.isSimilar(name, it))) {
+        log.warn(UNKNOWN, name, EXCLUDE, known, "it is excluded");
+      } else {
+        log.info(
+            "The cache '{}' in {} does not exist yet, and is excluded once it does", name, EXCLUDE);
       }
     }
+  }
+
+  private List<String> notIn(Set<String> known) {
+    var ofKnownItems = SettingText.list(items.stream().filter(known::contains).toList());
+    return words.stream().filter(it -> !known.contains(it) && !ofKnownItems.contains(it)).toList();
   }
 
   private static void addJCacheNames(Set<String> names, AnnotatedElement element) {

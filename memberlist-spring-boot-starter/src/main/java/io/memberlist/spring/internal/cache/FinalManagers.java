@@ -23,6 +23,7 @@ import org.springframework.beans.factory.config.DependencyDescriptor;
 import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.cache.CacheManager;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -35,6 +36,9 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
   public record CurrentInjection(InjectionPoint point) {}
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
+
+  private static final String MAKE_EXTENSIBLE =
+      "make the class and its methods non-final and a constructor non-private";
 
   /** Spring ignores a resolvable dependency of the wrong type, and looks at the beans instead. */
   private static final Object NO_CANDIDATE = new Object();
@@ -69,15 +73,26 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
   /**
    * Takes a new bean, since one that is declared as a {@code CacheManager} shows its class late.
    */
-  void created(String name, Object bean, Object proxy) {
+  void created(
+      String name, Object bean, Object proxy, @Nullable ConfigurableApplicationContext context) {
     var type = ClassUtils.getUserClass(bean);
     if (!type.isInstance(proxy) && beans.containsBeanDefinition(name)) {
       add(name, type);
-      if (ProxyLimits.hasMethodsForSpring(type)) {
+      var declaring = ProxyLimits.typesWithMethodsForSpring(bean);
+      if (declaring.stream().allMatch(each -> each.isInstance(proxy))) {
+        return;
+      }
+      // A method that Spring also finds on the proxy would run twice.
+      if (context != null
+          && declaring.stream().noneMatch(each -> each.isInstance(proxy))
+          && beans.getMergedBeanDefinition(name).isSingleton()) {
+        HiddenMethods.register(name, bean, context);
+      } else {
         warnOnce(
             "The cache manager class {} cannot be extended, so with"
-                + " memberlist.cache-eviction.enabled=true its @Scheduled and @EventListener"
-                + " methods are not called. Move them to another bean, or make the class non-final",
+                + " memberlist.cache-eviction.enabled=true its own @Scheduled and @EventListener"
+                + " methods are not called. Move them to another bean, or "
+                + MAKE_EXTENSIBLE,
             type);
       }
     }
@@ -117,8 +132,8 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
       warnOnce(
           "Several cache managers have the class {}, which cannot be extended, so with"
               + " memberlist.cache-eviction.enabled=true they cannot be injected together by it."
-              + " Choose one with a @Qualifier, inject them as CacheManagers, or make the class"
-              + " non-final",
+              + " Choose one with a @Qualifier, inject them as CacheManagers, or "
+              + MAKE_EXTENSIBLE,
           type);
     }
     if (chosen.size() != 1) {
@@ -159,7 +174,8 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
           "with memberlist.cache-eviction.enabled=true the cache managers "
               + names
               + " cannot be injected together by their class,"
-              + " which cannot be extended. Inject them as CacheManagers, or make the class non-final");
+              + " which cannot be extended. Inject them as CacheManagers, or "
+              + MAKE_EXTENSIBLE);
     }
     return names;
   }
@@ -183,7 +199,8 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
     warnOnce(
         "A cache manager is injected by its class {}, which cannot be extended, so evictions made"
             + " through that reference are not sent to other members; all others are. Inject it"
-            + " as a CacheManager, or make the class non-final",
+            + " as a CacheManager, or "
+            + MAKE_EXTENSIBLE,
         type);
     return proxy.getWrappedObject();
   }

@@ -3,10 +3,13 @@ package io.memberlist.spring.internal.cache;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.util.ClassUtils;
 
 /** Finds the members of a class that would behave differently behind a proxy. */
 final class ProxyLimits {
@@ -42,6 +45,14 @@ final class ProxyLimits {
   /** Returns whether a class itself declares scheduled methods or event listeners. */
   static boolean hasMethodsForSpring(Class<?> type) {
     return Arrays.stream(type.getDeclaredMethods()).anyMatch(ProxyLimits::isCalledBySpring);
+  }
+
+  /** Returns the classes and interfaces of a bean that declare such methods. */
+  static List<Class<?>> typesWithMethodsForSpring(Object bean) {
+    var classes = Stream.<Class<?>>iterate(bean.getClass(), Objects::nonNull, Class::getSuperclass);
+    return Stream.concat(classes, ClassUtils.getAllInterfacesAsSet(bean).stream())
+        .filter(type -> isOfApplication(type) && hasMethodsForSpring(type))
+        .toList();
   }
 
   private static boolean isCalledBySpring(Method method) {

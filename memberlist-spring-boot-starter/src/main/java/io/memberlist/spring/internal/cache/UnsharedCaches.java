@@ -11,6 +11,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
 
@@ -95,6 +96,13 @@ public final class UnsharedCaches {
 
   /** Says what is shared, and what is left out unless the application's list says so itself. */
   public static void logLeftOut(SharedCaches caches) {
+    var managers = caches.managers();
+    if (!caches.hasRegions()
+        && !managers.all().isEmpty()
+        && managers.all().stream().allMatch(NoOpCacheManager.class::isInstance)) {
+      log.info("Caching is switched off, as by spring.cache.type=none, so no cache is shared");
+      return;
+    }
     var risk =
         "A shared cache may be emptied at any time, so caches of counters, codes or revoked tokens"
             + " must be named in "
@@ -104,7 +112,6 @@ public final class UnsharedCaches {
       log.info("Sharing the evictions of the caches {}. {}", caches.names(), risk);
       return;
     }
-    var managers = caches.managers();
     var stores = new TreeSet<String>();
     var unknown = new TreeSet<String>();
     for (var name : managers.names()) {

@@ -151,7 +151,7 @@ final class KnownProperties {
     var last = lastSegment(wanted);
     var other = lastSegment(known);
     int group = groupDistance(group(wanted), group(known));
-    int edits = editDistance(last, other);
+    int edits = Spelling.editDistance(last, other);
     if (edits <= Math.min(2, last.length() / 3)) {
       return 3 * edits + group;
     }
@@ -166,7 +166,7 @@ final class KnownProperties {
     }
     var word = lastSegment(wanted).replaceFirst("s$", "");
     boolean similar =
-        editDistance(wanted, known) <= 2
+        Spelling.editDistance(wanted, known) <= 2
             || wanted.contains(".") && lastSegment(known).contains(word);
     return similar ? 1 : 2;
   }
@@ -177,23 +177,5 @@ final class KnownProperties {
 
   private static String lastSegment(String name) {
     return normalize(name.substring(name.lastIndexOf('.') + 1), false).replace("address", "addr");
-  }
-
-  /** Returns the Levenshtein distance. */
-  private static int editDistance(String a, String b) {
-    var row = new int[b.length() + 1];
-    for (int j = 0; j <= b.length(); j++) {
-      row[j] = j;
-    }
-    for (int i = 1; i <= a.length(); i++) {
-      int diagonal = row[0];
-      row[0] = i;
-      for (int j = 1; j <= b.length(); j++) {
-        int changed = diagonal + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
-        diagonal = row[j];
-        row[j] = Math.min(changed, 1 + Math.min(row[j], row[j - 1]));
-      }
-    }
-    return row[b.length()];
   }
 }

@@ -1,0 +1,53 @@
+package io.memberlist.spring.internal.cache;
+
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.EventListenerFactory;
+import org.springframework.context.event.EventListenerMethodProcessor;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+
+/**
+ * Registers the jobs and listeners of a bean whose proxy lacks their methods. Spring's listeners
+ * look their bean up by name, so they get this context, in which the name stands for the bean
+ * itself. It is never refreshed, and passes everything else on to the application's context.
+ */
+final class HiddenMethods extends GenericApplicationContext {
+
+  private final ConfigurableApplicationContext application;
+
+  private HiddenMethods(ConfigurableApplicationContext application) {
+    this.application = application;
+  }
+
+  static void register(String name, Object bean, ConfigurableApplicationContext application) {
+    application
+        .getBeansOfType(ScheduledAnnotationBeanPostProcessor.class, false, false)
+        .forEach((unused, jobs) -> jobs.postProcessAfterInitialization(bean, name));
+
+    var context = new HiddenMethods(application);
+    var beans = context.getBeanFactory();
+    beans.setParentBeanFactory(application.getBeanFactory());
+    beans.registerSingleton(name, bean);
+    application
+        .getBeansOfType(EventListenerFactory.class, false, false)
+        .forEach(beans::registerSingleton);
+    var listeners = new EventListenerMethodProcessor();
+    listeners.setApplicationContext(context);
+    listeners.postProcessBeanFactory(beans);
+    listeners.afterSingletonsInstantiated();
+  }
+
+  @Override
+  public void addApplicationListener(ApplicationListener<?> listener) {
+    application.addApplicationListener(listener);
+  }
+
+  @Override
+  public void publishEvent(Object resultOfListener) {
+    application.publishEvent(resultOfListener);
+  }
+
+  @Override
+  protected void assertBeanFactoryActive() {}
+}

@@ -1,0 +1,32 @@
+package io.memberlist.spring.internal.config;
+
+import io.memberlist.SettingText;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Reads a property that lists the names of caches, beans or jobs. */
+public final class NameLists {
+
+  private NameLists() {}
+
+  /** If one pair of quotes stood around the whole list, binding has torn that apart. */
+  public static List<String> words(Collection<String> typed) {
+    return SettingText.list(typed).stream()
+        .map(word -> word.replaceAll("^[\"']|[\"']$", ""))
+        .filter(word -> !word.isEmpty())
+        .toList();
+  }
+
+  /** Returns whole items, because a name may have a blank in it. */
+  public static Set<String> items(Collection<String> typed) {
+    var items = new LinkedHashSet<String>();
+    for (var item : typed) {
+      for (var name : item.split(",", -1)) {
+        items.add(SettingText.plain(name));
+      }
+    }
+    return items;
+  }
+}
