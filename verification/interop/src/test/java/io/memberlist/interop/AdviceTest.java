@@ -38,6 +38,8 @@ class AdviceTest {
 
         public static void main(String[] args) throws Exception {
           var plain = SpringApplication.run(Orders.class);
+          var job = org.quartz.JobBuilder.newJob(org.quartz.Job.class).storeDurably().build();
+          plain.getBean(org.quartz.Scheduler.class).addJob(job, false);
           var node = plain.getBean(Memberlist.class);
           var clustered =
               SpringApplication.run(

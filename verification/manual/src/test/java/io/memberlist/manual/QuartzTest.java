@@ -3,8 +3,11 @@ package io.memberlist.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.memberlist.Config;
+import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistCoordinatorAutoConfiguration;
+import io.memberlist.spring.internal.advice.Advice;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,7 +33,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.scheduling.quartz.SchedulerFactoryBean;
 import org.springframework.scheduling.quartz.SpringBeanJobFactory;
 
-/** Runs the recipe for Quartz, which follows the real clock. */
+/** Runs the recipe for Quartz, which follows the real clock, and the advice on it. */
 @Tag("long")
 @ExtendWith(OutputCaptureExtension.class)
 class QuartzTest {
@@ -102,5 +105,27 @@ class QuartzTest {
 
   private static List<Instant> reports(CapturedOutput output) {
     return REPORT.matcher(output.getOut()).results().map(r -> Instant.parse(r.group(1))).toList();
+  }
+
+  @Test
+  void theAdviceWaitsForTheFirstJobAndOffersClusteringFirst(CapturedOutput output) {
+    new ApplicationContextRunner()
+        .withUserConfiguration(Quartz.class)
+        .run(
+            context -> {
+              var node = Memberlist.of(Config.lan().name("a").build());
+              new Advice(node, context, List::of).secondInstanceAppeared();
+              assertThat(output).contains("[encryption]").doesNotContain("[quartz]");
+
+              var job = JobBuilder.newJob(Job.class).storeDurably().build();
+              context.getBean(Scheduler.class).addJob(job, false);
+
+              assertThat(output)
+                  .containsSubsequence(
+                      "Cluster Quartz",
+                      "every instance creates at its start",
+                      "runOnce",
+                      "[quartz]");
+            });
   }
 }

@@ -38,10 +38,13 @@ public class MemberlistAdviceProperties {
   /** Whether the advice names classes that schedule jobs in code. */
   private boolean scheduledInCode = true;
 
-  /** Whether the advice names Quartz schedulers that are not clustered. */
+  /** Whether the advice names Quartz schedulers that have jobs and are not clustered. */
   private boolean quartz = true;
 
-  /** Whether the advice names the application's own Caffeine, Guava and Ehcache caches. */
+  /**
+   * Whether the advice names the application's own Caffeine, Guava and Ehcache caches, and its own
+   * CacheManager classes.
+   */
   private boolean ownCaches = true;
 
   /** Whether the advice names handlers that return an SseEmitter. */

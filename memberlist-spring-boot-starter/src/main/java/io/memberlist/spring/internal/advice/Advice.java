@@ -26,8 +26,9 @@ public final class Advice implements ApplicationListener<ContextRefreshedEvent> 
   static final String PREFIX = "memberlist.advice";
 
   private static final String UNSEEN =
-      "The advice cannot see other maps and fields, local files, search indexes, keys that are"
-          + " generated at the start, or rate limits. Check those yourself.";
+      "The advice cannot see other maps and fields, the caches of other libraries such as Shiro,"
+          + " local files, search indexes, keys that are generated at the start, or rate limits."
+          + " Check those yourself.";
 
   /**
    * One thing that the application does per instance.
@@ -66,7 +67,8 @@ public final class Advice implements ApplicationListener<ContextRefreshedEvent> 
     try {
       var binder = Binder.get(context.getEnvironment());
       if (binder.bind(PREFIX + ".enabled", Boolean.class).orElseGet(() -> true)) {
-        checks = new Checks(node, context, unsharedCaches, () -> servletSessions);
+        checks =
+            new Checks(node, context, unsharedCaches, () -> servletSessions, this::logNewItems);
         logNewItems();
       }
     } catch (BindException e) {

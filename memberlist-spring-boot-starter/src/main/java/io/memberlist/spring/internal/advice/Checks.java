@@ -2,6 +2,7 @@ package io.memberlist.spring.internal.advice;
 
 import io.memberlist.Memberlist;
 import io.memberlist.spring.internal.advice.Advice.Item;
+import io.memberlist.spring.internal.config.NameLists;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -34,7 +35,8 @@ final class Checks {
       Memberlist node,
       ConfigurableApplicationContext context,
       Supplier<List<String>> unsharedCaches,
-      BooleanSupplier servletSessions) {
+      BooleanSupplier servletSessions,
+      Runnable changed) {
     var environment = context.getEnvironment();
     var beans = context.getBeanFactory();
     var own = new OwnBeans(beans);
@@ -75,11 +77,13 @@ final class Checks {
             + " MemberlistCoordinator.runOnce.");
     naming(
         "quartz",
-        jobs::unclusteredQuartz,
+        new Quartz(beans, own, changed)::unclustered,
         "Quartz is not clustered, so each instance fires its triggers by itself",
-        "Pass the work of each job to MemberlistCoordinator.runOnce, or cluster Quartz: set"
-            + " spring.quartz.job-store-type=jdbc, and under spring.quartz.properties"
-            + " org.quartz.jobStore.isClustered=true and org.quartz.scheduler.instanceId=AUTO.");
+        "Cluster Quartz: set spring.quartz.job-store-type=jdbc, and under spring.quartz.properties"
+            + " org.quartz.jobStore.isClustered=true and org.quartz.scheduler.instanceId=AUTO."
+            + " Only for triggers that every instance creates at its start, you can instead pass"
+            + " the job's work to MemberlistCoordinator.runOnce. A trigger that is added at run"
+            + " time exists on one instance, where runOnce may skip it.");
     naming(
         "caches",
         () -> unsharedCaches.get().stream().filter(name -> !excludedCaches.contains(name)).toList(),
@@ -92,8 +96,8 @@ final class Checks {
     naming(
         "own-caches",
         SingletonSupplier.of(() -> LocalData.ownCaches(beans, own)),
-        "Caches that are used without Spring's cache abstraction get no evictions from other"
-            + " instances",
+        "Caches that are used without Spring's cache abstraction, or evicted inside a"
+            + " CacheManager class of your own, get no evictions from other instances",
         "Evict them in the listener of a @ClusterEvent. Keep counters, one-time codes and revoked"
             + " tokens in your database.");
     when(
@@ -170,6 +174,9 @@ final class Checks {
   }
 
   private Set<String> list(String property) {
-    return binder.bind(property, Bindable.setOf(String.class)).orElseGet(Set::of);
+    var typed = binder.bind(property, Bindable.listOf(String.class)).orElseGet(List::of);
+    var names = NameLists.items(typed);
+    names.addAll(NameLists.words(typed));
+    return names;
   }
 }

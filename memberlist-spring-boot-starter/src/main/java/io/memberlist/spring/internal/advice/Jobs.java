@@ -29,8 +29,6 @@ import org.springframework.scheduling.config.OneTimeTask;
 import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.scheduling.config.Task;
-import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -144,19 +142,5 @@ final class Jobs {
         .filter(bean -> asksOwnership(bean) || own.uses(bean, MemberlistCoordinator.class))
         .map(Bean::className)
         .collect(toCollection(TreeSet::new));
-  }
-
-  /** Returns the beans' names. Quartz is no dependency of the starter, so it is called by name. */
-  Set<String> unclusteredQuartz() {
-    return own.present("org.quartz.Scheduler").stream()
-        .flatMap(type -> own.existing(type).filter(name -> !isClustered(type, beans.getBean(name))))
-        .collect(toCollection(TreeSet::new));
-  }
-
-  private static boolean isClustered(Class<?> type, Object scheduler) {
-    var getMetaData = ClassUtils.getMethod(type, "getMetaData");
-    var isClustered = ClassUtils.getMethod(getMetaData.getReturnType(), "isJobStoreClustered");
-    var metaData = ReflectionUtils.invokeMethod(getMetaData, scheduler);
-    return Boolean.TRUE.equals(ReflectionUtils.invokeMethod(isClustered, metaData));
   }
 }

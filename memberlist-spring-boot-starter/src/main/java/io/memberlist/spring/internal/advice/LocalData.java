@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.springframework.aop.framework.Advised;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.CacheManager;
 import org.springframework.core.env.Environment;
@@ -26,6 +27,9 @@ final class LocalData {
     "org.ehcache.Cache"
   };
 
+  private static final Pattern PLAIN_PARENT =
+      Pattern.compile("java\\.|org\\.springframework\\.cache\\.");
+
   private static final String EMBEDDED_DATABASE =
       "org.springframework.jdbc.datasource.embedded.EmbeddedDatabase";
 
@@ -37,7 +41,7 @@ final class LocalData {
 
   private LocalData() {}
 
-  /** Returns beans by their names, and fields as {@code Class.field}. */
+  /** Returns beans by their names, fields as {@code Class.field}, and cache managers by class. */
   static Set<String> ownCaches(ConfigurableListableBeanFactory beans, OwnBeans own) {
     var names = new TreeSet<String>();
     for (var type : own.present(CACHE_TYPES)) {
@@ -53,7 +57,18 @@ final class LocalData {
                       .filter(field -> type.isAssignableFrom(field.getType()))
                       .forEach(field -> names.add(bean.className() + "." + field.getName())));
     }
+    own.stream()
+        .filter(bean -> isLocalManager(bean.type(), own))
+        .forEach(bean -> names.add(bean.className()));
     return names;
+  }
+
+  /** A manager that extends one of another library, such as Redis's, has its entries there. */
+  private static boolean isLocalManager(Class<?> type, OwnBeans own) {
+    return CacheManager.class.isAssignableFrom(type)
+        && Stream.<Class<?>>iterate(type.getSuperclass(), Objects::nonNull, Class::getSuperclass)
+            .map(Class::getName)
+            .allMatch(parent -> PLAIN_PARENT.matcher(parent).lookingAt() || own.isOwnClass(parent));
   }
 
   /** Cache eviction covers a cache that the application has handed to one of Spring's managers. */
@@ -90,6 +105,9 @@ final class LocalData {
    * source, but waiting for one might take half a minute.
    */
   private static String urlOf(Object source, String otherwise) {
+    if (source instanceof Advised proxy && !proxy.getTargetSource().isStatic()) {
+      return otherwise; // Any call may create a target, as behind a scoped proxy.
+    }
     return Stream.of("getJdbcUrl", "getUrl", "getURL")
         .map(getter -> ClassUtils.getMethodIfAvailable(source.getClass(), getter))
         .filter(Objects::nonNull)

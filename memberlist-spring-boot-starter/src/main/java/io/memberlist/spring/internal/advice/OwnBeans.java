@@ -1,5 +1,6 @@
 package io.memberlist.spring.internal.advice;
 
+import io.memberlist.spring.internal.BeanClasses;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -7,7 +8,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
@@ -115,9 +115,7 @@ final class OwnBeans {
 
   private @Nullable Class<?> typeOf(String name) {
     var type =
-        beans.containsSingleton(name)
-            ? AutoProxyUtils.determineTargetClass(beans, name)
-            : beans.getType(name, false);
+        beans.containsSingleton(name) ? BeanClasses.of(beans, name) : beans.getType(name, false);
     return type == null ? null : ClassUtils.getUserClass(type);
   }
 

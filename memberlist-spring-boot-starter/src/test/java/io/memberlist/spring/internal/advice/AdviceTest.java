@@ -10,11 +10,13 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.memberlist.Config;
 import io.memberlist.Memberlist;
 import io.memberlist.cluster.Ownership;
+import io.memberlist.spring.cluster.CacheEvictions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
@@ -32,9 +35,13 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
+import org.springframework.cloud.loadbalancer.cache.CaffeineBasedLoadBalancerCacheManager;
+import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheProperties;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.context.annotation.Scope;
+import org.springframework.context.annotation.ScopedProxyMode;
 import org.springframework.http.ResponseEntity;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -105,7 +112,8 @@ class AdviceTest {
     advice.servletSessionCreated();
 
     assertThat(advice.items()).isEmpty();
-    assertThat(advice.unseen().orElseThrow()).contains("maps", "files", "keys", "rate limits");
+    assertThat(advice.unseen().orElseThrow())
+        .contains("maps", "files", "keys", "rate limits", "Shiro");
     assertThat(log.getAll().strip())
         .containsOnlyOnce("cannot see")
         .endsWith(advice.unseen().orElseThrow());
@@ -147,12 +155,19 @@ class AdviceTest {
     }
   }
 
-  @Test
-  void ignoredNamesAreLeftOutAndAnItemGoesWithItsLastName() {
-    unshared.add("prices");
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "daily prices, Mail.flush, Library, Mail.sen",
+        "'daily prices',Mail.flush\nLibrary",
+        "daily prices,\"Mail.flush,Library\"",
+        "daily prices,Mail.flush Library"
+      })
+  void ignoredNamesAreLeftOutAndAnItemGoesWithItsLastName(String list) {
+    unshared.add("daily prices");
     context.register(Mail.class, Library.class);
 
-    var advice = advice("memberlist.advice.ignore=prices, Mail.flush, Library, Mail.sen");
+    var advice = advice("memberlist.advice.ignore=" + list);
 
     assertThat(advice.items()).map(Advice.Item::id).containsExactly("scheduled");
     assertThat(names(advice, "scheduled")).containsExactly("Mail.poll", "Mail.send");
@@ -347,5 +362,46 @@ class AdviceTest {
   @Test
   void aMistakeInItsPropertiesFailsNothing() {
     assertThat(advice("memberlist.advice.caches=perhaps").items()).isEmpty();
+  }
+
+  static class Settings extends CaffeineCacheManager {}
+
+  static final class Tokens extends Settings {}
+
+  /** Stands for the subclass of a manager that has its entries in another store. */
+  static class Remote extends CaffeineBasedLoadBalancerCacheManager {
+    Remote() {
+      super(new LoadBalancerCacheProperties());
+    }
+  }
+
+  @Test
+  void ownCacheManagerClassesAreNamedAlsoBehindTheirProxies() {
+    AutoConfigurationPackages.register(context, getClass().getPackageName());
+    context.registerBean(
+        CacheEvictions.class, () -> new CacheEvictions(Set.of(), () -> event -> "", List::of));
+    context.register(Settings.class, Tokens.class, Remote.class, CaffeineCacheManager.class);
+
+    assertThat(names(advice(), "own-caches")).containsExactly("Settings", "Tokens");
+  }
+
+  static class Scoped {
+    int created;
+
+    @Bean
+    @Scope(scopeName = "prototype", proxyMode = ScopedProxyMode.TARGET_CLASS)
+    PGSimpleDataSource orders() {
+      created++;
+      return new PGSimpleDataSource();
+    }
+  }
+
+  @Test
+  void theTargetOfAScopedDataSourceIsNotCreated() {
+    context.register(Scoped.class);
+
+    assertThat(names(advice("spring.datasource.url=jdbc:h2:mem:shop"), "database"))
+        .containsExactly("orders");
+    assertThat(context.getBean(Scoped.class).created).isZero();
   }
 }
