@@ -83,8 +83,7 @@ final class ActuatorSource implements Source {
    */
   Map<String, @Nullable Object> section(String path, String field) throws IOException {
     var answer = find("/" + path);
-    if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND
-        && find("").status() == HttpURLConnection.HTTP_OK) {
+    if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND && isJson(find(""))) {
       throw unreadable(answer.from(), "this instance is too old for that; ask a newer one", null);
     }
     return parse(
@@ -100,7 +99,14 @@ final class ActuatorSource implements Source {
   private Answer find(String below) throws IOException {
     var path = String.valueOf(base.getPath());
     if (path.endsWith(ENDPOINT)) {
-      return answer(URI.create(base + below));
+      var answer = answer(URI.create(base + below));
+      if (isJson(answer) || path.endsWith(ACTUATOR + ENDPOINT)) {
+        return answer;
+      }
+      // the address of the live page ends like that of the endpoint
+      var beside = base.toString().replaceFirst(ENDPOINT + "$", ACTUATOR + ENDPOINT);
+      var other = answer(URI.create(beside + below));
+      return isJson(other) ? other : answer;
     }
     var usual = base + (path.endsWith(ACTUATOR) ? ENDPOINT : ACTUATOR + ENDPOINT);
     var answer = answer(URI.create(usual + below));
@@ -110,6 +116,10 @@ final class ActuatorSource implements Source {
       return other.status() == HttpURLConnection.HTTP_OK ? other : answer;
     }
     return answer;
+  }
+
+  private static boolean isJson(Answer answer) {
+    return answer.status() == HttpURLConnection.HTTP_OK && answer.body().strip().startsWith("{");
   }
 
   private Answer answer(URI uri) throws IOException {

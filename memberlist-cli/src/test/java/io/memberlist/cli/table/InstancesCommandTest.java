@@ -94,4 +94,22 @@ class InstancesCommandTest {
       assertThat(Cli.run("instances", "--url", actuator.url()).err()).contains("too old");
     }
   }
+
+  @Test
+  void theAddressOfTheLivePageLeadsToTheEndpoint() throws IOException {
+    try (var actuator = new StubActuator("404", VIEW)) {
+      var result = Cli.run("instances", "--url", actuator.url() + "/memberlist/");
+
+      assertThat(actuator.paths()).endsWith("/actuator/memberlist/instances");
+      assertThat(result.out()).contains("1 problem:");
+    }
+  }
+
+  @Test
+  void aLivePageWithoutTheEndpointIsNotCalledTooOld() throws IOException {
+    try (var actuator = new StubActuator("404", "404", "<!doctype html>", "404")) {
+      assertThat(Cli.run("instances", "--url", actuator.url() + "/memberlist/").err())
+          .contains("is the endpoint exposed");
+    }
+  }
 }
