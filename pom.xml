@@ -423,7 +423,8 @@
           <dependency>
             <groupId>org.assertj</groupId>
             <artifactId>assertj-core</artifactId>
-            <version>3.27.3</version>
+            <!-- newer than that Spring Boot's, which has CVE-2026-24400 -->
+            <version>3.27.7</version>
           </dependency>
         </dependencies>
       </dependencyManagement>

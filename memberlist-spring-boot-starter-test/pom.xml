@@ -25,6 +25,13 @@
     <dependency>
       <groupId>io.memberlist</groupId>
       <artifactId>memberlist-test</artifactId>
+      <exclusions>
+        <!-- Spring Boot brings its own version, which Gradle would raise to ours -->
+        <exclusion>
+          <groupId>org.assertj</groupId>
+          <artifactId>assertj-core</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
