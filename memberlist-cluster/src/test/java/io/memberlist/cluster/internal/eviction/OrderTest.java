@@ -285,4 +285,21 @@ class OrderTest {
     assertThat(b.read("tea")).isOne();
     assertThat(b.notices).containsExactly("[inner, outer] SENDER_FAILED");
   }
+
+  @Test
+  void anEventOfAnApplicationThatSharesOnlyWithItselfCostsNoRoundTrip() {
+    start(1);
+    var receiver = join("receiver", "billing", true);
+    cluster.latency(ofMillis(40), ofMillis(40));
+    a.publish(0); // The first message to a member takes longer.
+    cluster.advance(ofSeconds(1));
+    a.send(OUTER, "tea");
+    cluster.advance(ofSeconds(1));
+
+    a.publish(1);
+    cluster.advance(ofSeconds(2));
+
+    assertThat(receiver.heardAt).containsEntry(1, b.heardAt.get(1));
+    assertThat(receiver.overtaken).isEmpty();
+  }
 }

@@ -210,4 +210,24 @@ class FailedMembersTest {
     }
     assertThat(problems()).containsExactly("INSTANCE_FAILED node-2");
   }
+
+  @Test
+  void aNewcomerFromBeforeAFailureDoesNotReplaceItWhileAnotherMemberIsMissing() {
+    add("mail-1");
+    kill("mail-1");
+    add("shop-5");
+    kill("node-2");
+
+    assertThat(problems())
+        .containsExactlyInAnyOrder("MEMBER_FAILED mail-1", "INSTANCE_FAILED node-2");
+  }
+
+  @Test
+  void aReplacedInstanceTakesNoSecondNewcomer() {
+    kill("node-2");
+    add("shop-5");
+    add("shop-6");
+
+    assertThat(all("replaced", "name", "replacedBy")).containsExactly("node-2 shop-5");
+  }
 }
