@@ -45,8 +45,8 @@ public class MemberlistProperties extends MemberlistConfigProperties {
   private boolean standalone;
 
   /**
-   * Whether only members can reach the gossip port. WebSocket, Spring Cloud Bus and requests then
-   * work without a key.
+   * Whether only members can reach the gossip port. WebSocket, Spring Cloud Bus, requests, runNow
+   * and the reports of instances to each other then work without a key.
    */
   private boolean trustedNetwork;
 

@@ -11,7 +11,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 @ConfigurationProperties("memberlist.cache-eviction")
 public class MemberlistCacheEvictionProperties implements CheckedProperties {
 
-  /** Whether removals from local caches are repeated on all other members. */
+  /** Whether removals from local caches are repeated on the other instances of this application. */
   private boolean enabled = false;
 
   /**

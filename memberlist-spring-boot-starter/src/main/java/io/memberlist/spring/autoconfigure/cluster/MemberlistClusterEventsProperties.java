@@ -18,7 +18,10 @@ public class MemberlistClusterEventsProperties implements CheckedProperties {
   private static final String UNUSED =
       "Events travel on a channel. Remove this property once no member runs an older version.";
 
-  /** Whether events are sent to and received from other members. */
+  /**
+   * Whether events are sent to and received from other members. If false, cache evictions are not
+   * shared either.
+   */
   private boolean enabled = true;
 
   /**
