@@ -8,8 +8,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** Finds Quartz's schedulers. It is no dependency of the starter, so it is called by name. */
@@ -71,6 +71,6 @@ final class Quartz {
   }
 
   private static Method method(Class<?> type, String name) {
-    return ClassUtils.getMethod(type, name, (Class<?>[]) null);
+    return Objects.requireNonNull(BeanUtils.findMethodWithMinimalParameters(type, name));
   }
 }
