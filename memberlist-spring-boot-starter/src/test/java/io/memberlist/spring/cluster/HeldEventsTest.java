@@ -63,6 +63,9 @@ class HeldEventsTest {
     var c = start("c", new EvictionSender());
     b.node.join(List.of("a", "c"));
     cluster.awaitConverged();
+    evictions.send(new Eviction("prices", null));
+    a.events.publish(note(0)); // The first event behind an eviction makes b watch for its stop.
+    cluster.advance(ofSeconds(1));
     b.node.shutdown();
     b.node.start();
     b.node.join(List.of("a", "c"));
