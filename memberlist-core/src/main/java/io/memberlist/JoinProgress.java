@@ -27,16 +27,4 @@ public interface JoinProgress {
 
   /** Returns when the next attempt is due; null if none is. */
   @Nullable Instant nextAttempt();
-
-  /**
-   * Supplies the current progress.
-   *
-   * @hidden
-   */
-  @FunctionalInterface
-  public interface Source {
-
-    /** Returns the progress without blocking. */
-    JoinProgress get();
-  }
 }

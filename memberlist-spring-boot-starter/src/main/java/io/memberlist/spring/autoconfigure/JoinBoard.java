@@ -1,5 +1,6 @@
 package io.memberlist.spring.autoconfigure;
 
+import io.memberlist.internal.node.JoinProgressSource;
 import io.memberlist.Internal;
 import io.memberlist.JoinProgress;
 import io.memberlist.Problem;
@@ -15,7 +16,7 @@ import java.util.function.UnaryOperator;
  * @hidden
  */
 @Internal
-public final class JoinBoard implements JoinProgress.Source, FeatureStatus {
+public final class JoinBoard implements JoinProgressSource, FeatureStatus {
 
   private volatile JoinStatus status = JoinStatus.initial(List.of());
   private volatile boolean alone;

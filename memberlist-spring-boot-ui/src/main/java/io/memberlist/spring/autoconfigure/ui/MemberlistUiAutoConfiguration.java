@@ -1,5 +1,6 @@
 package io.memberlist.spring.autoconfigure.ui;
 
+import io.memberlist.internal.node.JoinProgressSource;
 import io.memberlist.Config;
 import io.memberlist.JoinProgress;
 import io.memberlist.Memberlist;
@@ -72,7 +73,7 @@ public final class MemberlistUiAutoConfiguration {
   UiHub memberlistUiHub(
       ClusterViews views,
       Recorders recorders,
-      JoinProgress.Source join,
+      JoinProgressSource join,
       MemberlistUiProperties properties,
       ObjectProvider<Clock> clock,
       ObjectProvider<OverviewSource> overview,

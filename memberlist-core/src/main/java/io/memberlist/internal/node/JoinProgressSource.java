@@ -1,0 +1,14 @@
+package io.memberlist.internal.node;
+
+import io.memberlist.JoinProgress;
+
+/**
+ * Lets the live page ask the starter how the join is going. A bean of the type {@code Supplier}
+ * would be taken for one of the application's functions by Spring Cloud Stream.
+ */
+@FunctionalInterface
+public interface JoinProgressSource {
+
+  /** Returns the progress without blocking. */
+  JoinProgress get();
+}
