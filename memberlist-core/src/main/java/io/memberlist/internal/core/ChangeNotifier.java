@@ -19,7 +19,7 @@ import java.util.Map;
 /** Turns changes of the member table into events, metrics and log lines. */
 final class ChangeNotifier {
 
-  private static final String REMEDY =
+  static final String REMEDY =
       "give each node a unique name (memberlist.name in Spring Boot), or leave it unset";
 
   /** How long a newcomer may take to join again under another name. */

@@ -25,13 +25,16 @@ final class NameConflictCheck {
   private final ProtocolContext context;
   private final Membership membership;
   private final Broadcasts broadcasts;
+  private final NameClaim claim;
   private final long timeoutNanos;
   private final Map<Integer, HolderCheck> checksBySeqNo = new HashMap<>();
 
-  NameConflictCheck(ProtocolContext context, Membership membership, Broadcasts broadcasts) {
+  NameConflictCheck(
+      ProtocolContext context, Membership membership, Broadcasts broadcasts, NameClaim claim) {
     this.context = context;
     this.membership = membership;
     this.broadcasts = broadcasts;
+    this.claim = claim;
     timeoutNanos = 2 * context.config.probeTimeout().toNanos(); // a slow node gets twice the time
   }
 
@@ -44,6 +47,7 @@ final class NameConflictCheck {
     var holder = context.knowsOthers() ? null : findNameHolder(remote);
     if (holder == null) {
       membership.merge(remote, now);
+      claim.onMerged(remote, now);
       callback.accept(null);
     } else if (isPeer(holder, remote)) {
       membership.onNameTaken(holder, initiator, now);
@@ -148,6 +152,7 @@ final class NameConflictCheck {
         callback.accept(holder.address());
       } else {
         membership.merge(remote, now);
+        claim.onMerged(remote, now);
         callback.accept(null);
       }
     }

@@ -86,6 +86,7 @@ public final class Protocol {
   private final Membership membership;
   private final Relay relay;
   private final PromptRefutation refutation;
+  private final NameClaim claim;
   private final NameConflictCheck nameConflict;
   private final PeriodicTask probing;
   private final Prober prober;
@@ -119,7 +120,8 @@ public final class Protocol {
     membership = new Membership(context, broadcasts, rejoin);
     relay = new Relay(context, broadcasts);
     refutation = new PromptRefutation(context, broadcasts);
-    nameConflict = new NameConflictCheck(context, membership, broadcasts);
+    claim = new NameClaim(context, membership, pushPulls);
+    nameConflict = new NameConflictCheck(context, membership, broadcasts, claim);
     probing = new PeriodicTask(context.timers);
     prober = new Prober(context, membership, broadcasts, probing);
     gossiping = new PeriodicTask(context.timers);
@@ -233,6 +235,7 @@ public final class Protocol {
   public void merge(RemoteState remote, long now) {
     if (!stopped) {
       membership.merge(remote, now);
+      claim.onMerged(remote, now);
       armTimers(now);
     }
   }
