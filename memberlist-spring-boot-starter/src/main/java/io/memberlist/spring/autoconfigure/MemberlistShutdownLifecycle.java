@@ -5,6 +5,7 @@ import io.memberlist.spring.event.MemberlistStoppedEvent;
 import io.memberlist.spring.internal.lifecycle.NodeKeeper;
 import io.memberlist.spring.internal.lifecycle.Phases;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationContextAware;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -16,6 +17,9 @@ import org.springframework.context.SmartLifecycle;
  * left by then, is shut down only after their executors.
  */
 public class MemberlistShutdownLifecycle implements SmartLifecycle, ApplicationContextAware {
+
+  /** Spring's bean that closes the STOMP sessions when it stops. */
+  private static final String STOMP_SESSIONS = "subProtocolWebSocketHandler";
 
   private final Memberlist memberlist;
   private final EventQueue events;
@@ -35,6 +39,20 @@ public class MemberlistShutdownLifecycle implements SmartLifecycle, ApplicationC
   @Override
   public void setApplicationContext(ApplicationContext context) {
     this.context = context;
+    if (context instanceof ConfigurableApplicationContext own
+        && own.containsLocalBean(STOMP_SESSIONS)) {
+      closeSessionsFirst(own.getBeanFactory());
+    }
+  }
+
+  /**
+   * Listeners of {@code SessionDisconnectEvent} may send to other instances, but the sessions' own
+   * phase comes long after this one. Spring stops a dependent bean first, whatever its phase.
+   */
+  private static void closeSessionsFirst(ConfigurableListableBeanFactory beans) {
+    for (var name : beans.getBeanNamesForType(MemberlistShutdownLifecycle.class, false, false)) {
+      beans.registerDependentBean(name, STOMP_SESSIONS);
+    }
   }
 
   @Override

@@ -19,7 +19,7 @@ public final class Phases {
    */
   public static final int LIFECYCLE = GRACEFUL_SHUTDOWN + 512;
 
-  /** The node's sockets close after the web server has stopped. */
+  /** The node's sockets close after the web server has stopped and STOMP sessions have ended. */
   public static final int SHUTDOWN = WEB_SERVER - 512;
 
   /** Events are delivered from before the node starts until after it has stopped. */
