@@ -7,12 +7,12 @@ import io.memberlist.OperationTimeoutException;
 import io.memberlist.spring.autoconfigure.announce.ServiceAnnouncement;
 import io.memberlist.spring.event.MemberlistStartedEvent;
 import io.memberlist.spring.internal.config.Durations;
-import io.memberlist.spring.internal.lifecycle.EventsBeforeJoin;
 import io.memberlist.spring.internal.lifecycle.JoinTask;
 import io.memberlist.spring.internal.lifecycle.KeepAlive;
 import io.memberlist.spring.internal.lifecycle.NodeRestarter;
 import io.memberlist.spring.internal.lifecycle.Phases;
 import io.memberlist.spring.internal.lifecycle.StartupLog;
+import io.memberlist.spring.internal.lifecycle.UnfinishedJoin;
 import io.memberlist.spring.internal.lifecycle.WorkerThreads;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -23,6 +23,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.env.Environment;
@@ -212,7 +213,8 @@ public class MemberlistLifecycle implements SmartLifecycle, BeanFactoryAware {
             properties.getJoin().getRetry().toBackoff(),
             events,
             board,
-            WorkerThreads.of(environment, memberlist.config().name(), "join"));
+            WorkerThreads.of(environment, memberlist.config().name(), "join"),
+            CloudPlatform.getActive(environment));
     join = task;
     task.start();
     if (!wait) {
@@ -272,7 +274,7 @@ public class MemberlistLifecycle implements SmartLifecycle, BeanFactoryAware {
     var task = join;
     var timeout = properties.getLeave().getTimeout();
     if (task != null && memberlist.status() == Memberlist.Status.RUNNING) {
-      timeout = EventsBeforeJoin.await(task, board, memberlist, beans, timeout);
+      timeout = UnfinishedJoin.await(task, board, memberlist, beans, timeout);
     }
     cancelJoin();
     leave(timeout);

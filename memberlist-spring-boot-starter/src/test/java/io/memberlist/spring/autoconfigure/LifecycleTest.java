@@ -7,6 +7,7 @@ import static io.memberlist.spring.autoconfigure.Nodes.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Memberlist;
+import io.memberlist.MergeDelegate;
 import io.memberlist.NoSeedReachableException;
 import io.memberlist.NodeState;
 import io.memberlist.join.Backoff;
@@ -18,6 +19,8 @@ import io.memberlist.spring.test.Ports;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -304,6 +307,49 @@ class LifecycleTest {
     await()
         .untilAsserted(
             () -> assertThat(b.node("a").orElseThrow().state()).isEqualTo(NodeState.LEFT));
+  }
+
+  @Test
+  void aRunThatEndsWhileItJoinsStillLeaves() {
+    var b = other("b");
+    var lifecycle = new AtomicReference<MemberlistLifecycle>();
+    MergeDelegate mergesOnlyAtTheStop =
+        members -> await().until(() -> lifecycle.get() != null && !lifecycle.get().isRunning());
+    runner()
+        .withPropertyValues("memberlist.name=a", "memberlist.join.seeds=" + address(b))
+        .withBean(MergeDelegate.class, () -> mergesOnlyAtTheStop)
+        .run(
+            context -> {
+              await().until(() -> b.node("a").isPresent());
+              lifecycle.set(context.getBean(MemberlistLifecycle.class));
+            });
+
+    await().until(() -> b.node("a").orElseThrow().state().deadOrLeft());
+    assertThat(b.node("a").orElseThrow().state()).isEqualTo(NodeState.LEFT);
+  }
+
+  @Test
+  @Tag("long")
+  void aJoinThatNeverEndsDoesNotHoldUpTheStopForTheTimeOfALeave() {
+    var cancelled = new CountDownLatch(1);
+    SeedProvider neverAnswers =
+        () -> {
+          try {
+            new CountDownLatch(1).await();
+          } catch (InterruptedException e) {
+            cancelled.countDown();
+          }
+          return List.of();
+        };
+    runner()
+        .withPropertyValues("memberlist.leave.timeout=1h")
+        .withBean(SeedProvider.class, () -> neverAnswers)
+        .run(
+            context -> {
+              context.getBean(MemberlistLifecycle.class).stop(() -> {});
+
+              await().until(() -> cancelled.getCount() == 0);
+            });
   }
 
   @Test

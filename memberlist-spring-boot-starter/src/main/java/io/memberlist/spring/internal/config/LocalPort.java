@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param noOtherSeeds is asked only when the port is taken, because it creates the seed providers
  */
-record LocalPort(TransportFactory transports, BooleanSupplier noOtherSeeds)
+public record LocalPort(TransportFactory transports, BooleanSupplier noOtherSeeds)
     implements TransportFactory {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.lifecycle");
@@ -29,19 +29,24 @@ record LocalPort(TransportFactory transports, BooleanSupplier noOtherSeeds)
 
   /** Returns whether there is a seed, and each is a loopback address with the default port. */
   static boolean areLocal(List<String> seeds) {
-    return !seeds.isEmpty() && seeds.stream().allMatch(LocalPort::isLocal);
+    return areLoopback(seeds)
+        && seeds.stream().allMatch(seed -> Seed.parse(seed, DEFAULT).port() == DEFAULT);
   }
 
-  private static boolean isLocal(String text) {
+  /** Returns whether there is a seed, and each is a loopback address. */
+  public static boolean areLoopback(List<String> seeds) {
+    return !seeds.isEmpty() && seeds.stream().allMatch(LocalPort::isLoopback);
+  }
+
+  private static boolean isLoopback(String text) {
     if (!PropertyChecks.isUsableSeed(text)) {
       return false;
     }
     var seed = Seed.parse(text, DEFAULT);
     var ip = IpAddress.parse(seed.host());
-    return seed.port() == DEFAULT
-        && (ip == null
-            ? seed.host().equalsIgnoreCase("localhost")
-            : IpAddress.inetAddress(ip).isLoopbackAddress());
+    return ip == null
+        ? seed.host().equalsIgnoreCase("localhost")
+        : IpAddress.inetAddress(ip).isLoopbackAddress();
   }
 
   /**

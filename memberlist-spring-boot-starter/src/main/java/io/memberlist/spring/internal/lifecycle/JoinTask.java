@@ -15,11 +15,13 @@ import io.memberlist.spring.event.JoinAbandonedEvent;
 import io.memberlist.spring.event.JoinFailedEvent;
 import io.memberlist.spring.event.JoinSucceededEvent;
 import io.memberlist.spring.internal.config.Durations;
+import io.memberlist.spring.internal.config.LocalPort;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
+import org.springframework.boot.cloud.CloudPlatform;
 
 /**
  * Runs a {@link RetryingJoin} with the {@code memberlist.join} properties, and turns its progress
@@ -41,7 +44,7 @@ public final class JoinTask implements JoinListener {
   private static final int WARN_EVERY = 10;
 
   /** Seeds that start at the same time as this instance may take this long to answer. */
-  private static final Duration USUAL_START = Duration.ofSeconds(30);
+  static final Duration USUAL_START = Duration.ofSeconds(30);
 
   /** How long the other seeds have to answer once a member is known. */
   private static final long OTHER_SEEDS_NANOS = Duration.ofMillis(300).toNanos();
@@ -58,11 +61,12 @@ public final class JoinTask implements JoinListener {
   private final EventQueue events;
   private final JoinBoard board;
   private final InstantSource clock;
+  private final LoopbackSeeds loopbackSeeds;
   private final int minSeeds;
   private final long maxRetries;
   private final RetryingJoin.Builder builder;
   private @Nullable RetryingJoin join;
-  private boolean cancelled;
+  private volatile boolean cancelled;
   private volatile @Nullable JoinProblem lastProblem;
   private volatile @Nullable Instant failingSince;
   private volatile boolean searching = true;
@@ -76,7 +80,8 @@ public final class JoinTask implements JoinListener {
       Backoff backoff,
       EventQueue events,
       JoinBoard board,
-      ThreadFactory threads) {
+      ThreadFactory threads,
+      @Nullable CloudPlatform platform) {
     this(
         memberlist,
         seeds::forJoin,
@@ -85,7 +90,8 @@ public final class JoinTask implements JoinListener {
         events,
         board,
         threads,
-        InstantSource.system());
+        InstantSource.system(),
+        new LoopbackSeeds(platform, task -> afterUsualStart(threads.newThread(task))));
   }
 
   JoinTask(
@@ -96,8 +102,10 @@ public final class JoinTask implements JoinListener {
       EventQueue events,
       JoinBoard board,
       ThreadFactory threads,
-      InstantSource clock) {
+      InstantSource clock,
+      LoopbackSeeds loopbackSeeds) {
     this.clock = clock;
+    this.loopbackSeeds = loopbackSeeds;
     startedAt = clock.instant();
     this.memberlist = memberlist;
     this.events = events;
@@ -117,6 +125,11 @@ public final class JoinTask implements JoinListener {
     if (properties.isFailFast()) {
       builder.timeout(properties.getTimeout());
     }
+  }
+
+  private static void afterUsualStart(Thread task) {
+    CompletableFuture.delayedExecutor(USUAL_START.toSeconds(), TimeUnit.SECONDS, Runnable::run)
+        .execute(task::start);
   }
 
   public synchronized void start() {
@@ -238,6 +251,8 @@ public final class JoinTask implements JoinListener {
       board.foundAlone();
     }
     attempted.countDown();
+    loopbackSeeds.onFailure(
+        failure.seeds(), () -> !cancelled && !board.status().joined() && isCutOff());
     boolean repeated = previous != null && reasons.equals(previous.reasons());
     if (failure.alone() && repeated) {
       return;
@@ -245,9 +260,10 @@ public final class JoinTask implements JoinListener {
     events.add(origin -> new JoinFailedEvent(origin, attempt, reasons, pause));
     if (failure.alone()) {
       log.info(
-          "This node is alone: no other member answered, at {}. Waiting for others to join; if a"
+          "This node is alone: no other member answered, at {}. {}Waiting for others to join; if a"
               + " cluster already exists, add one of its members to 'memberlist.join.seeds'.",
-          memberlist.localNode().addressText());
+          memberlist.localNode().addressText(),
+          LocalPort.areLoopback(failure.seeds()) ? LoopbackSeeds.UNREACHABLE + ". " : "");
       return;
     }
     log.atLevel(levelOf(problem, attempt, repeated, now))

@@ -1,6 +1,7 @@
 package io.memberlist.spring.internal.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -20,12 +21,18 @@ import io.memberlist.spring.autoconfigure.MemberlistProperties;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.NullSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeanUtils;
+import org.springframework.boot.cloud.CloudPlatform;
 
 /** A join that fails is worth a warning only if the seeds cannot merely be starting too. */
 class JoinLogTest {
@@ -34,16 +41,23 @@ class JoinLogTest {
   private final ListAppender<ILoggingEvent> log = new ListAppender<>();
   private Instant now = Instant.EPOCH;
   private int attempts;
-  private final JoinTask task =
-      new JoinTask(
-          Memberlist.of(Config.lan().name("a").build()),
-          List::of,
-          new MemberlistProperties.Join(),
-          Backoff.DEFAULT,
-          new EventQueue(new MemberlistProperties()),
-          BeanUtils.instantiateClass(JoinBoard.class),
-          Thread::new,
-          () -> now);
+  private final List<Runnable> afterThirtySeconds = new ArrayList<>();
+  private final Memberlist node =
+      Memberlist.of(Config.lan().name("a").bindAddr("127.0.0.1").bindPort(0).build());
+  private JoinTask task = taskOn(null);
+
+  private JoinTask taskOn(CloudPlatform platform) {
+    return new JoinTask(
+        node,
+        List::of,
+        new MemberlistProperties.Join(),
+        Backoff.DEFAULT,
+        new EventQueue(new MemberlistProperties()),
+        BeanUtils.instantiateClass(JoinBoard.class),
+        Thread::new,
+        () -> now,
+        new LoopbackSeeds(platform, afterThirtySeconds::add));
+  }
 
   @BeforeEach
   void listen() {
@@ -56,6 +70,7 @@ class JoinLogTest {
   void stopListening() {
     logger.detachAppender(log);
     logger.setLevel(null);
+    node.shutdown();
   }
 
   private List<Level> failAt(int second, String reason) {
@@ -83,5 +98,88 @@ class JoinLogTest {
   @Test
   void aWrongKeyIsWarnedOfAtOnce() {
     assertThat(failAt(0, "could not decrypt the answer")).containsExactly(Level.WARN);
+  }
+
+  private void findOnlyItself(CloudPlatform platform, String... seeds) {
+    node.start();
+    task = taskOn(platform);
+    var cause = new MemberlistException("only this node itself answered");
+    for (int attempt = 1; attempt <= 3; attempt++) {
+      task.onFailure(
+          attempt,
+          new JoinFailure(List.of(seeds), new JoinResult(1, 0, List.of()), cause, true),
+          Duration.ofSeconds(1));
+    }
+  }
+
+  private List<String> logged(Level level) {
+    return log.list.stream()
+        .filter(line -> line.getLevel().equals(level))
+        .map(ILoggingEvent::getFormattedMessage)
+        .toList();
+  }
+
+  private List<String> warningsAfterThirtySeconds() {
+    afterThirtySeconds.forEach(Runnable::run);
+    return logged(Level.WARN);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "localhost:7946",
+        "LOCALHOST",
+        "127.0.0.1:7000",
+        "[::1]:7946",
+        "localhost 127.0.0.1"
+      })
+  void loopbackSeedsOnAPlatformAreWarnedOfOnceAfterThirtySeconds(String seeds) {
+    findOnlyItself(CloudPlatform.KUBERNETES, seeds.split(" "));
+    assertThat(logged(Level.WARN)).isEmpty();
+
+    assertThat(warningsAfterThirtySeconds())
+        .singleElement(STRING)
+        .contains(
+            "instances on other hosts cannot find", "memberlist.join.seeds", "headless Service");
+  }
+
+  @ParameterizedTest
+  @NullSource
+  @EnumSource(names = "NONE")
+  void elsewhereTheInfoLineSaysIt(CloudPlatform none) {
+    findOnlyItself(none, "localhost:7946");
+
+    assertThat(warningsAfterThirtySeconds()).isEmpty();
+    assertThat(logged(Level.INFO))
+        .singleElement(STRING)
+        .startsWith("This node is alone")
+        .contains("instances on other hosts cannot find");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"orders-gossip", "localhost:7946 a/10.0.0.5:7946"})
+  void theFirstInstanceWithOtherSeedsIsNotWarned(String seeds) {
+    findOnlyItself(CloudPlatform.KUBERNETES, seeds.split(" "));
+
+    assertThat(warningsAfterThirtySeconds()).isEmpty();
+    assertThat(logged(Level.INFO)).singleElement(STRING).doesNotContain("other hosts");
+  }
+
+  @Test
+  void anInstanceThatHasBeenJoinedIsNotWarned() {
+    findOnlyItself(CloudPlatform.KUBERNETES, "localhost:7946");
+
+    task.onJoined(4, 0);
+
+    assertThat(warningsAfterThirtySeconds()).isEmpty();
+  }
+
+  @Test
+  void anInstanceThatIsStoppingIsNotWarned() {
+    findOnlyItself(CloudPlatform.KUBERNETES, "localhost:7946");
+
+    task.cancel();
+
+    assertThat(warningsAfterThirtySeconds()).isEmpty();
   }
 }

@@ -12,8 +12,12 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
-/** Saves the events of an application that stops before it has joined, such as a short job. */
-public final class EventsBeforeJoin {
+/**
+ * Lets an application that stops before it has joined, such as a short job, finish its join. A seed
+ * may have accepted the node already, and would take it for failed unless it leaves. Its events
+ * need the members too.
+ */
+public final class UnfinishedJoin {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
@@ -22,10 +26,13 @@ public final class EventsBeforeJoin {
 
   private static final Duration LEAST_FOR_LEAVING = Duration.ofSeconds(1);
 
-  private EventsBeforeJoin() {}
+  /** The wait if no events depend on it, which is all that a silent seed then adds to the stop. */
+  private static final Duration WITHOUT_EVENTS = Duration.ofSeconds(2);
+
+  private UnfinishedJoin() {}
 
   /**
-   * Lets the first attempt to join end if events wait for it, and reports them if it fails.
+   * Waits for the first attempt to join, and reports the events that are lost if it fails.
    *
    * @param timeout the time for leaving
    * @return the time that is left for leaving
@@ -39,6 +46,7 @@ public final class EventsBeforeJoin {
     var counts = board.status().joined() ? null : counts(beans);
     long published = counts == null ? 0 : counts.get(Outcome.PUBLISHED);
     if (counts == null || published == 0) {
+      join.attemptEndsWithin(WITHOUT_EVENTS);
       return timeout;
     }
     var limit = timeout.isZero() ? LONGEST : timeout;

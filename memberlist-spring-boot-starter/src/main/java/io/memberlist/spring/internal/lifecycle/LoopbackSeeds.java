@@ -1,0 +1,57 @@
+package io.memberlist.spring.internal.lifecycle;
+
+import io.memberlist.spring.internal.config.Durations;
+import io.memberlist.spring.internal.config.LocalPort;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.cloud.CloudPlatform;
+
+/**
+ * Warns once of a seed such as {@code localhost} that has been deployed. It suits a laptop, but on
+ * a cloud platform each instance takes itself for the first member, and nothing fails.
+ */
+final class LoopbackSeeds {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.join");
+
+  static final String UNREACHABLE =
+      "All seeds are loopback addresses, so instances on other hosts cannot find this one";
+
+  private final @Nullable CloudPlatform platform;
+  private final Executor afterUsualStart;
+  private boolean scheduled;
+
+  LoopbackSeeds(@Nullable CloudPlatform platform, Executor afterUsualStart) {
+    this.platform = platform;
+    this.afterUsualStart = afterUsualStart;
+  }
+
+  /** The warning does not wait for a further attempt, which may come much later or never. */
+  void onFailure(List<String> seeds, BooleanSupplier stillAlone) {
+    if (scheduled
+        || platform == null
+        || platform == CloudPlatform.NONE
+        || !LocalPort.areLoopback(seeds)) {
+      return;
+    }
+    scheduled = true;
+    afterUsualStart.execute(
+        () -> {
+          if (stillAlone.getAsBoolean()) {
+            log.warn(
+                "This node is still alone after {}, on the platform {}. {}, and each runs all"
+                    + " @RunOnCoordinator jobs itself. Change 'memberlist.join.seeds' from {} to a"
+                    + " name of all instances, such as a headless Service on Kubernetes, or set"
+                    + " 'memberlist.join.jdbc.enabled=true'. A single instance needs no seeds.",
+                Durations.format(JoinTask.USUAL_START),
+                platform,
+                UNREACHABLE,
+                seeds);
+          }
+        });
+  }
+}
