@@ -10,7 +10,7 @@ class UpgradeTest {
 
   @Test
   void aRolloutWithSurgeFromTheLastReleaseLosesNothing() throws Exception {
-    assertNothingIsLost("549a08fa");
+    assertNothingIsLost("b640d371");
   }
 
   /** That release needs a list of caches, and does not keep Hibernate's cache fresh. */

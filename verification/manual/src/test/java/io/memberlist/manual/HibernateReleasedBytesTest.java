@@ -12,20 +12,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import org.hibernate.Session;
 import org.hibernate.SessionFactory;
 import org.hibernate.annotations.Cache;
 import org.hibernate.annotations.CacheConcurrencyStrategy;
+import org.hibernate.annotations.TenantId;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 
 /**
- * The evictions of Hibernate's cache as release 549a08fa wrote them. Old and new members exchange
- * them during an upgrade, so a new format adds a sample and changes none.
+ * The evictions of Hibernate's cache as releases 549a08fa and b640d371 wrote them. Old and new
+ * members exchange them during an upgrade, so a new format adds a sample and changes none.
  */
 @Tag("long")
 class HibernateReleasedBytesTest {
@@ -42,6 +47,20 @@ class HibernateReleasedBytesTest {
       "002064656661756c742d7570646174652d74696d657374616d70732d726567696f6e00057461626c"
           + "65000741727469636c65";
 
+  /** For the note with the identifier 1, of the tenant "acme". */
+  private static final String TENANT_ENTRY =
+      "00056e6f746573000c74656e616e742d656e747279004f746578743a35323a696f2e6d656d626572"
+          + "6c6973742e6d616e75616c2e48696265726e61746552656c6561736564427974657354657374244e"
+          + "6f74656c6f6e673a313a31746578743a343a61636d65";
+
+  @Entity(name = "Note")
+  @Cache(usage = CacheConcurrencyStrategy.READ_WRITE, region = "notes")
+  static class Note {
+    @Id long id;
+    @TenantId String tenant;
+    int stars;
+  }
+
   @Entity(name = "Article")
   @Cache(usage = CacheConcurrencyStrategy.READ_WRITE, region = "articles")
   static class Article {
@@ -51,12 +70,13 @@ class HibernateReleasedBytesTest {
 
   static class Jpa {
     @Bean
-    LocalContainerEntityManagerFactoryBean entityManagerFactory() {
+    LocalContainerEntityManagerFactoryBean entityManagerFactory(Environment environment) {
       var factory = new LocalContainerEntityManagerFactoryBean();
       factory.setDataSource(
           new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1"));
       factory.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
-      factory.setManagedTypes(PersistenceManagedTypes.of(Article.class.getName()));
+      factory.setManagedTypes(
+          PersistenceManagedTypes.of(environment.getRequiredProperty("entity")));
       factory.setJpaPropertyMap(
           Map.of(
               "hibernate.hbm2ddl.auto", "update",
@@ -68,40 +88,100 @@ class HibernateReleasedBytesTest {
     }
   }
 
+  private final List<String> heard = new CopyOnWriteArrayList<>();
+  private Application current;
+  private Application released;
+  private Channel channel;
+  private SessionFactory factory;
+
+  private void start(Class<?> entity) {
+    current =
+        Application.start(
+            "spring.main.sources=" + Jpa.class.getName(),
+            "entity=" + entity.getName(),
+            "memberlist.cache-eviction.enabled=true",
+            "memberlist.name=current");
+    released = Application.start("memberlist.name=released");
+    channel =
+        released
+            .memberlist()
+            .channel("memberlist.caches", (sender, bytes) -> heard.add(HEX.formatHex(bytes)));
+    released.memberlist().join(List.of(current.seed()));
+    await().until(() -> current.memberlist().numMembers() == 2);
+    factory = current.context().getBean(EntityManagerFactory.class).unwrap(SessionFactory.class);
+  }
+
+  @AfterEach
+  void stop() {
+    released.close();
+    current.close();
+  }
+
   @Test
   void anEntityAndItsTable() {
-    var heard = new CopyOnWriteArrayList<String>();
-    try (var current =
-            Application.start(
-                "spring.main.sources=" + Jpa.class.getName(),
-                "memberlist.cache-eviction.enabled=true",
-                "memberlist.name=current");
-        var released = Application.start("memberlist.name=released")) {
-      Channel channel =
-          released
-              .memberlist()
-              .channel("memberlist.caches", (sender, bytes) -> heard.add(HEX.formatHex(bytes)));
-      released.memberlist().join(List.of(current.seed()));
-      await().until(() -> current.memberlist().numMembers() == 2);
-      var factory =
-          current.context().getBean(EntityManagerFactory.class).unwrap(SessionFactory.class);
-      factory.inTransaction(session -> List.of(article(1), article(2)).forEach(session::persist));
+    start(Article.class);
+    factory.inTransaction(session -> List.of(article(1), article(2)).forEach(session::persist));
 
-      factory.inTransaction(session -> session.find(Article.class, 1L).price = 20);
+    factory.inTransaction(session -> session.find(Article.class, 1L).price = 20);
 
-      for (var sample : List.of(ENTRY, TABLE)) {
-        await()
-            .untilAsserted(
-                () -> assertThat(heard).anyMatch(hex -> hex.matches("02.{32}" + sample)));
-      }
-      var cache = factory.getCache();
-      assertThat(cache.containsEntity(Article.class, 1L)).isTrue();
+    awaitEviction(ENTRY);
+    awaitEviction(TABLE);
+    var cache = factory.getCache();
+    assertThat(cache.containsEntity(Article.class, 1L)).isTrue();
 
-      channel.send("current", HEX.parseHex("0200000000000000070000000000000001" + ENTRY));
+    sendEviction(ENTRY);
 
-      await().until(() -> !cache.containsEntity(Article.class, 1L));
-      assertThat(cache.containsEntity(Article.class, 2L)).isTrue();
+    await().until(() -> !cache.containsEntity(Article.class, 1L));
+    assertThat(cache.containsEntity(Article.class, 2L)).isTrue();
+  }
+
+  @Test
+  void anEntityOfATenant() {
+    start(Note.class);
+    asTenant(session -> List.of(session.merge(note(1)), session.merge(note(2))));
+
+    asTenant(session -> session.find(Note.class, 1L).stars = 3);
+
+    awaitEviction(TENANT_ENTRY);
+    // Hibernate does not see this change, so only a note that was evicted shows it.
+    asTenant(
+        session ->
+            session.doReturningWork(
+                connection ->
+                    connection.createStatement().executeUpdate("update Note set stars=5")));
+    assertThat(stars(1)).isEqualTo(3);
+
+    sendEviction(TENANT_ENTRY);
+
+    await().until(() -> stars(1) == 5);
+    assertThat(stars(2)).isZero();
+  }
+
+  private void awaitEviction(String sample) {
+    await().untilAsserted(() -> assertThat(heard).anyMatch(hex -> hex.matches("02.{32}" + sample)));
+  }
+
+  private void sendEviction(String sample) {
+    channel.send("current", HEX.parseHex("0200000000000000070000000000000001" + sample));
+  }
+
+  private <T> T asTenant(Function<Session, T> work) {
+    try (var session = factory.withOptions().tenantIdentifier((Object) "acme").openSession()) {
+      var transaction = session.beginTransaction();
+      var result = work.apply(session);
+      transaction.commit();
+      return result;
     }
+  }
+
+  private int stars(long id) {
+    return asTenant(session -> session.find(Note.class, id).stars);
+  }
+
+  private static Note note(long id) {
+    var note = new Note();
+    note.id = id;
+    return note;
   }
 
   private static Article article(long id) {

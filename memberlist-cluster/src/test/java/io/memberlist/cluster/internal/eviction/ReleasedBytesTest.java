@@ -10,8 +10,8 @@ import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
 /**
- * Evictions and reports as release 09d45f0a wrote them. Old and new members exchange them during an
- * upgrade, so a new format adds a sample and changes none.
+ * Evictions and reports as releases 09d45f0a and b640d371 wrote them. Old and new members exchange
+ * them during an upgrade, so a new format adds a sample and changes none.
  */
 class ReleasedBytesTest {
 
@@ -37,6 +37,22 @@ class ReleasedBytesTest {
     assertReleased(
         new LastHeard(ID, "prices", "a", 500),
         "0300000000000000070000000000000008000670726963657300016100000000000001f4");
+  }
+
+  @Test
+  void anEcho() throws IOException {
+    assertReleased(new CacheMessage.Echo(ID), "04000000000000000700000000000000080000");
+  }
+
+  @Test
+  void theMarkOfAnEvent() {
+    for (boolean ownOnly : new boolean[] {false, true}) {
+      var mark = new Mark(ID, 500, ownOnly);
+      var hex = "0000000000000007000000000000000800000000000001f4" + (ownOnly ? "01" : "00");
+
+      assertThat(HEX.formatHex(mark.encode())).isEqualTo(hex);
+      assertThat(Mark.decode(HEX.parseHex(hex))).isEqualTo(mark);
+    }
   }
 
   private static void assertReleased(CacheMessage message, String hex) throws IOException {

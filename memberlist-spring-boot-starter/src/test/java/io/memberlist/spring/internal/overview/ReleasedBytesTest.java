@@ -19,8 +19,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Questions and reports as release 549a08fa wrote them. Old and new members exchange them during an
- * upgrade, so a new format adds a sample and changes none.
+ * Questions and reports as releases 549a08fa and b640d371 wrote them. Old and new members exchange
+ * them during an upgrade, so a new format adds a sample and changes none.
  */
 class ReleasedBytesTest {
 
@@ -47,6 +47,15 @@ class ReleasedBytesTest {
           + "0000000000000000"
           + "00000001000000000000"
           + "01";
+
+  /** What follows {@link #SPARSE_REPORT} if its job has every detail. */
+  private static final String JOB_DETAILS =
+      "4a0000000100000000"
+          + "0100016100000000000003e800000000000000000001"
+          + "0100016200000000000003e800000000000000050100014500"
+          + "000f4641494c45445f494e5354414e4345"
+          + "0100000000000003e90100000000000003ea0100000000000003eb"
+          + "0100016b";
 
   private final VirtualCluster cluster = VirtualCluster.of(1).nodes(2).joined();
   private final List<String> heard = new ArrayList<>();
@@ -113,6 +122,27 @@ class ReleasedBytesTest {
         .containsExactly(tuple("j", null, null, null));
     assertThat(report.owners()).containsExactly(new InstanceReport.Owner(null, 0, null));
     assertThat(report.truncated()).isTrue();
+  }
+
+  @Test
+  void theDetailsOfAJob() {
+    var job = assertReleased(SPARSE_REPORT + JOB_DETAILS).jobs().get(0);
+
+    assertThat(job.lastRun()).isEqualTo(new JobStatus.Run("a", TIME, Duration.ZERO, null, true));
+    assertThat(job.lastFailure())
+        .isEqualTo(new JobStatus.Run("b", TIME, Duration.ofMillis(5), "E"));
+    assertThat(job.origin()).isEqualTo(JobStatus.Origin.FAILED_INSTANCE);
+    assertThat(job.runningSince()).isEqualTo(TIME.plusMillis(1));
+    assertThat(job.nextRun()).isEqualTo(TIME.plusMillis(2));
+    assertThat(job.waitingSince()).isEqualTo(TIME.plusMillis(3));
+    assertThat(job.blockedBy()).isEqualTo("k");
+  }
+
+  @Test
+  void originsTravelByName() {
+    assertThat(JobStatus.Origin.values())
+        .extracting(Enum::name)
+        .contains("RUNNING_INSTANCE", "FAILED_INSTANCE", "REMOVED", "RUN_ONCE");
   }
 
   /** The release ignores what follows a report, so that is where new fields go. */
