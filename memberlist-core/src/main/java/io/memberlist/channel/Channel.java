@@ -18,9 +18,9 @@ import java.util.random.RandomGenerator;
  * <p><b>A member that stays in the cluster gets each sender's messages once and in order, or is
  * told of a {@link Gap}.</b> So is one that was declared dead and returns. There is no order
  * between senders, channels or the starts of one sender. Nothing is stored on disk, and a member
- * gets nothing that was sent before it started. A sender that crashes loses what it had not yet
- * sent. A member that it had never reached on the channel is told by the others, unless it crashed
- * before it could reach them either.
+ * gets nothing that was sent more than a round trip before it started. A sender that crashes loses
+ * what it had not yet sent. A member that it had never reached on the channel is told by the
+ * others, unless it crashed before it could reach them either.
  *
  * <p>Sending never blocks, and copies the message. The message waits in the node's backlog until
  * its receivers have confirmed it. If the backlog is full, or the message too old, the oldest

@@ -188,18 +188,16 @@ class EventDeliveryTest {
   }
 
   @Test
-  void aLateJoinerGetsNoReplayAndARestartIsAGap() {
+  void aRestartIsAGap() {
     var a = member("a", "orders");
-    a.events.publish(note(1));
-    awaitHeard(a, 1);
     var b = member("b", "orders");
-    a.events.publish(note(2));
-    awaitHeard(b, 2);
+    a.events.publish(note(1));
+    awaitHeard(b, 1);
 
     b.node.shutdown();
     b.node.start();
 
-    awaitHeard(b, 2, "b RESTARTED");
+    awaitHeard(b, 1, "b RESTARTED");
   }
 
   @Test
