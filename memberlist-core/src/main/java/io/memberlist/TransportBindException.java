@@ -26,16 +26,21 @@ public final class TransportBindException extends MemberlistException {
    */
   public TransportBindException(
       String protocol, String address, int port, @Nullable Throwable cause) {
-    super(text(protocol + " port " + port + " on " + address, address, port, cause), cause);
+    this(protocol, address, port, cause, portInUse(address, port, cause));
+  }
+
+  private TransportBindException(
+      String protocol, String address, int port, @Nullable Throwable cause, boolean portInUse) {
+    super(text(protocol + " port " + port + " on " + address, port, cause, portInUse), cause);
     this.protocol = protocol;
     this.address = address;
     this.port = port;
-    this.portInUse = portInUse(address, cause);
+    this.portInUse = portInUse;
   }
 
-  private static String text(String what, String address, int port, @Nullable Throwable cause) {
-    if (portInUse(address, cause)) {
-      boolean special = port > 0 && port < FIRST_UNPRIVILEGED_PORT;
+  private static String text(String what, int port, @Nullable Throwable cause, boolean portInUse) {
+    if (portInUse) {
+      boolean special = port < FIRST_UNPRIVILEGED_PORT;
       return what
           + " is already in use"
           + (special ? ", or this process may not open ports below " + FIRST_UNPRIVILEGED_PORT : "")
@@ -50,13 +55,14 @@ public final class TransportBindException extends MemberlistException {
 
   /**
    * Returns whether the port is taken. The JDK throws the same exception for an address that is not
-   * local, and its message is localized.
+   * local, and its message is localized. So this tries the address with any free port.
    */
-  private static boolean portInUse(String address, @Nullable Throwable cause) {
+  private static boolean portInUse(String address, int port, @Nullable Throwable cause) {
     var ip = IpAddress.parse(address);
     return cause instanceof BindException
+        && port != 0
         && ip != null
-        && MachineAddress.isOfThisMachine(IpAddress.inetAddress(ip));
+        && MachineAddress.canBind(IpAddress.inetAddress(ip));
   }
 
   /** Returns the protocol, {@code UDP} or {@code TCP}. */

@@ -55,6 +55,14 @@ class ExceptionsTest {
   }
 
   @Test
+  void anyFreePortIsNeverInUse() {
+    var e = new TransportBindException("TCP", "127.0.1.1", 0, new BindException("nicht möglich"));
+
+    assertThat(e.portInUse()).isFalse();
+    assertThat(e).hasMessageStartingWith("could not bind TCP port 0 on 127.0.1.1: nicht möglich");
+  }
+
+  @Test
   void joiningKeepsEveryFailureAndItsCause() {
     var address = new InetSocketAddress("10.0.0.7", 7946);
     var cause =

@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.memberlist.NoAdvertiseAddressException;
 import io.memberlist.TransportBindException;
 import io.memberlist.internal.net.IpAddress;
+import io.memberlist.internal.net.LoopbackAddresses;
 import io.memberlist.internal.net.MachineAddress;
 import io.memberlist.metrics.Metric;
 import io.memberlist.metrics.Statistics;
@@ -135,6 +137,16 @@ class NetTransportTest {
   }
 
   @Test
+  void aLoopbackAddressThatTheMachineLacksIsNoPortInUse() {
+    assumeFalse(LoopbackAddresses.exists("127.0.1.1"), "this machine has every loopback address");
+
+    assertThatThrownBy(() -> bound("127.0.1.1", 7946))
+        .isInstanceOfSatisfying(
+            TransportBindException.class, e -> assertThat(e.portInUse()).isFalse())
+        .hasMessageContaining("bindAddr");
+  }
+
+  @Test
   void namesAreNoBindAddresses() {
     assertThatThrownBy(() -> bound("localhost", 0))
         .isInstanceOf(IllegalArgumentException.class)
@@ -145,7 +157,7 @@ class NetTransportTest {
 
   @Test
   void severalAddressesShareAPortAndTheFirstSends() throws Exception {
-    var transport = started("127.0.0.1", "127.0.0.2");
+    var transport = started("127.0.0.1", LoopbackAddresses.assume("127.0.0.2"));
 
     transport.writeTo(bytes("to the second"), 0, 13, address("127.0.0.2", transport.boundPort()));
 

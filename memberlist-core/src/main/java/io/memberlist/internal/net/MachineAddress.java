@@ -8,6 +8,8 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
+import java.net.Proxy;
+import java.net.Socket;
 import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -93,7 +95,20 @@ public record MachineAddress(
     }
   }
 
-  /** Returns whether a socket could be bound to the address, which includes the wildcard. */
+  /**
+   * Returns whether a socket can be bound to the address. Not every loopback address can: macOS has
+   * only 127.0.0.1.
+   */
+  public static boolean canBind(InetAddress address) {
+    try (var socket = new Socket(Proxy.NO_PROXY)) {
+      socket.bind(new InetSocketAddress(address, 0));
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** Returns whether the address is the wildcard, a loopback address or that of an interface. */
   public static boolean isOfThisMachine(InetAddress address) {
     return address.isAnyLocalAddress() || address.isLoopbackAddress() || owner(address) != null;
   }

@@ -3,6 +3,7 @@ package io.memberlist.internal.driver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Memberlist;
+import io.memberlist.internal.net.LoopbackAddresses;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -13,8 +14,9 @@ class AllowListTest {
 
   @Test
   void nodesOfTwoNetworksWithinOneAllowedOneJoin() {
+    var second = LoopbackAddresses.assume("127.0.1.1");
     var a = nodes.start("a", c -> c.cidrsAllowed(List.of("127.0.0.0/8")));
-    var b = nodes.start("b", c -> c.bindAddr("127.0.1.1").cidrsAllowed(List.of("127.0.0.0/8")));
+    var b = nodes.start("b", c -> c.bindAddr(second).cidrsAllowed(List.of("127.0.0.0/8")));
 
     b.join(List.of(Nodes.seed(a)));
 
@@ -24,14 +26,16 @@ class AllowListTest {
 
   @Test
   void aNodeFromElsewhereIsListedByNobodyButItself() {
+    var second = LoopbackAddresses.assume("127.0.1.1");
+    var third = LoopbackAddresses.assume("127.0.2.1");
     var networks = List.of("127.0.0.0/24", "127.0.1.0/24");
     var a = nodes.start("a", c -> c.cidrsAllowed(networks));
-    var b = nodes.start("b", c -> c.bindAddr("127.0.1.1").cidrsAllowed(networks));
+    var b = nodes.start("b", c -> c.bindAddr(second).cidrsAllowed(networks));
     b.join(List.of(Nodes.seed(a)));
     Nodes.members(a, 2);
 
     Memberlist rogue =
-        nodes.start("rogue", c -> c.bindAddr("127.0.2.1").cidrsAllowed(List.of("127.0.0.0/8")));
+        nodes.start("rogue", c -> c.bindAddr(third).cidrsAllowed(List.of("127.0.0.0/8")));
     var result = rogue.join(List.of(Nodes.seed(a), Nodes.seed(b)));
 
     assertThat(result.reached()).isEqualTo(2);

@@ -15,6 +15,7 @@ import io.memberlist.NodeState;
 import io.memberlist.ProtocolMismatchException;
 import io.memberlist.SeedFailure;
 import io.memberlist.VetoException;
+import io.memberlist.internal.net.LoopbackAddresses;
 import io.memberlist.metrics.Metric;
 import io.memberlist.metrics.Statistics;
 import io.memberlist.transport.MockNetwork;
@@ -53,9 +54,10 @@ class JoinTest {
 
   @Test
   void theDefaultPortIsTheOwnOne() {
+    var other = LoopbackAddresses.assume("127.0.0.2");
     var a = nodes.start("a");
     int port = a.config().bindPort();
-    var b = nodes.start("b", c -> c.bindAddr("127.0.0.2").bindPort(port));
+    var b = nodes.start("b", c -> c.bindAddr(other).bindPort(port));
 
     assertThat(b.join(List.of("127.0.0.1")).reached()).isEqualTo(1);
     assertThat(b.numMembers()).isEqualTo(2);
@@ -147,9 +149,10 @@ class JoinTest {
   @ParameterizedTest
   @CsvSource({"2,1", "2,3", "3,2", "3,1"})
   void neighbouringVersionsUnderstandEachOther(int first, int second) {
+    var other = LoopbackAddresses.assume("127.0.0.2");
     var a = nodes.start("a", c -> c.protocolVersion(first));
     int port = a.config().bindPort();
-    var b = nodes.start("b", c -> c.protocolVersion(second).bindAddr("127.0.0.2").bindPort(port));
+    var b = nodes.start("b", c -> c.protocolVersion(second).bindAddr(other).bindPort(port));
 
     assertThat(b.join(List.of(Nodes.seed(a))).reached()).isEqualTo(1);
 
@@ -159,22 +162,13 @@ class JoinTest {
 
   @Test
   void nodesJoinOverIpv6() {
-    Assumptions.assumeTrue(hasIpv6Loopback(), "no IPv6 loopback");
+    Assumptions.assumeTrue(LoopbackAddresses.exists("::1"), "no IPv6 loopback");
     var a = nodes.start("a", c -> c.bindAddr("::1"));
     var b = nodes.start("b", c -> c.bindAddr("::1"));
 
     assertThat(b.join(List.of("a/[::1]:" + a.config().bindPort())).reached()).isEqualTo(1);
     assertThat(b.numMembers()).isEqualTo(2);
     Nodes.members(a, 2);
-  }
-
-  private static boolean hasIpv6Loopback() {
-    try {
-      new ServerSocket(0, 1, InetAddress.getByName("::1")).close();
-      return true;
-    } catch (IOException e) {
-      return false;
-    }
   }
 
   @Test
