@@ -6,8 +6,12 @@ import java.util.Arrays;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.RunLast;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
 
@@ -81,9 +85,21 @@ public final class Main implements Runnable {
     line.setCaseInsensitiveEnumValuesAllowed(true);
     line.setOut(Stdio.writer(stdio.out()));
     line.setErr(Stdio.writer(stdio.err()));
+    line.setColorScheme(Help.defaultColorScheme(Ansi.OFF));
+    line.setExecutionStrategy(parsed -> execute(parsed, stdio));
     line.setParameterExceptionHandler(Main::wrongUsage);
     line.setExecutionExceptionHandler((failure, command, parsed) -> failed(command, failure));
     return line;
+  }
+
+  /** Left to itself, picocli also colours help that goes into a pipe of Git Bash on Windows. */
+  private static int execute(ParseResult parsed, Stdio stdio) {
+    for (var command : parsed.asCommandLineList()) {
+      if (command.isUsageHelpRequested() && stdio.colour()) {
+        command.setColorScheme(Help.defaultColorScheme(Ansi.AUTO));
+      }
+    }
+    return new RunLast().execute(parsed);
   }
 
   private static void standardOptions(CommandLine command) {

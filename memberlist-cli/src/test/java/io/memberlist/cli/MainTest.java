@@ -23,6 +23,19 @@ class MainTest {
     assertThat(result.err()).isEmpty();
   }
 
+  /** The property stands for Git Bash on Windows, where picocli takes a pipe for a terminal. */
+  @Test
+  void helpHasColoursOnlyAtATerminal() {
+    System.setProperty("picocli.ansi", "true");
+    try {
+      assertThat(Cli.run("keygen", "--help").out()).doesNotContain("\u001b");
+      assertThat(Cli.run().err()).doesNotContain("\u001b");
+      assertThat(Cli.runAtTerminal("keygen", "--help").out()).contains("\u001b");
+    } finally {
+      System.clearProperty("picocli.ansi");
+    }
+  }
+
   @Test
   void unknownOptionsAreNamed() {
     assertThat(Cli.run("agent", "--xyzzy").err().lines())
