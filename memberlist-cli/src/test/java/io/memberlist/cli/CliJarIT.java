@@ -30,6 +30,8 @@ class CliJarIT {
   private static final String JAVA =
       Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
+  private static final String NO_SIGNALS = "Windows has no SIGTERM, and can only kill a process";
+
   private static ProcessBuilder jar(String... arguments) {
     assertThat(Files.exists(JAR)).as("%s: run the phase package first", JAR).isTrue();
     var command = new ArrayList<>(List.of(JAVA, "-jar", JAR.toString()));
@@ -72,6 +74,7 @@ class CliJarIT {
 
   @Test
   @Tag("long")
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = NO_SIGNALS)
   void aSignalMeansGoodbyeAndTheEndOfInputDoesNot() throws InterruptedException, IOException {
     try (var observer = AgentDriver.start("observer")) {
       var polite = jar("agent", "--json", "--name", "polite", "--join", observer.address()).start();
@@ -99,13 +102,23 @@ class CliJarIT {
   }
 
   @Test
-  void peopleSeeALineAnEventAndNoColoursInAPipe() throws IOException, InterruptedException {
+  void peopleSeeALineAnEventAndNoColoursInAPipe() throws IOException {
     var process = jar("agent", "--name", "a", "--log", "none").start();
 
     var line = awaitLine(process, "ready");
     terminate(process);
 
     assertThat(line).matches("\\d\\d:\\d\\d:\\d\\d\\.\\d{3}  ready       a  127\\.0\\.0\\.1:\\d+");
+  }
+
+  @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = NO_SIGNALS)
+  void anAgentEndsWithASignal() throws IOException, InterruptedException {
+    var process = jar("agent", "--name", "a", "--log", "none").start();
+
+    awaitLine(process, "ready");
+    terminate(process);
+
     assertThat(exitCode(process)).isZero();
   }
 
@@ -124,6 +137,7 @@ class CliJarIT {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = NO_SIGNALS)
   void watchingEndsWithASignal() throws IOException, InterruptedException {
     try (var agent = AgentDriver.start("a")) {
       var process = jar("watch", "--join", agent.address(), "--json").start();
@@ -136,6 +150,21 @@ class CliJarIT {
   }
 
   @Test
+  void watchingEndsAtTheNextEventAfterItsReader() throws IOException, InterruptedException {
+    try (var a = AgentDriver.start("a");
+        var b = AgentDriver.start("b")) {
+      var process = jar("watch", "--join", a.address(), "--json").start();
+      awaitLine(process, "\"ev\":\"join\"");
+
+      process.getInputStream().close();
+      b.demand("join", "addr", a.address());
+
+      assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+    }
+  }
+
+  @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no poll() for a pipe")
   void watchingEndsWithItsReaderThoughNothingHappens() throws IOException, InterruptedException {
     try (var agent = AgentDriver.start("a")) {
       var process = jar("watch", "--join", agent.address(), "--json").start();
@@ -156,7 +185,7 @@ class CliJarIT {
   }
 
   @Test
-  @DisabledOnOs(OS.WINDOWS)
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "runs a script of the POSIX shell")
   void theCommandWorksThroughALinkInAFolderWithBlanks(@TempDir Path directory)
       throws IOException, InterruptedException {
     var folder = Files.createDirectory(directory.resolve("my tools"));

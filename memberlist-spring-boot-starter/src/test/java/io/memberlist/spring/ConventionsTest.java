@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.spring.event.MemberlistEvent;
 import java.io.DataInputStream;
+import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
@@ -30,7 +31,9 @@ class ConventionsTest {
 
   static Stream<String> packages() throws IOException {
     return classFiles().stream()
-        .map(file -> CLASSES.relativize(file.getParent()).toString().replace('/', '.'))
+        .map(
+            file ->
+                CLASSES.relativize(file.getParent()).toString().replace(File.separatorChar, '.'))
         .distinct();
   }
 
@@ -65,7 +68,7 @@ class ConventionsTest {
   }
 
   private static String name(Path file) {
-    var path = CLASSES.relativize(file).toString().replace('/', '.');
+    var path = CLASSES.relativize(file).toString().replace(File.separatorChar, '.');
     return path.substring(0, path.length() - ".class".length());
   }
 

@@ -1,12 +1,15 @@
 package io.memberlist.cli.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.memberlist.cli.Cli;
 import io.memberlist.cli.agent.AgentDriver;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -164,6 +167,8 @@ class MembersCommandTest {
       port = socket.getLocalPort();
     }
 
+    var refusal = catchThrowable(() -> connectWithTimeout(port));
+
     var member = Cli.run("members", "--join", "127.0.0.1:" + port);
     var application = Cli.run("members", "--url", "http://127.0.0.1:" + port);
 
@@ -172,11 +177,20 @@ class MembersCommandTest {
         .containsExactly(
             "could not read the members from 127.0.0.1:"
                 + port
-                + ": Connection refused; is a node running there, and is the port open for TCP?");
+                + ": "
+                + refusal.getMessage()
+                + "; is a node running there, and is the port open for TCP?");
     assertThat(application.exitCode()).isEqualTo(1);
     assertThat(application.err()).contains("is the application running there?");
     var tooLongToAsk = "x".repeat(64) + ".invalid";
     assertThat(Cli.run("members", "--join", tooLongToAsk).err()).contains("unknown host");
+  }
+
+  /** The system's words depend on its language, and on Windows also on the timeout. */
+  private static void connectWithTimeout(int port) throws IOException {
+    try (var socket = new Socket()) {
+      socket.connect(new InetSocketAddress("127.0.0.1", port), 60_000);
+    }
   }
 
   @Test

@@ -102,13 +102,18 @@ class HostileStreamTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "08, false, INFO Stream from .* timed out .*",
-    "08, true, INFO Stream from .* failed.*",
-    "00c1, false, ERROR Refused stream from .*"
-  })
-  void aPeerThatStallsOrResetsIsNoErrorButOneThatSendsNonsenseIs(
-      String sent, boolean reset, String expected) throws IOException {
+  @CsvSource({"08, INFO Stream from .* timed out .*", "00c1, ERROR Refused stream from .*"})
+  void aPeerThatStallsIsNoErrorButOneThatSendsNonsenseIs(String sent, String expected)
+      throws IOException {
+    assertLogged(sent, false, expected);
+  }
+
+  @Test
+  void aPeerThatResetsIsNoError() throws IOException {
+    assertLogged("08", true, "INFO Stream from .* failed.*");
+  }
+
+  private void assertLogged(String sent, boolean reset, String expected) throws IOException {
     var a = nodes.start("a", c -> c.tcpTimeout(Duration.ofMillis(reset ? 60_000 : 500)));
     var logger = (Logger) LoggerFactory.getLogger("io.memberlist.transport");
     var lines = new ListAppender<ILoggingEvent>();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Config;
 import io.memberlist.Keyring;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -53,18 +54,19 @@ class KeyringFileTest {
   @Test
   void aPathWithoutASchemeIsAFile() throws IOException {
     Files.writeString(file, BOTH);
+    var missing = folder.resolve("none.json");
 
     runner
         .withPropertyValues("memberlist.encryption.keyring-file=" + file)
         .run(context -> assertThat(context.getBean(Config.class).keyring().size()).isEqualTo(2));
     runner
-        .withPropertyValues("memberlist.encryption.keyring-file=/etc/serf/none.json")
+        .withPropertyValues("memberlist.encryption.keyring-file=" + missing)
         .run(
             context ->
                 assertThat(context.getStartupFailure())
                     .rootCause()
                     .hasMessageEndingWith(
-                        "file [/etc/serf/none.json] cannot be read: it does not exist."));
+                        "file [%s] cannot be read: it does not exist.".formatted(missing)));
   }
 
   /** As editors and shells of Windows save it. */
@@ -123,7 +125,7 @@ class KeyringFileTest {
                 .isInstanceOf(InvalidMemberlistKeyException.class)
                 .hasMessage(
                     "The encryption key in 'memberlist.encryption.keyring-file' is not valid: URL [file:%s] is not a JSON array of keys in base64."
-                        .formatted(file)));
+                        .formatted(file.toString().replace(File.separatorChar, '/'))));
   }
 
   @Test

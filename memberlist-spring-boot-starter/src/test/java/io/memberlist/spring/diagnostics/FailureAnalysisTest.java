@@ -1,6 +1,7 @@
 package io.memberlist.spring.diagnostics;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.memberlist.Delegate;
 import io.memberlist.Keyring;
@@ -11,6 +12,7 @@ import io.memberlist.spring.cluster.ClusterEventPublisher;
 import io.memberlist.spring.cluster.MemberlistCoordinator;
 import io.memberlist.spring.request.ClusterRequests;
 import io.memberlist.transport.TransportFactory;
+import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -77,10 +79,14 @@ class FailureAnalysisTest extends StartFailures {
 
   @Test
   void theAddressIsNotOfThisMachine(CapturedOutput output) {
+    var systemsReason =
+        catchThrowable(() -> new ServerSocket(0, 1, InetAddress.getByName("203.0.113.9")).close())
+            .getMessage();
+
     var printed = start(output, "memberlist.bind-addr=203.0.113.9", "memberlist.bind-port=7999");
 
     assertThat(printed.description())
-        .startsWith("Memberlist node could not bind to 203.0.113.9:7999: Cannot assign requested")
+        .startsWith("Memberlist node could not bind to 203.0.113.9:7999: " + systemsReason)
         .containsPattern("\\. The addresses of this machine are: .*127\\.0\\.0\\.1.*\\.\n")
         .endsWith(
             """
@@ -103,7 +109,7 @@ class FailureAnalysisTest extends StartFailures {
             "The encryption key in 'memberlist.encryption.keys[1]' is not valid: it decodes to 10"
                 + " bytes. AES-GCM keys have 16, 24 or 32 bytes.");
     assertThat(printed.action()).isEqualTo(KEY_ACTION);
-    assertThat(output).doesNotContain("c2VjcmV0LWtleQ").doesNotContain("secret-key\n");
+    assertThat(output).doesNotContain("c2VjcmV0LWtleQ").doesNotContainPattern("secret-key\\R");
   }
 
   @Test
@@ -232,12 +238,12 @@ class FailureAnalysisTest extends StartFailures {
     var printed =
         start(
             output,
-            "spring.config.location=file:" + file,
+            "spring.config.location=" + url(file),
             "memberlist.secret-key=not base64 either",
             "memberlist.tags.boot.app=x",
             "memberlist.rejoin.interval=10ms");
 
-    var origin = "URL [file:" + file + "] - ";
+    var origin = "URL [" + url(file) + "] - ";
     assertThat(printed.description())
         .isEqualTo(
             """
@@ -264,15 +270,19 @@ class FailureAnalysisTest extends StartFailures {
             seeds: 127.0.0.1:79460
         """);
 
-    var printed = start(output, "spring.config.location=file:" + file);
+    var printed = start(output, "spring.config.location=" + url(file));
 
     assertThat(printed.description())
         .isEqualTo(
             """
             The memberlist configuration is not valid:
-                - memberlist.join.seeds[0] = 127.0.0.1:79460: has no port within 0..65535 after the colon (URL [file:%s] - 3:12)\
+                - memberlist.join.seeds[0] = 127.0.0.1:79460: has no port within 0..65535 after the colon (URL [%s] - 3:12)\
             """
-                .formatted(file));
+                .formatted(url(file)));
+  }
+
+  private static String url(Path file) {
+    return "file:" + file.toString().replace(File.separatorChar, '/');
   }
 
   @Test
@@ -286,13 +296,15 @@ class FailureAnalysisTest extends StartFailures {
   }
 
   @Test
-  void theFileOfTheKeysIsNotThere(CapturedOutput output) {
-    var printed = start(output, "memberlist.encryption.keyring-file=/etc/serf/none.json");
+  void theFileOfTheKeysIsNotThere(CapturedOutput output, @TempDir Path folder) {
+    var missing = folder.resolve("none.json");
+
+    var printed = start(output, "memberlist.encryption.keyring-file=" + missing);
 
     assertThat(printed.description())
         .startsWith(
             "The encryption key in 'memberlist.encryption.keyring-file' is not valid: file"
-                + " [/etc/serf/none.json] cannot be read: it does not exist.");
+                + " [%s] cannot be read: it does not exist.".formatted(missing));
     assertThat(printed.action())
         .startsWith("Set 'memberlist.encryption.keyring-file' to the path of a file");
   }

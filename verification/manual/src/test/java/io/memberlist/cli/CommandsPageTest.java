@@ -8,7 +8,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +40,7 @@ class CommandsPageTest {
 
   @Test
   void thePageShowsTheHelpOfEveryCommand() throws IOException {
-    var page = Files.readString(PAGE);
+    var page = Pages.read(PAGE);
     int begin = page.indexOf(BEGIN) + BEGIN.length();
     int end = page.indexOf(END);
 
@@ -117,16 +116,12 @@ class CommandsPageTest {
   }
 
   private static Stream<String> calls(Path page) {
-    try {
-      return Files.readString(page)
-          .replace("\\\n", " ")
-          .lines()
-          .flatMap(line -> CALL.matcher(line).results())
-          .map(result -> result.group(1).strip().replaceAll("\\s+", " "))
-          .filter(call -> Commands.NAMES.contains(call.split(" ")[0]))
-          .filter(call -> !call.matches(".* [A-Z]+( .*)?"));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Pages.read(page)
+        .replace("\\\n", " ")
+        .lines()
+        .flatMap(line -> CALL.matcher(line).results())
+        .map(result -> result.group(1).strip().replaceAll("\\s+", " "))
+        .filter(call -> Commands.NAMES.contains(call.split(" ")[0]))
+        .filter(call -> !call.matches(".* [A-Z]+( .*)?"));
   }
 }

@@ -42,8 +42,13 @@ public final class Pages {
 
   /** Text of a page. */
   public static String read(String name) {
+    return read(path(name));
+  }
+
+  /** Text of a file, with line feeds also where Git for Windows has checked it out. */
+  public static String read(Path file) {
     try {
-      return Files.readString(FOLDER.resolve(name));
+      return Files.readString(file).replace("\r\n", "\n");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

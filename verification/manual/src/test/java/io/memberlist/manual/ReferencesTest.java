@@ -57,7 +57,7 @@ class ReferencesTest {
   @ParameterizedTest
   @MethodSource("pages")
   void everyLinkLeadsToAFileAndASection(Path page) throws IOException {
-    var text = CODE.matcher(Files.readString(page)).replaceAll("");
+    var text = CODE.matcher(Pages.read(page)).replaceAll("");
     var broken = new ArrayList<String>();
     for (var link : LINK.matcher(text).results().map(ReferencesTest::target).toList()) {
       if (!link.matches("(https?|mailto):.*") && !leadsSomewhere(page, link)) {
@@ -113,7 +113,7 @@ class ReferencesTest {
             "memberlist-spring-boot-reactor")) {
       for (var file : sources(ROOT.resolve(module))) {
         if (file.startsWith(ROOT.resolve(module).resolve("src/main"))) {
-          code.append(Files.readString(file).replaceAll("\"\\s*\\+\\s*\"", ""));
+          code.append(Pages.read(file).replaceAll("\"\\s*\\+\\s*\"", ""));
         }
       }
     }
@@ -141,7 +141,7 @@ class ReferencesTest {
 
   private static Set<String> numbers(Path file, Pattern pattern) throws IOException {
     return pattern
-        .matcher(Files.readString(file))
+        .matcher(Pages.read(file))
         .results()
         .map(ReferencesTest::target)
         .collect(Collectors.toSet());
@@ -155,7 +155,7 @@ class ReferencesTest {
 
   /** As GitHub makes them; a title that occurs again has a number. */
   private static Set<String> anchors(Path file) throws IOException {
-    var text = Files.readString(file).replaceAll("(?ms)^```.*?^```$", "");
+    var text = Pages.read(file).replaceAll("(?ms)^```.*?^```$", "");
     var anchors = new HashSet<String>();
     HEADING
         .matcher(text)

@@ -2,8 +2,6 @@ package io.memberlist.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
@@ -62,8 +60,8 @@ class TestingPageTest {
   }
 
   @Test
-  void theTestsWithASecondInstanceRunAndHaveTenLinesEach() throws IOException {
-    var source = Files.readString(Path.of("src/test/java/example/shop/ShopTest.java"));
+  void theTestsWithASecondInstanceRunAndHaveTenLinesEach() {
+    var source = Pages.read(Path.of("src/test/java/example/shop/ShopTest.java"));
     var tests =
         Pages.blocks("java").stream()
             .filter(block -> block.page().equals("testing.md") && block.text().startsWith("@Test"))
@@ -84,8 +82,8 @@ class TestingPageTest {
         "memberlist-test/src/test/java/example/FeatureFlagsTest.java",
         "memberlist-spring-boot-starter-test/src/test/java/io/memberlist/spring/test/app/TwoApplicationsTest.java"
       })
-  void thePageShowsTheExampleThatRuns(String file) throws IOException {
-    var source = Files.readString(Pages.ROOT.resolve(file));
+  void thePageShowsTheExampleThatRuns(String file) {
+    var source = Pages.read(Pages.ROOT.resolve(file));
     var example = source.substring(source.indexOf(BEGIN) + BEGIN.length(), source.indexOf(END));
 
     assertThat(example).contains("@Test");
