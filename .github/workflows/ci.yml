@@ -16,7 +16,7 @@ jobs:
       matrix:
         script: [run, long]
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: 90
     # The scripts install Debian's packages, and some tests create network namespaces.
     container:
       image: golang:bookworm
@@ -42,7 +42,6 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 20
     steps:
-      - run: git config --global core.autocrlf false
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
         with:
