@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -76,11 +78,24 @@ class SnippetsTest {
 
   @Test
   void noSnippetIsOfAKindThatNobodyTests() {
-    var known = List.of("java", "yaml", "properties", "shell", "json", "xml", "sql", "text", "");
+    var known =
+        List.of(
+            "java", "yaml", "properties", "shell", "powershell", "json", "xml", "sql", "text", "");
 
     assertThat(Pages.blocks())
         .hasSizeGreaterThan(50)
         .allMatch(block -> known.contains(block.language()));
+  }
+
+  /** The build has no PowerShell, so its commands are only compared with those that run. */
+  @Test
+  void powerShellStartsWhatTheTutorialStarts() {
+    var parts = Pattern.compile("target/\\S+\\.jar|--server\\.port=\\d+|\\w+\\.log|GOSSIP_KEY");
+    var inTutorial = parts.matcher(Pages.read("tutorial.md")).results().map(MatchResult::group);
+
+    assertThat(Pages.blocks("powershell"))
+        .flatMap(block -> parts.matcher(block.text()).results().map(MatchResult::group).toList())
+        .hasSameElementsAs(inTutorial.toList());
   }
 
   /** Each is the inside of a class, with imports of its own in front. */
