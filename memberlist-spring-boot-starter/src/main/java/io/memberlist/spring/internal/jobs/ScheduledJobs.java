@@ -145,12 +145,14 @@ public final class ScheduledJobs {
   static boolean isTaskOf(Runnable task, Method method, Object proxy) {
     var text = task.toString();
     var suffix = "." + method.getName();
+    if (text.equals(proxy.getClass().getName() + suffix)) {
+      return true;
+    }
     if (method.getParameterCount() > 0 || !text.endsWith(suffix)) {
       return false;
     }
-    var declaring = AopUtils.selectInvocableMethod(method, proxy.getClass()).getDeclaringClass();
-    return text.equals(declaring.getName() + suffix)
-        || text.equals(proxy.getClass().getName() + suffix);
+    var invocable = AopUtils.selectInvocableMethod(method, proxy.getClass());
+    return text.equals(invocable.getDeclaringClass().getName() + suffix);
   }
 
   /** Supplies a due time that the scheduler has not seen, if it has the job on such a schedule. */
