@@ -1,7 +1,5 @@
 package example.shop;
 
-import org.springframework.scheduling.annotation.EnableScheduling;
-import org.springframework.scheduling.annotation.Scheduled;
 import io.memberlist.cluster.Ownership;
 import io.memberlist.spring.cluster.ClusterEvent;
 import io.memberlist.spring.cluster.RunOnCoordinator;
@@ -23,6 +21,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseBuilder;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseType;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /** The reader's application, for the tests that {@code docs/testing.md} shows. */

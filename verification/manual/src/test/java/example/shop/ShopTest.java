@@ -1,15 +1,15 @@
 package example.shop;
 
-import io.memberlist.spring.cluster.MemberlistCoordinator;
-import example.shop.Shop.Reindexing;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import example.shop.Shop.OrderPlaced;
 import example.shop.Shop.Orders;
 import example.shop.Shop.Prices;
+import example.shop.Shop.Reindexing;
 import example.shop.Shop.Reports;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
+import io.memberlist.spring.cluster.MemberlistCoordinator;
 import io.memberlist.spring.test.AutoConfigureMemberlist;
 import io.memberlist.spring.test.TestCluster;
 import org.junit.jupiter.api.Tag;

@@ -1,9 +1,9 @@
 package io.memberlist.spring.autoconfigure;
 
-import io.memberlist.internal.node.JoinProgressSource;
 import io.memberlist.Internal;
 import io.memberlist.JoinProgress;
 import io.memberlist.Problem;
+import io.memberlist.internal.node.JoinProgressSource;
 import io.memberlist.spring.internal.status.FeatureStatus;
 import java.util.List;
 import java.util.function.BooleanSupplier;

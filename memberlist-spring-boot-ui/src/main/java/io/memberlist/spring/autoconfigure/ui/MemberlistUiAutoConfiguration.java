@@ -1,9 +1,8 @@
 package io.memberlist.spring.autoconfigure.ui;
 
-import io.memberlist.internal.node.JoinProgressSource;
 import io.memberlist.Config;
-import io.memberlist.JoinProgress;
 import io.memberlist.Memberlist;
+import io.memberlist.internal.node.JoinProgressSource;
 import io.memberlist.spring.ui.ClusterViews;
 import io.memberlist.spring.ui.OverviewSource;
 import io.memberlist.spring.ui.PageHead;
