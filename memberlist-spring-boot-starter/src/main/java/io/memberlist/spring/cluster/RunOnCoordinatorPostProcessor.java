@@ -5,6 +5,7 @@ import io.memberlist.spring.event.MemberlistEvent;
 import io.memberlist.spring.internal.events.HeardTypes;
 import io.memberlist.spring.internal.jobs.CronScheduler;
 import io.memberlist.spring.internal.jobs.EarlyProxies;
+import io.memberlist.spring.internal.jobs.GuardProxies;
 import io.memberlist.spring.internal.jobs.JobGuard;
 import io.memberlist.spring.internal.jobs.JobShapes;
 import io.memberlist.spring.internal.jobs.Occasions;
@@ -20,15 +21,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.aop.Advisor;
-import org.springframework.aop.Pointcut;
-import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aop.framework.AopProxyUtils;
-import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
-import org.springframework.aop.support.AopUtils;
-import org.springframework.aop.support.DefaultPointcutAdvisor;
-import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -41,7 +35,6 @@ import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostP
 import org.springframework.core.Ordered;
 import org.springframework.core.type.classreading.SimpleMetadataReaderFactory;
 import org.springframework.scheduling.annotation.Async;
-import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
 import org.springframework.scheduling.annotation.AsyncAnnotationBeanPostProcessor;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
@@ -103,12 +96,9 @@ public final class RunOnCoordinatorPostProcessor
   /** Has the proxy's class generated ahead of time, because a native image cannot do that. */
   @Override
   public Class<?> determineBeanType(Class<?> type, String beanName) {
-    if (!isGuarded(type)) {
-      return type;
-    }
-    var advisor = new DefaultPointcutAdvisor(Proxies.GUARDED, guard(beanName, type));
-    boolean ofClass = new JobShapes(type).needsClassProxy();
-    return new Proxies(advisor, beans, ofClass).determineBeanType(type, beanName);
+    return isGuarded(type)
+        ? GuardProxies.typeOf(type, beanName, guard(beanName, type), beans)
+        : type;
   }
 
   private JobGuard guard(String beanName, Class<?> type) {
@@ -145,12 +135,7 @@ public final class RunOnCoordinatorPostProcessor
 
   private Object proxy(Object bean, String beanName) {
     var type = typeOf(bean);
-    var shapes = new JobShapes(type);
-    shapes.checkClass(bean);
-    boolean ofClass = !AopUtils.isJdkDynamicProxy(bean) && shapes.needsClassProxy();
-    var proxy = Proxies.guard(bean, beanName, guard(beanName, type), beans, ofClass);
-    shapes.checkMethods(proxy);
-    return proxy;
+    return GuardProxies.of(bean, type, beanName, guard(beanName, type), beans);
   }
 
   @Override
@@ -356,38 +341,5 @@ public final class RunOnCoordinatorPostProcessor
 
   private static String name(Method method) {
     return method.getDeclaringClass().getSimpleName() + "." + method.getName();
-  }
-
-  private static final class Proxies extends AbstractBeanFactoryAwareAdvisingPostProcessor {
-
-    private static final long serialVersionUID = 1L;
-    private static final Pointcut GUARDED =
-        new AnnotationMatchingPointcut(null, RunOnCoordinator.class, true);
-
-    private Proxies(Advisor guard, @Nullable BeanFactory beans, boolean ofClass) {
-      setBeforeExistingAdvisors(true);
-      advisor = guard;
-      if (beans != null) {
-        setBeanFactory(beans);
-      }
-      if (ofClass) {
-        setProxyTargetClass(true);
-      }
-    }
-
-    static Object guard(
-        Object bean, String name, JobGuard guard, @Nullable BeanFactory beans, boolean ofClass) {
-      var advisor = new DefaultPointcutAdvisor(GUARDED, guard);
-      var proxy = new Proxies(advisor, beans, ofClass).postProcessAfterInitialization(bean, name);
-      // Behind @Async, the guard sees when the job ends and not only when it is submitted.
-      if (proxy instanceof Advised chain
-          && chain.indexOf(advisor) == 0
-          && chain.getAdvisorCount() > 1
-          && chain.getAdvisors()[1] instanceof AsyncAnnotationAdvisor) {
-        chain.replaceAdvisor(advisor, new DefaultPointcutAdvisor(GUARDED, guard.beforeAsync()));
-        chain.addAdvisor(2, advisor);
-      }
-      return proxy;
-    }
   }
 }
