@@ -177,7 +177,7 @@ class CliJarIT {
   }
 
   @Test
-  @EnabledOnOs(OS.LINUX)
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "writes to /dev/full")
   void outputThatGetsLostIsAFailure() throws IOException, InterruptedException {
     var keygen = jar("keygen").redirectOutput(new File("/dev/full"));
 

@@ -22,7 +22,7 @@ class UdpDropsTest {
   /**
    * Nobody fetches the packets, so most of what is more than the receive buffer holds is dropped.
    */
-  @EnabledOnOs(OS.LINUX)
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "reads /proc")
   @ParameterizedTest
   @ValueSource(strings = {"127.0.0.1", "0.0.0.0"})
   void packetsThatNobodyFetchesInTimeAreCounted(String bindAddr) throws Exception {
@@ -56,7 +56,7 @@ class UdpDropsTest {
         .containsExactly(5L, 0L, 0L);
   }
 
-  @EnabledOnOs(OS.LINUX)
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "reads /proc")
   @Test
   void lossesAreFoundAfterTheReceiverHasCaughtUp() throws Exception {
     var transport = NetTransport.bind("a", List.of("127.0.0.1"), 0, new Statistics());

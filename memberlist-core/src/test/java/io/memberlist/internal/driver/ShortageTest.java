@@ -24,7 +24,9 @@ import org.junit.jupiter.params.provider.CsvSource;
  * others have it, it takes in who is new, and finds out by itself who is dead.
  */
 @Tag("long")
-@EnabledOnOs({OS.LINUX, OS.MAC})
+@EnabledOnOs(
+    value = {OS.LINUX, OS.MAC},
+    disabledReason = "lowers a limit with the ulimit of a POSIX shell")
 class ShortageTest {
 
   private static final int ROUNDS = 3;

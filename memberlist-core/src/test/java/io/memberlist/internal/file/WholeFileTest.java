@@ -31,7 +31,7 @@ class WholeFileTest {
   }
 
   @Test
-  @DisabledOnOs(OS.WINDOWS)
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no POSIX permissions")
   void aNewFileIsForItsOwnerAndAnOldOneKeepsItsRights() throws IOException {
     var file = folder.resolve("keys");
     WholeFile.write(file, "one");
@@ -47,7 +47,7 @@ class WholeFileTest {
   }
 
   @Test
-  @EnabledOnOs(OS.LINUX)
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs setfacl")
   void anAclIsKeptSoTheOwningGroupGainsNoAccess() throws Exception {
     var file = folder.resolve("keys");
     WholeFile.write(file, "a longer text");
@@ -81,7 +81,7 @@ class WholeFileTest {
   }
 
   @Test
-  @DisabledOnOs(OS.WINDOWS)
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "only administrators may create links there")
   void aLinkStaysOneAndItsFileIsWritten() throws IOException {
     var file = Files.writeString(folder.resolve("real"), "one");
     var link = Files.createSymbolicLink(folder.resolve("link"), file);
@@ -94,7 +94,7 @@ class WholeFileTest {
 
   /** As if it were mounted by itself: not even root can put another file into this folder. */
   @Test
-  @EnabledOnOs(OS.LINUX)
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "writes to /proc")
   void aFileThatCannotBeReplacedIsWrittenWhereItIs() throws IOException {
     var file = Path.of("/proc/self/comm");
     var before = Files.readString(file);
