@@ -1,7 +1,6 @@
 package io.memberlist.spring.internal.jobs;
 
 import io.micrometer.observation.ObservationRegistry;
-import io.micrometer.observation.contextpropagation.ObservationThreadLocalAccessor;
 import java.lang.reflect.Method;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +22,9 @@ import reactor.core.publisher.Flux;
 final class ReactiveJobs {
 
   private static final String FLOW = "kotlinx.coroutines.flow.Flow";
+
+  /** Micrometer's key in Reactor's context. The class that declares it needs another library. */
+  private static final String OBSERVATION = "micrometer.observation";
 
   private ReactiveJobs() {}
 
@@ -60,7 +62,7 @@ final class ReactiveJobs {
         .doOnComplete(() -> context.setComplete(true))
         .doOnError(observation::error)
         .doFinally(signal -> observation.stop())
-        .contextWrite(outer -> outer.put(ObservationThreadLocalAccessor.KEY, observation))
+        .contextWrite(outer -> outer.put(OBSERVATION, observation))
         .subscribe(value -> {}, e -> JobGuard.log.error("{} failed", method, e));
   }
 
