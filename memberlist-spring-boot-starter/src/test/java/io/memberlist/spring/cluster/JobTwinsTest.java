@@ -14,11 +14,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.interceptor.AsyncUncaughtExceptionHandler;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.task.TaskExecutionAutoConfiguration;
 import org.springframework.boot.autoconfigure.task.TaskSchedulingAutoConfiguration;
@@ -102,9 +105,15 @@ class JobTwinsTest {
       registrar.setObservationRegistry(observations);
     }
 
+    /** Spring Boot 3.5 does not give its executor to an application's configurer. */
     @Bean
-    AsyncConfigurer asyncErrors() {
+    AsyncConfigurer asyncErrors(BeanFactory beans) {
       return new AsyncConfigurer() {
+        @Override
+        public Executor getAsyncExecutor() {
+          return beans.getBean("applicationTaskExecutor", Executor.class);
+        }
+
         @Override
         public AsyncUncaughtExceptionHandler getAsyncUncaughtExceptionHandler() {
           return (error, method, arguments) -> handle(error, "async");
@@ -249,12 +258,16 @@ class JobTwinsTest {
         .until(() -> JOBS.stream().allMatch(job -> around.runs(twin + "." + job).size() >= count));
   }
 
-  private static void assertTwinsRanAlike(ApplicationContext context) {
+  private static void assertTwinsRanAlike(ApplicationContext context, boolean virtual) {
     var around = context.getBean(Surroundings.class);
     for (var job : JOBS) {
       var plain = around.runs("plain." + job).get(0);
-      assertThat(plain.user).as(job).isEqualTo("system");
-      assertThat(around.runs("guarded." + job)).as(job).containsOnly(plain);
+      var decorated = new How(plain.thread, "system", plain.observation, plain.errorHandler);
+      // With virtual threads, Spring 6 decorates no run with a fixed delay but those caught up.
+      if (!(virtual && job.equals("delay") && SpringBootVersion.getVersion().startsWith("3."))) {
+        assertThat(plain).as(job).isEqualTo(decorated);
+      }
+      assertThat(around.runs("guarded." + job)).as(job).isSubsetOf(plain, decorated);
     }
   }
 
@@ -276,7 +289,7 @@ class JobTwinsTest {
     twins.run(
         old -> {
           awaitRuns(old, "guarded", 3);
-          assertTwinsRanAlike(old);
+          assertTwinsRanAlike(old, virtual);
 
           var election = old.getBean(MemberlistCoordinator.class).election().orElseThrow();
           var work = election.call("long", Coordinator.Turn::close).orElseThrow();
@@ -289,7 +302,7 @@ class JobTwinsTest {
                     awaitRuns(next, "plain", 2);
                     work.close();
                     awaitRuns(next, "guarded", 1);
-                    assertTwinsRanAlike(next);
+                    assertTwinsRanAlike(next, virtual);
                   });
         });
   }
