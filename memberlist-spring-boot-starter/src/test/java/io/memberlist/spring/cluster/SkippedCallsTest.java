@@ -61,6 +61,10 @@ class SkippedCallsTest {
     @RunOnCoordinator
     public void switchedOff() {}
 
+    @Scheduled(cron = "${on-worker}")
+    @RunOnCoordinator
+    public void onWorker() {}
+
     @Scheduled(fixedDelay = 10)
     @RunOnCoordinator
     public void often() {}
@@ -116,6 +120,7 @@ class SkippedCallsTest {
     return TestApplication.startLean(
         List.of(Work.class, Admin.class),
         "memberlist.name=" + name,
+        "on-worker=" + (seeds.isEmpty() ? "0 0 2 1 1 *" : "-"),
         "memberlist.join.seeds=" + seeds,
         "memberlist.join.fail-fast=true",
         "memberlist.trusted-network=true",
@@ -138,7 +143,13 @@ class SkippedCallsTest {
 
       try (var second = start("second", first.seed())) {
         var work = second.context().getBean(Work.class);
+        var coordinator = second.context().getBean(MemberlistCoordinator.class);
+        await()
+            .atMost(LONG)
+            .until(
+                () -> coordinator.jobs().stream().anyMatch(job -> job.name().endsWith("onWorker")));
         for (int i = 0; i < 2; i++) {
+          work.onWorker();
           work.everywhere();
           second.context().publishEvent(new Local());
           work.bill();
@@ -168,6 +179,11 @@ class SkippedCallsTest {
                       .singleElement()
                       .asString()
                       .contains("runNow(\"billing\")");
+                  assertThat(warnings(output, "onWorker"))
+                      .singleElement()
+                      .asString()
+                      .contains("runNow")
+                      .doesNotContain("never matches");
                   assertThat(warnings(output, "switchedOff"))
                       .singleElement()
                       .asString()

@@ -63,8 +63,9 @@ public final class ManualRuns implements SmartLifecycle {
     switchedOff = jobs;
   }
 
+  /** A job that is switched off here is not if another instance, such as a worker, has it. */
   boolean isSwitchedOff(String job) {
-    return switchedOff.contains(job);
+    return switchedOff.contains(job) && runner.election().job(job).addedBy() == AddedBy.NOBODY;
   }
 
   /** Runs a job wherever it is. The future's dependent stages may block. */
@@ -88,8 +89,7 @@ public final class ManualRuns implements SmartLifecycle {
   /** Logs a refusal, because the button of a long job does not wait for the future. */
   private RunNowException report(String job, RunNowException given) {
     boolean unscheduled =
-        (given.reason() == Reason.UNKNOWN_JOB || given.reason() == Reason.NO_INSTANCE)
-            && runner.election().job(job).addedBy() == AddedBy.NOBODY;
+        given.reason() == Reason.UNKNOWN_JOB || given.reason() == Reason.NO_INSTANCE;
     var refusal = unscheduled && isSwitchedOff(job) ? RunFailures.switchedOff(job) : given;
     refusals.logEscaped(
         refusal.reason() == Reason.ALREADY_RUNNING ? Level.INFO : Level.WARN,
