@@ -15,6 +15,10 @@ final class FollowedTransaction {
     decisive = true;
   }
 
+  boolean isCommitting() {
+    return decisive;
+  }
+
   void completeIfDecisive(int status) {
     if (decisive) {
       observer.complete(status);

@@ -70,6 +70,16 @@ class ScopedSubscriber implements CoreSubscriber<Object>, Fuseable.QueueSubscrip
     return null;
   }
 
+  /**
+   * Spring also drops the synchronizations just before it tells them the outcome, but the
+   * transaction is then still active. After an error that was handled, another thread may be there.
+   */
+  private boolean isAboutToReportOutcome() {
+    return transaction != null
+        && transaction.getSynchronizations() == null
+        && transaction.isActualTransactionActive();
+  }
+
   /** Returns the value of {@link #CURRENT} for the code around this subscriber. */
   @Nullable ScopedSubscriber scope() {
     return transaction == null ? null : this;
@@ -140,8 +150,11 @@ class ScopedSubscriber implements CoreSubscriber<Object>, Fuseable.QueueSubscrip
       var followed = rememberTransaction();
       actual.onError(failure);
       // Spring drops the synchronizations of a commit that fails with a checked exception.
-      if (followed != null && followed != registered()) {
-        followed.completeIfDecisive(TransactionSynchronization.STATUS_UNKNOWN);
+      if (followed != null
+          && followed.isCommitting()
+          && followed != registered()
+          && !isAboutToReportOutcome()) {
+        followed.observer.complete(TransactionSynchronization.STATUS_UNKNOWN);
       }
     } finally {
       restore(outer);

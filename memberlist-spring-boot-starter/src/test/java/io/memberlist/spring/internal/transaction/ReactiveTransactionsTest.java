@@ -8,11 +8,16 @@ import static org.springframework.transaction.TransactionDefinition.PROPAGATION_
 
 import io.memberlist.spring.test.ReactiveDatabase;
 import java.io.IOException;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.core.PriorityOrdered;
+import org.springframework.transaction.reactive.TransactionContext;
+import org.springframework.transaction.reactive.TransactionContextManager;
+import org.springframework.transaction.reactive.TransactionSynchronization;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -113,6 +118,40 @@ class ReactiveTransactionsTest extends HookedReactor {
     start(!inner, Mono.fromRunnable(() -> inBlocking.accept(inner, () -> send("blocking"))));
 
     assertThat(sent).isEqualTo(inner ? List.of("reactive", "blocking") : List.of());
+  }
+
+  @Test
+  void aHandledErrorDoesNotPutTheCommitInDoubt() {
+    // Spring drops the synchronizations before it calls their afterCommit. A driver's thread may be
+    // between the two steps when the error's thread returns, and the first callback holds it there.
+    var proceed = Sinks.<Void>empty();
+    var body =
+        TransactionContextManager.currentContext()
+            .doOnNext(new First(proceed.asMono())::registerIn)
+            .then(Mono.error(new IOException()))
+            .onErrorResume(failure -> sending("kept"));
+
+    var done = start(true, body);
+    assertThat(sent).isEmpty();
+    proceed.tryEmitEmpty();
+
+    assertThat(done).isCompleted();
+    assertThat(sent).containsExactly("kept");
+  }
+
+  private record First(Mono<Void> afterCommit)
+      implements TransactionSynchronization, PriorityOrdered {
+
+    void registerIn(TransactionContext context) {
+      var all = new LinkedHashSet<TransactionSynchronization>(List.of(this));
+      all.addAll(context.getSynchronizations());
+      context.setSynchronizations(all);
+    }
+
+    @Override
+    public int getOrder() {
+      return HIGHEST_PRECEDENCE;
+    }
   }
 
   @Test
