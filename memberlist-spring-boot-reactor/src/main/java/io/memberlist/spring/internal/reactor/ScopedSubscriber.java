@@ -72,7 +72,8 @@ class ScopedSubscriber implements CoreSubscriber<Object>, Fuseable.QueueSubscrip
 
   /**
    * Spring also drops the synchronizations just before it tells them the outcome, but the
-   * transaction is then still active. After an error that was handled, another thread may be there.
+   * transaction is then still active. If the pipeline has handled an error, a driver's thread may
+   * reach that point before the error's thread returns.
    */
   private boolean isAboutToReportOutcome() {
     return transaction != null
@@ -150,6 +151,7 @@ class ScopedSubscriber implements CoreSubscriber<Object>, Fuseable.QueueSubscrip
       var followed = rememberTransaction();
       actual.onError(failure);
       // Spring drops the synchronizations of a commit that fails with a checked exception.
+      // Ask about the commit first: before it, a suspended transaction lacks them too.
       if (followed != null
           && followed.isCommitting()
           && followed != registered()

@@ -63,7 +63,7 @@ public final class ManualRuns implements SmartLifecycle {
     switchedOff = jobs;
   }
 
-  /** A job that is switched off here is not if another instance, such as a worker, has it. */
+  /** Returns whether a job is switched off here and no other instance, such as a worker, has it. */
   boolean isSwitchedOff(String job) {
     return switchedOff.contains(job) && runner.election().job(job).addedBy() == AddedBy.NOBODY;
   }
