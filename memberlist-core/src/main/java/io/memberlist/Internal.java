@@ -11,7 +11,8 @@ import java.lang.annotation.Target;
  *
  * <p>Such a type is not meant for applications. It and its nested types carry the {@code @hidden}
  * tag, which leaves them out of the Javadoc. Code that already uses it keeps working within a major
- * version, except in {@code memberlist-simulator}, which can change at any time.
+ * version, unless it relies on a wrong result that a release corrects. The types of {@code
+ * memberlist-simulator} can change at any time.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -53,8 +53,9 @@ public abstract class MemberlistConfigProperties {
   private Preset preset = Preset.LAN;
 
   /**
-   * Name of this node, unique in the cluster, at most 128 bytes. Default: the host name, with the
-   * port appended unless that is 7946.
+   * Name of this node, unique in the cluster, at most 128 bytes. Default: the host name, followed
+   * by the port unless that is 7946, or by a random suffix if the node takes a free port or finds
+   * its name taken.
    */
   private @Nullable String name;
 

@@ -69,12 +69,25 @@ class ReferencesTest {
   }
 
   @Test
-  void onlyThePageOnUpgradingNamesCommits() {
+  void onlyTheStepsForEarlierCommitsNameCommits() {
     var commit = Pattern.compile("`(?=[a-f]*\\d)(?=\\d*[a-f])[0-9a-f]{7,8}`");
 
     assertThat(Stream.concat(Stream.of("../README.md"), Pages.ALL.stream()))
         .filteredOn(page -> commit.matcher(Pages.read(page)).find())
-        .containsExactly("upgrading.md");
+        .containsExactly("dev/upgrade-steps.md");
+  }
+
+  @Test
+  void everySectionOfTheLimitsBeginsWithWhatCanFailInSilence() {
+    var sections = Stream.of(Pages.read("limits.md").split("(?m)^## ")).skip(1);
+
+    assertThat(sections)
+        .isNotEmpty()
+        .allSatisfy(
+            section ->
+                assertThat(section.lines().filter(line -> line.matches("(#|- |\\|).*")))
+                    .as(section.lines().findFirst().orElseThrow())
+                    .startsWith("### What can fail in silence"));
   }
 
   private static String target(MatchResult link) {
@@ -179,7 +192,8 @@ class ReferencesTest {
     known.addAll(meters());
     known.addAll(Set.of("memberlist.cmd", "memberlist.jsa")); // files of the command line
 
-    for (var page : Pages.ALL) {
+    var bounds = Stream.of("dev/advice.md", "dev/live-page.md", "dev/reactor-hooks.md");
+    for (var page : Stream.concat(Pages.ALL.stream(), bounds).toList()) {
       var named = NAME.matcher(withoutJava(page)).results().map(MatchResult::group).distinct();
       assertThat(named.filter(name -> !isKnown(name, known))).as(page).isEmpty();
     }
