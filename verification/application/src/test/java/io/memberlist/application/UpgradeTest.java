@@ -10,7 +10,7 @@ class UpgradeTest {
 
   @Test
   void aRolloutWithSurgeFromTheLastReleaseLosesNothing() throws Exception {
-    assertNothingIsLost("b640d371");
+    assertNothingIsLost("9167dbaf");
   }
 
   /** That release needs a list of caches, and does not keep Hibernate's cache fresh. */

@@ -27,6 +27,16 @@ final class ReleasedVersion {
         .filter(line -> !line.isBlank() && !line.startsWith("#"));
   }
 
+  /** Returns the last release alone. */
+  static Stream<String> last() throws IOException {
+    return all().skip(all().count() - 1);
+  }
+
+  /** Returns all releases but the last. */
+  static Stream<String> earlier() throws IOException {
+    return all().limit(all().count() - 1);
+  }
+
   static boolean hasChannels(String version) {
     return !WITHOUT_CHANNELS.contains(version);
   }

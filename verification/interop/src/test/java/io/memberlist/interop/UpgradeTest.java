@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -60,8 +61,19 @@ class UpgradeTest {
   }
 
   @ParameterizedTest
-  @MethodSource("io.memberlist.interop.ReleasedVersion#all")
+  @MethodSource("io.memberlist.interop.ReleasedVersion#last")
   void membersAreReplacedOneByOneWithAndWithoutAGoodbye(String version) {
+    replaceOneByOne(version);
+  }
+
+  @Tag("extended")
+  @ParameterizedTest
+  @MethodSource("io.memberlist.interop.ReleasedVersion#earlier")
+  void membersOfAnEarlierReleaseAreReplacedOneByOne(String version) {
+    replaceOneByOne(version);
+  }
+
+  private void replaceOneByOne(String version) {
     var nodes = new ArrayList<ClusterNode>();
     for (var name : List.of("a", "b", "c")) {
       nodes.add(cluster.startReleased(version, spec(name).noticesDeaths()));

@@ -9,6 +9,7 @@ import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Outcomes;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Profile;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Run;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Status;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Unfinished;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Waiting;
 import java.util.HexFormat;
 import java.util.List;
@@ -16,8 +17,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * The coordinator's messages as releases 09d45f0a and 549a08fa wrote them. Old and new members
- * exchange them during an upgrade, so a new format adds a sample and changes none.
+ * The coordinator's messages as releases 09d45f0a, 549a08fa and 9167dbaf wrote them. Old and new
+ * members exchange them during an upgrade, so a new format adds a sample and changes none.
  */
 class ReleasedBytesTest {
 
@@ -80,6 +81,12 @@ class ReleasedBytesTest {
   void anAnswer() {
     assertReleased(
         new Answer(RUN, false), "0300067265706f72740000018bcfe5680000000000000000090100");
+  }
+
+  @Test
+  void anUnfinishedRun() {
+    assertReleased(
+        new Unfinished("größe", 30_000_000_000L), "0500076772c3b6c39f6500000006fc23ac00");
   }
 
   @Test
