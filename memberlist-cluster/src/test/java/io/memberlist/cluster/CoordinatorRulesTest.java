@@ -88,6 +88,7 @@ class CoordinatorRulesTest {
 
     assertThat(stage.jobs.runs)
         .filteredOn(run -> run.on() == stage.line.get(1))
+        .isNotEmpty()
         .allMatch(run -> run.at() - run.due().second() * CronJobs.SECOND < 2.1 * CronJobs.SECOND);
     assertThat(stage.jobs.warnings()).anyMatch(line -> line.contains("maximum lateness of PT2S"));
   }
