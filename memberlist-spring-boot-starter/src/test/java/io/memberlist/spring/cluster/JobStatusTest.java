@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -100,6 +101,37 @@ class JobStatusTest {
 
       assertThat(status(app, "spread").nextRun())
           .isCloseTo(task.nextExecution(), within(1, ChronoUnit.MINUTES));
+    }
+  }
+
+  @EnableScheduling
+  static class Endless {
+    @Scheduled(fixedDelay = Long.MAX_VALUE)
+    @RunOnCoordinator(name = "once")
+    public void once() {}
+
+    @Scheduled(fixedRate = Long.MAX_VALUE, timeUnit = TimeUnit.SECONDS)
+    @RunOnCoordinator(name = "seconds")
+    public void seconds() {}
+
+    @Scheduled(fixedDelay = 1000, initialDelay = Long.MAX_VALUE)
+    @RunOnCoordinator(name = "never")
+    public void never() {}
+  }
+
+  @Test
+  void aJobWithAnEndlessDelayHasNoNextRunAndIsNotOverdue() {
+    var beans = List.of(Endless.class, SimpleMeterRegistry.class);
+    try (var app = start(beans, "memberlist.name=a", "memberlist.join.seeds=")) {
+      await().atMost(LONG).until(() -> status(app, "once").lastRun() != null);
+      await().atMost(LONG).until(() -> status(app, "seconds").lastRun() != null);
+
+      for (var job : List.of("once", "seconds", "never")) {
+        assertThat(status(app, job).nextRun()).as(job).isNull();
+      }
+      assertThat(app.context().getBean(MeterRegistry.class).get("memberlist.job.overdue").gauges())
+          .hasSize(3)
+          .allMatch(gauge -> gauge.value() == 0);
     }
   }
 

@@ -2,6 +2,7 @@ package io.memberlist.spring.internal.jobs;
 
 import io.memberlist.cluster.Job;
 import io.memberlist.cluster.internal.coordinator.Period;
+import io.memberlist.spring.internal.status.JobStatus;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
@@ -101,7 +102,7 @@ final class JobTimes {
                 call ->
                     last == null
                         ? call.since
-                        : latest(call.since, call.period.after(last.started(), end(last))));
+                        : latest(call.since, after(call.period, last.started(), end(last))));
     return earliest(unserved(last), periodic);
   }
 
@@ -114,6 +115,12 @@ final class JobTimes {
     return end(last).isBefore(due)
         ? schedule.next(last.started(), end(last)).map(next -> latest(next, due))
         : Optional.empty();
+  }
+
+  /** Returns when the next run is due. A period such as {@code Long.MAX_VALUE} would overflow. */
+  static Instant after(Period period, Instant start, Instant end) {
+    boolean endless = period.length().toSeconds() >= JobStatus.NEVER.getEpochSecond();
+    return endless ? JobStatus.NEVER : period.after(start, end);
   }
 
   static Instant end(Job.Run run) {

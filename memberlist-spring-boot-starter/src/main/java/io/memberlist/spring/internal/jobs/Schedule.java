@@ -53,7 +53,9 @@ final class Schedule {
           false,
           first,
           (start, end) ->
-              period.equals(Period.NONE) ? null : JobTimes.latest(period.after(start, end), end));
+              period.equals(Period.NONE)
+                  ? null
+                  : JobTimes.latest(JobTimes.after(period, start, end), end));
     }
   }
 

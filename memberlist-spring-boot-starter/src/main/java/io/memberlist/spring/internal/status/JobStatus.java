@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastRun null if no run is known
  * @param lastFailure the latest run that failed or was lost, even if one has succeeded since
  * @param runningSince when the run began that is in progress on this instance; null if none is
- * @param nextRun null if this instance cannot tell
+ * @param nextRun null if there is none, or this instance cannot tell
  * @param waitingSince when the earliest run was due that this instance should have started and has
  *     not; null if there is none, or if the job's own run or a wait at a start or a hand-over is
  *     the reason
@@ -29,6 +29,14 @@ public record JobStatus(
     @Nullable Instant nextRun,
     @Nullable Instant waitingSince,
     @Nullable String blockedBy) {
+
+  /** The year 10000. A job that is due then or later has a delay that is meant never to end. */
+  public static final Instant NEVER = Instant.ofEpochSecond(253_402_300_800L);
+
+  /** Leaves out a next run that never comes, whose time may be too large for a report. */
+  public JobStatus {
+    nextRun = nextRun != null && nextRun.isBefore(NEVER) ? nextRun : null;
+  }
 
   /** Describes a job of which only the last run is known, as earlier releases report it. */
   public JobStatus(

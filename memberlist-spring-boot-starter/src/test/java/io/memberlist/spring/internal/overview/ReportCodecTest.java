@@ -80,6 +80,16 @@ class ReportCodecTest {
   }
 
   @Test
+  void aJobWithTheLongestDelayIsReportedWithoutANextRun() {
+    var next = TIME.plusMillis(Long.MAX_VALUE);
+    var origin = JobStatus.Origin.RUNNING_INSTANCE;
+    var job = new JobStatus("j", "s", "a", null, null, origin, null, next, null, null);
+
+    assertThat(ReportCodec.decode(ReportCodec.encode(withJob(job))))
+        .isEqualTo(withJob(new JobStatus("j", "s", "a", null)));
+  }
+
+  @Test
   void aReportThatIsCutOffIsNone() {
     var bytes = HexFormat.of().parseHex(BYTES);
     for (int length = 0; length < bytes.length; length++) {
