@@ -29,9 +29,12 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
+import org.springframework.beans.factory.support.AbstractBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.Ordered;
 import org.springframework.core.type.classreading.SimpleMetadataReaderFactory;
 import org.springframework.scheduling.annotation.Async;
@@ -65,7 +68,7 @@ public final class RunOnCoordinatorPostProcessor
   /** Missing annotation processors that have already been reported. */
   private final Set<Class<?>> missing = new HashSet<>();
 
-  /** Guarded listeners that have already been reported, since a bean may be created many times. */
+  /** Guarded methods that have already been reported, since a bean may be created many times. */
   private final Set<Method> reported = ConcurrentHashMap.newKeySet();
 
   private final Set<String> guardedNames = ConcurrentHashMap.newKeySet();
@@ -148,6 +151,7 @@ public final class RunOnCoordinatorPostProcessor
     var proxy = injected != null ? injected : proxy(bean, beanName);
     var shapes = new JobShapes(typeOf(bean));
     warnOfClusterListeners(shapes);
+    warnOfCallbacks(beanName, shapes);
     // Spring schedules the target of a scoped proxy, which is a bean of its own.
     if (!(bean instanceof AopInfrastructureBean) && isSchedulingEnabled()) {
       jobs().add(beanName, proxy, shapes, this::resolve);
@@ -170,6 +174,23 @@ public final class RunOnCoordinatorPostProcessor
     }
   }
 
+  private void warnOfCallbacks(String beanName, JobShapes shapes) {
+    if (beans instanceof ConfigurableListableBeanFactory all
+        && all.containsBeanDefinition(beanName)
+        && all.getMergedBeanDefinition(beanName) instanceof RootBeanDefinition definition) {
+      for (var method : shapes.guardedCallbacks(definition)) {
+        if (reported.add(method)) {
+          log.warn(
+              "{} has @RunOnCoordinator, but runs on every instance that starts or stops, because"
+                  + " Spring calls an init or destroy method, such as one with @PostConstruct or"
+                  + " @PreDestroy, without the proxy. Remove that call, or make the work safe to"
+                  + " repeat and call it from a separate init or destroy method",
+              name(method));
+        }
+      }
+    }
+  }
+
   private boolean isSchedulingEnabled() {
     return beans instanceof ListableBeanFactory all
         && all.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, true, false).length
@@ -186,11 +207,20 @@ public final class RunOnCoordinatorPostProcessor
   @Override
   public boolean requiresDestruction(Object bean) {
     var known = jobs;
-    return known != null && known.hasJobs(bean);
+    return known != null && known.proxyOf(bean) != null;
   }
 
+  /** Older versions of Spring know a bean's tasks by its proxy, and so would not cancel them. */
   @Override
   public void postProcessBeforeDestruction(Object bean, String beanName) {
+    var proxy = jobs().proxyOf(bean);
+    if (proxy != null && beans instanceof AbstractBeanFactory factory) {
+      for (var processor : factory.getBeanPostProcessors()) {
+        if (processor instanceof ScheduledAnnotationBeanPostProcessor scheduling) {
+          scheduling.postProcessBeforeDestruction(proxy, beanName);
+        }
+      }
+    }
     jobs().remove(bean);
   }
 

@@ -16,7 +16,6 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.springframework.scheduling.SchedulingAwareRunnable;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.Trigger;
 import org.springframework.scheduling.support.CronTrigger;
@@ -29,7 +28,24 @@ import org.springframework.scheduling.support.SimpleTriggerContext;
  */
 public final class CronScheduler implements TaskScheduler {
 
-  private record Cron(String method, Trigger trigger, Executor alike, ScheduledFuture<?> future) {}
+  private record Cron(String method, Times times, Executor alike, ScheduledFuture<?> future) {}
+
+  /** The due times of a trigger. One without a zone takes that of its scheduler's clock. */
+  private static final class Times {
+    private final Trigger trigger;
+    private volatile Clock clock;
+
+    Times(Trigger trigger, Clock clock) {
+      this.trigger = trigger;
+      this.clock = clock;
+    }
+
+    @Nullable Instant after(Instant instant) {
+      var context = new SimpleTriggerContext(clock);
+      context.update(instant, instant, instant);
+      return trigger.nextExecution(context);
+    }
+  }
 
   /** The most due times that are reported after one pause. The log says if there were more. */
   private static final int MOST_LEFT_OUT = 1000;
@@ -62,24 +78,28 @@ public final class CronScheduler implements TaskScheduler {
     if (!(trigger instanceof CronTrigger) || !isGuarded.test(method)) {
       return scheduler.schedule(task, trigger);
     }
-    jobs.scheduled(task, Schedule.Part.cron(end -> after(trigger, end)));
+    var times = new Times(trigger, getClock());
+    jobs.scheduled(task, Schedule.Part.cron(times::after));
     // A scheduler with virtual threads asks for the next instant before the task has begun.
     var instants = new ConcurrentSkipListSet<Instant>();
-    Executor alike = alike(task);
+    var routed = new RoutedTasks(task, jobs);
+    Executor alike = alike(routed);
     Runnable run =
         () -> {
           var instant = instants.pollFirst();
           if (instant == null) {
             task.run();
           } else {
-            var leftOut = leftOut(task.toString(), trigger, instant, instants.higher(instant));
+            var leftOut = leftOut(task.toString(), times, instant, instants.higher(instant));
             new Due(method, task, alike, instant, Period.NONE, leftOut).run();
           }
         };
     var future =
         scheduler.schedule(
-            new Routed(task, run),
+            routed.running(run),
             context -> {
+              // Spring's router of tasks does not tell the clock of the scheduler that it chooses.
+              times.clock = context.getClock();
               var next = trigger.nextExecution(context);
               if (next != null) {
                 instants.add(next);
@@ -88,7 +108,7 @@ public final class CronScheduler implements TaskScheduler {
             });
     if (future != null) {
       schedules.removeIf(each -> each.future.isCancelled());
-      schedules.add(new Cron(method, trigger, alike, future));
+      schedules.add(new Cron(method, times, alike, future));
       inUse.accept(this);
     }
     return future;
@@ -100,8 +120,8 @@ public final class CronScheduler implements TaskScheduler {
     return description.substring(description.lastIndexOf('.') + 1);
   }
 
-  private Executor alike(Runnable task) {
-    return late -> scheduler.schedule(new Routed(task, late), getClock().instant());
+  private Executor alike(RoutedTasks routed) {
+    return late -> scheduler.schedule(routed.running(late), getClock().instant());
   }
 
   private Runnable periodic(Runnable task, Instant start, Period period) {
@@ -111,17 +131,17 @@ public final class CronScheduler implements TaskScheduler {
     }
     var first = Instant.now().plus(Duration.between(getClock().instant(), start));
     jobs.scheduled(task, Schedule.Part.periodic(period, first));
-    var alike = alike(task);
-    return new Routed(task, () -> new Due(method, task, alike, null, period, List.of()).run());
+    var routed = new RoutedTasks(task, jobs);
+    var alike = alike(routed);
+    return routed.running(() -> new Due(method, task, alike, null, period, List.of()).run());
   }
 
-  private List<Instant> leftOut(
-      String job, Trigger trigger, Instant late, @Nullable Instant planned) {
+  private List<Instant> leftOut(String job, Times times, Instant late, @Nullable Instant planned) {
     var end = planned != null ? planned : getClock().instant();
     var result = new ArrayList<Instant>();
-    for (var each = after(trigger, late);
+    for (var each = times.after(late);
         each != null && each.isBefore(end);
-        each = after(trigger, each)) {
+        each = times.after(each)) {
       if (result.size() == MOST_LEFT_OUT) {
         JobGuard.log.warn("The scheduler has also left out {} from {} to {}", job, each, end);
         break;
@@ -131,10 +151,6 @@ public final class CronScheduler implements TaskScheduler {
     return result;
   }
 
-  private static @Nullable Instant after(Trigger trigger, Instant instant) {
-    return trigger.nextExecution(new SimpleTriggerContext(instant, instant, instant));
-  }
-
   /** Returns where a method of that name runs, if its schedule has such a due time. */
   Optional<Executor> schedulerOf(String method, Instant instant) {
     if (instant.isAfter(getClock().instant())) {
@@ -142,27 +158,9 @@ public final class CronScheduler implements TaskScheduler {
     }
     return schedules.stream()
         .filter(each -> each.method.equals(method) && !each.future.isCancelled())
-        .filter(each -> instant.equals(after(each.trigger, instant.minusSeconds(1))))
+        .filter(each -> instant.equals(each.times.after(instant.minusSeconds(1))))
         .findFirst()
         .map(Cron::alike);
-  }
-
-  /** Runs {@code work} on the scheduler that the {@code original} task names. */
-  private record Routed(Runnable original, Runnable work) implements SchedulingAwareRunnable {
-    @Override
-    public void run() {
-      work.run();
-    }
-
-    @Override
-    public @Nullable String getQualifier() {
-      return original instanceof SchedulingAwareRunnable aware ? aware.getQualifier() : null;
-    }
-
-    @Override
-    public String toString() {
-      return original.toString();
-    }
   }
 
   @Override

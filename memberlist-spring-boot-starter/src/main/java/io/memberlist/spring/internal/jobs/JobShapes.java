@@ -4,10 +4,17 @@ import io.memberlist.spring.cluster.RunOnCoordinator;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.event.EventListener;
@@ -88,9 +95,32 @@ public final class JobShapes {
         .toList();
   }
 
+  /** Returns the guarded methods that Spring calls when it creates or destroys the bean. */
+  public List<Method> guardedCallbacks(RootBeanDefinition bean) {
+    var names = new HashSet<>(bean.getExternallyManagedInitMethods());
+    names.addAll(bean.getExternallyManagedDestroyMethods());
+    Stream.of(bean.getInitMethodNames(), bean.getDestroyMethodNames())
+        .filter(Objects::nonNull)
+        .forEach(declared -> Collections.addAll(names, declared));
+    if (InitializingBean.class.isAssignableFrom(type)) {
+      names.add("afterPropertiesSet");
+    }
+    if (DisposableBean.class.isAssignableFrom(type)) {
+      names.add("destroy");
+    }
+    return methods.stream()
+        .filter(method -> isGuarded(method) && method.getParameterCount() == 0)
+        .filter(method -> names.contains(method.getName()))
+        .toList();
+  }
+
   /** Returns the names of the guarded methods. */
   public List<String> guardedNames() {
     return methods.stream().filter(JobShapes::isGuarded).map(Method::getName).toList();
+  }
+
+  boolean hasScheduledMethod() {
+    return methods.stream().anyMatch(JobShapes::isScheduled);
   }
 
   List<Method> guardedJobs() {

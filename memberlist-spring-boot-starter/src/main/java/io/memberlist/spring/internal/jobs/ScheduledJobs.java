@@ -6,8 +6,10 @@ import io.micrometer.observation.ObservationRegistry;
 import java.lang.reflect.Method;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -32,6 +34,9 @@ public final class ScheduledJobs {
   /** The jobs whose tasks the scheduler has yet to get, in the order in which it will. */
   private final List<Job> unscheduled = new ArrayList<>();
 
+  /** The proxy of each guarded bean that has a scheduled method, be that guarded or not. */
+  private final Map<Object, Object> proxies = new IdentityHashMap<>();
+
   private volatile @Nullable JobRunner runner;
   private volatile @Nullable ScheduledTaskRegistrar registrar;
 
@@ -51,6 +56,9 @@ public final class ScheduledJobs {
    */
   public synchronized void add(
       String beanName, Object proxy, JobShapes shapes, UnaryOperator<String> resolver) {
+    if (shapes.hasScheduledMethod()) {
+      proxies.put(targetOf(proxy), proxy);
+    }
     for (var method : shapes.guardedJobs()) {
       var name = name(beanName, method);
       var job = new Job(beanName, targetOf(proxy), proxy, method, new Schedule(method, resolver));
@@ -89,15 +97,15 @@ public final class ScheduledJobs {
     return target == null ? bean : targetOf(target);
   }
 
-  /** Returns whether a bean, or what it is a proxy of, has a job. */
-  public boolean hasJobs(Object bean) {
-    var target = targetOf(bean);
-    return jobs.values().stream().anyMatch(job -> job.target == target);
+  /** Returns the proxy whose methods Spring schedules for a guarded bean; null if there is none. */
+  public synchronized @Nullable Object proxyOf(Object bean) {
+    return proxies.get(targetOf(bean));
   }
 
   /** Hands over the jobs of a bean that is destroyed, which Spring no longer schedules. */
   public synchronized void remove(Object bean) {
     var target = targetOf(bean);
+    proxies.remove(target);
     unscheduled.removeIf(job -> job.target == target);
     jobs.forEach(
         (name, job) -> {
@@ -136,6 +144,14 @@ public final class ScheduledJobs {
         .findFirst()
         .ifPresent(job -> job.schedule.scheduled(times));
     unscheduled.removeIf(job -> job.schedule.isScheduled());
+  }
+
+  /** Returns the bean and the method that a task calls, if it is that of a job. */
+  Optional<ScheduledMethodRunnable> callOf(Runnable task) {
+    return jobs.values().stream()
+        .filter(job -> isTaskOf(task, job.method, job.proxy))
+        .findFirst()
+        .map(job -> new ScheduledMethodRunnable(job.proxy, job.method));
   }
 
   /**

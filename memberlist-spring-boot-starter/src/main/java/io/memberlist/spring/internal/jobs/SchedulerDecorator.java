@@ -25,7 +25,16 @@ final class SchedulerDecorator implements TaskDecorator {
       decorator = find();
       found = decorator;
     }
-    return decorator.decorate(task);
+    try {
+      return decorator.decorate(task);
+    } catch (RuntimeException e) {
+      // One that fails outside a web request, say, would have let no scheduler accept the job.
+      JobGuard.log.info(
+          "The job runs without the TaskDecorator, which cannot be its scheduler's because it"
+              + " refuses a task from a background thread: {}",
+          e.toString());
+      return task;
+    }
   }
 
   /**
