@@ -66,6 +66,7 @@ final class UserBuilds {
       plugins { id 'java' }
       %s
       dependencies {
+        implementation platform('org.springframework.boot:spring-boot-dependencies:%s')
         implementation 'org.springframework.boot:spring-boot-starter-json'
         testImplementation 'org.springframework.boot:spring-boot-starter-test'
       }
@@ -132,15 +133,12 @@ final class UserBuilds {
   void gradle(String... bootVersions) throws IOException {
     var settings = new StringBuilder();
     for (var boot : bootVersions) {
-      var lines =
-          Readme.read()
-              .snippet("groovy", "platform(")
-              .replaceAll("(spring-boot-dependencies:)[\\d.]+", "$1" + boot);
-      write("gradle-" + boot + "/build.gradle", GRADLE_PROJECT.formatted(lines));
+      var lines = Readme.read().snippet("groovy", "memberlist-spring-boot-starter");
+      write("gradle-" + boot + "/build.gradle", GRADLE_PROJECT.formatted(lines, boot));
       addSource("gradle-" + boot);
       var without =
           lines.lines().filter(line -> !line.contains("io.memberlist")).collect(joining("\n"));
-      write("without-" + boot + "/build.gradle", GRADLE_PROJECT.formatted(without));
+      write("without-" + boot + "/build.gradle", GRADLE_PROJECT.formatted(without, boot));
       settings.append("include 'gradle-%1$s', 'without-%1$s'\n".formatted(boot));
     }
     write("settings.gradle", settings.toString());
