@@ -16,6 +16,7 @@ public interface Output {
 
   /** The result of sending a packet. */
   enum SendResult {
+    /** The packet is on its way, or was dropped because the node is shutting down. */
     SENT,
     /** The network refused the packet. It counts as lost, and the probe goes on. */
     REMOTE_FAILURE,

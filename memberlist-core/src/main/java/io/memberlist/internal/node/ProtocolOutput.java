@@ -52,10 +52,11 @@ final class ProtocolOutput implements Output {
       return SendResult.SENT;
     } catch (Throwable e) {
       boolean ioError = e instanceof IOException;
-      if (!ioError || !runtime.isClosed()) {
-        var reason = ioError ? LogText.of(e) : e.toString();
-        logs.transport().log(Level.ERROR, "Could not send a packet to " + to + ": " + reason);
+      if (ioError && runtime.isClosed()) {
+        return SendResult.SENT; // the shutdown has closed the socket, and needs no answer
       }
+      var reason = ioError ? LogText.of(e) : e.toString();
+      logs.transport().log(Level.ERROR, "Could not send a packet to " + to + ": " + reason);
       return ioError && !(e instanceof PacketTooLargeException)
           ? SendResult.REMOTE_FAILURE
           : SendResult.LOCAL_FAILURE;

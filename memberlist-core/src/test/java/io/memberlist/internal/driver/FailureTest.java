@@ -3,6 +3,10 @@ package io.memberlist.internal.driver;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.memberlist.EventDelegate;
 import io.memberlist.Memberlist;
 import io.memberlist.Memberlist.Status;
@@ -16,16 +20,20 @@ import io.memberlist.transport.StreamListener;
 import io.memberlist.transport.Transport;
 import io.memberlist.transport.TransportFactory;
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.slf4j.LoggerFactory;
 
 /** A node that cannot go on ends as a whole, says so, and can be started anew. */
 class FailureTest {
@@ -35,6 +43,8 @@ class FailureTest {
   @RegisterExtension final Nodes nodes = new Nodes();
 
   private final AtomicReference<PacketListener> listener = new AtomicReference<>();
+  private final CompletableFuture<Void> transportClosed = new CompletableFuture<>();
+  private volatile @Nullable Runnable beforeSendFails;
   private final TransportFactory factory =
       context -> new BreakableTransport(NetTransport.factory().create(context));
 
@@ -123,6 +133,59 @@ class FailureTest {
     assertThat(leave).failsWithin(60, TimeUnit.SECONDS);
   }
 
+  @Test
+  void aPingThatTheShutdownCutsOffIsNoError() {
+    var sending = new CompletableFuture<Void>();
+    var errors =
+        errorsOfProbesUntil(
+            sending::isDone,
+            () -> {
+              sending.complete(null);
+              transportClosed.join();
+            });
+
+    assertThat(errors).isEmpty();
+  }
+
+  @Test
+  void aPingThatFailsWhileTheNodeRunsIsAnError() {
+    var packets = new AtomicInteger();
+
+    var errors = errorsOfProbesUntil(() -> packets.get() > 1, packets::incrementAndGet);
+
+    assertThat(errors).anyMatch(line -> line.startsWith("Could not ping b"));
+  }
+
+  /** Lets every packet of a node that only probes fail, and then shuts the node down. */
+  private List<String> errorsOfProbesUntil(Callable<Boolean> end, Runnable beforeFailure) {
+    var logger = (Logger) LoggerFactory.getLogger("io.memberlist");
+    var lines = new ListAppender<ILoggingEvent>();
+    lines.start();
+    logger.addAppender(lines);
+    try {
+      var b = nodes.start("b");
+      beforeSendFails = beforeFailure;
+      var prober =
+          nodes.start(
+              "prober",
+              c ->
+                  c.transportFactory(factory)
+                      .gossipInterval(Duration.ZERO)
+                      .probeInterval(Duration.ofMillis(50))
+                      .probeTimeout(Duration.ofMillis(25)));
+      b.join(List.of(Nodes.seed(prober)));
+      Nodes.eventually(end);
+      prober.shutdown();
+    } finally {
+      logger.detachAppender(lines);
+    }
+    return lines.list.stream()
+        .filter(line -> line.getLevel() == Level.ERROR)
+        .filter(line -> line.getThreadName().startsWith("memberlist-prober-"))
+        .map(ILoggingEvent::getFormattedMessage)
+        .toList();
+  }
+
   /** Leaves its listener to the test, which says when the transport has ended. */
   private final class BreakableTransport implements Transport {
 
@@ -150,6 +213,11 @@ class FailureTest {
 
     @Override
     public long writeTo(byte[] buffer, int offset, int length, Address to) throws IOException {
+      var hook = beforeSendFails;
+      if (hook != null) {
+        hook.run();
+        throw new ClosedChannelException();
+      }
       return target.writeTo(buffer, offset, length, to);
     }
 
@@ -161,6 +229,7 @@ class FailureTest {
     @Override
     public void shutdown() {
       target.shutdown();
+      transportClosed.complete(null);
     }
   }
 }
