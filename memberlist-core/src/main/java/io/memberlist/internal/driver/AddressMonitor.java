@@ -12,10 +12,13 @@ import io.memberlist.transport.Address;
 import io.memberlist.transport.AdvertisedAddress;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -28,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * route to a peer is better, because that peer can reach it, so it replaces the guess as long as
  * the node is alone. Once a stream to a peer has confirmed the address, it changes only if the
  * machine loses it. A configured address never changes.
+ *
+ * <p>If all seeds are loopback addresses, the peers run on this machine. The address of a tunnel
+ * that the machine itself cannot reach is then passed over, unless a peer has connected through it.
  */
 final class AddressMonitor {
 
@@ -66,6 +72,10 @@ final class AddressMonitor {
     boolean isBridge(InetAddress address) {
       return MachineAddress.isOfBridge(address);
     }
+
+    boolean isUnreachableTunnel(InetAddress address) {
+      return MachineAddress.isOfUnreachableTunnel(address);
+    }
   }
 
   /** The operations that this class needs from the node. */
@@ -75,6 +85,9 @@ final class AddressMonitor {
 
     /** Returns the addresses of the other nodes, alive ones first. */
     List<InetAddress> peerAddresses();
+
+    /** Returns whether the node has been given seeds, and all of them are loopback addresses. */
+    boolean hasOnlyLoopbackSeeds();
 
     /** Gossips the new address, and blocks until that is done. */
     void moveTo(AdvertisedAddress to);
@@ -86,6 +99,7 @@ final class AddressMonitor {
   private final Cluster cluster;
   private final Logs logs;
   private final ReentrantLock lock = new ReentrantLock();
+  private final Set<InetAddress> unreachableTunnels = new HashSet<>();
   private volatile AdvertisedAddress current;
   private byte @Nullable [] guess;
   private volatile boolean confirmed;
@@ -139,6 +153,9 @@ final class AddressMonitor {
    */
   void prepareToAdvertise(Address to, boolean connected) {
     var target = to.socketAddress().getAddress();
+    if (detected && target != null && target.isLoopbackAddress()) {
+      leaveUnreachableTunnel();
+    }
     var source = target == null ? null : machine.sourceFor(target);
     if (source == null) {
       return;
@@ -149,6 +166,34 @@ final class AddressMonitor {
     if (connected && isLoopback() && !machine.hasAddress(target)) {
       throw StreamFailedException.notReachable(to, IpAddress.text(current.ip()), REMEDY);
     }
+  }
+
+  private void leaveUnreachableTunnel() {
+    lock.lock();
+    try {
+      var next = !confirmed && isPassedOver(ip()) ? choice() : null;
+      if (next != null && isAllowed(IpAddress.inetAddress(next.address().ip()))) {
+        move(IpAddress.inetAddress(next.address().ip()), next.reason());
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Remembers an unreachable tunnel, because finding that out takes a timeout. Needs the lock. */
+  private boolean isPassedOver(InetAddress address) {
+    if (!config.advertiseNetwork().isEmpty() || !cluster.hasOnlyLoopbackSeeds()) {
+      return false;
+    }
+    if (!unreachableTunnels.contains(address) && machine.isUnreachableTunnel(address)) {
+      unreachableTunnels.add(address);
+      var ip = IpAddress.text(address.getAddress());
+      var text =
+          "This machine cannot reach its own address %s, which belongs to a VPN or another tunnel."
+              + " All seeds are on this machine, so another address is preferred";
+      logs.transport().logUnlimited(Level.INFO, text.formatted(ip), Map.of("address", ip));
+    }
+    return unreachableTunnels.contains(address);
   }
 
   /** Waits for any change of address in progress, or the peer would be sent the old one. */
@@ -171,7 +216,7 @@ final class AddressMonitor {
     if (usable && machine.isBridge(source)) {
       return; // containers reach every address of their host, but other machines miss this one
     }
-    if (!source.equals(ip()) && isAllowed(source)) {
+    if (!source.equals(ip()) && isAllowed(source) && (connected || !isPassedOver(source))) {
       move(source, "address from which other members are reached");
     }
     confirmed |= connected;
@@ -268,7 +313,7 @@ final class AddressMonitor {
         ? cluster.peerAddresses().stream()
             .limit(MAX_PEERS_TO_CHECK)
             .map(machine::sourceFor)
-            .filter(source -> source != null && isAllowed(source))
+            .filter(source -> source != null && isAllowed(source) && !isPassedOver(source))
             .toList()
         : List.of();
   }
@@ -285,7 +330,13 @@ final class AddressMonitor {
   }
 
   private @Nullable AddressChoice choice() {
-    return choose(config, machine.addresses()).orElse(null);
+    var addresses = new ArrayList<>(machine.addresses());
+    var choice = choose(config, addresses).orElse(null);
+    while (choice != null && isPassedOver(IpAddress.inetAddress(choice.address().ip()))) {
+      addresses.remove(choice.address());
+      choice = choose(config, addresses).orElse(null);
+    }
+    return choice;
   }
 
   /**

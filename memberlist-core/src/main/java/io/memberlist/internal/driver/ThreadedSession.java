@@ -235,6 +235,11 @@ final class ThreadedSession implements Session {
     }
 
     @Override
+    public boolean hasOnlyLoopbackSeeds() {
+      return localNode.hasOnlyLoopbackSeeds();
+    }
+
+    @Override
     public void moveTo(AdvertisedAddress to) {
       var address = new NodeAddress(to.ip(), to.port());
       var meta = Operations.nodeMeta(localNode.config());

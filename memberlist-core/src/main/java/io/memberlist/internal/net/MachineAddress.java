@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -30,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record MachineAddress(
     byte[] ip, int prefixLength, String interfaceName, boolean up, boolean defaultRoute) {
+
+  /** A packet to the machine itself arrives while it is sent, so load does not delay it. */
+  private static final int OWN_PACKET_TIMEOUT_MILLIS = 250;
 
   /** Returns the addresses of all interfaces, in the system's order. */
   public static List<MachineAddress> all() {
@@ -123,6 +127,31 @@ public record MachineAddress(
           && Files.isDirectory(
               Path.of("/sys/class/net").resolve(owner.getName()).resolve("bridge"));
     } catch (InvalidPathException e) {
+      return false;
+    }
+  }
+
+  /**
+   * Returns whether the address belongs to a point-to-point interface, and a packet that this
+   * machine sends to it does not arrive. macOS sends such a packet into the tunnel of a VPN.
+   */
+  public static boolean isOfUnreachableTunnel(InetAddress address) {
+    var owner = owner(address);
+    try {
+      return owner != null && owner.isPointToPoint() && !reachesItself(address);
+    } catch (SocketException e) {
+      return false;
+    }
+  }
+
+  static boolean reachesItself(InetAddress address) {
+    try (var socket = new DatagramSocket(0, address)) {
+      var packet = new DatagramPacket(new byte[1], 1, address, socket.getLocalPort());
+      socket.setSoTimeout(OWN_PACKET_TIMEOUT_MILLIS);
+      socket.send(packet);
+      socket.receive(packet);
+      return true;
+    } catch (IOException e) {
       return false;
     }
   }

@@ -41,6 +41,19 @@ public record Seed(@Nullable String nodeName, String host, int port, boolean ser
     return address(nodeName, address, entry, defaultPort);
   }
 
+  /** Returns whether the text is a seed at {@code localhost} or a loopback address. */
+  public static boolean isLoopback(String text) {
+    try {
+      var host = parse(text, 0).host();
+      var ip = IpAddress.parse(host);
+      return ip == null
+          ? host.equalsIgnoreCase("localhost")
+          : IpAddress.inetAddress(ip).isLoopbackAddress();
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
+  }
+
   /** Returns whether the text begins with a scheme such as {@code tcp://}. */
   public static boolean isUrl(String text) {
     int slash = text.indexOf('/');

@@ -2,6 +2,7 @@ package io.memberlist.internal.node;
 
 import io.memberlist.internal.net.FormerMember;
 import io.memberlist.internal.net.Resolver;
+import io.memberlist.internal.net.Seed;
 import io.memberlist.internal.net.SeedResolver;
 import io.memberlist.transport.Address;
 import java.net.UnknownHostException;
@@ -58,6 +59,12 @@ final class KnownSeeds {
 
   synchronized List<String> all() {
     return new ArrayList<>(seeds);
+  }
+
+  /** Returns whether there is a seed, and each is a loopback address. Former members are none. */
+  boolean areLoopback() {
+    var named = all().stream().filter(seed -> !FormerMember.isMarked(seed)).toList();
+    return !named.isEmpty() && named.stream().allMatch(Seed::isLoopback);
   }
 
   /** Returns the addresses of a seed. Blocks while names are looked up. */

@@ -194,6 +194,11 @@ public final class LocalNode {
     return runner;
   }
 
+  /** Returns whether the node has been given seeds, and all of them are loopback addresses. */
+  public boolean hasOnlyLoopbackSeeds() {
+    return seeds.areLoopback();
+  }
+
   /** Returns the operations behind the methods of {@code Memberlist}. */
   public Operations operations() {
     return operations;

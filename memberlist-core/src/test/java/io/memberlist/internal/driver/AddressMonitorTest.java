@@ -298,6 +298,111 @@ class AddressMonitorTest {
             });
   }
 
+  /** The machine is a laptop with Wi-Fi, whose seed is localhost. */
+  private void laptop() {
+    machine.remove("10.0.2.15");
+    cluster.onlyLoopbackSeeds = true;
+  }
+
+  /** The VPN carries all traffic, and the laptop cannot reach its own addresses in it. */
+  private void connectVpn() {
+    machine.add("10.8.0.6/32", "utun4", true);
+    machine.add("fd00:0:0:0:0:0:0:6/64", "utun4", true);
+    machine.unreachableTunnels.addAll(List.of("10.8.0.6", "fd00:0:0:0:0:0:0:6"));
+  }
+
+  @Test
+  void aLaptopLeavesTheAddressOfAVpnThatItCannotReachAndSaysWhyOnce() {
+    laptop();
+    connectVpn();
+    var addressMonitor = start(c -> c);
+    var logger = (Logger) LoggerFactory.getLogger("io.memberlist.transport");
+    var level = logger.getLevel();
+    var lines = new ListAppender<ILoggingEvent>();
+    lines.start();
+    logger.addAppender(lines);
+    logger.setLevel(Level.INFO);
+    try {
+      addressMonitor.prepareToAdvertise(at("127.0.0.1"), false);
+      assertThat(text(addressMonitor)).isEqualTo("192.168.56.11");
+      addressMonitor.prepareToAdvertise(at("10.8.0.6"), false);
+      check(addressMonitor, 3);
+      cluster.others.add("10.8.0.6");
+      check(addressMonitor, 3);
+    } finally {
+      logger.setLevel(level);
+      logger.detachAppender(lines);
+    }
+
+    assertThat(cluster.moves).containsExactly("192.168.56.11");
+    assertThat(lines.list)
+        .extracting(ILoggingEvent::getFormattedMessage)
+        .filteredOn(line -> line.contains("cannot reach its own address 10.8.0.6"))
+        .singleElement()
+        .asString()
+        .contains("VPN");
+  }
+
+  @Test
+  void aVpnThatIsConnectedLaterIsNotFollowed() {
+    laptop();
+    var addressMonitor = start(c -> c);
+
+    connectVpn();
+    check(addressMonitor, 3);
+
+    assertThat(cluster.moves).isEmpty();
+  }
+
+  @Test
+  void aLaptopWithNothingButTheVpnTakesLoopback() {
+    laptop();
+    machine.remove("192.168.56.11");
+    connectVpn();
+    var addressMonitor = start(c -> c);
+
+    addressMonitor.prepareToAdvertise(at("127.0.0.1"), false);
+    check(addressMonitor, 3);
+
+    assertThat(cluster.moves).containsExactly("127.0.0.1");
+  }
+
+  @Test
+  void aTunnelStaysIfItIsAskedForOrAnswersOrASeedIsElsewhere() {
+    laptop();
+    connectVpn();
+    assertThat(afterLocalJoin(c -> c.advertiseAddr("10.8.0.6"))).isEqualTo("10.8.0.6");
+    assertThat(afterLocalJoin(c -> c.advertiseNetwork("utun4"))).isEqualTo("10.8.0.6");
+    assertThat(afterLocalJoin(c -> c.cidrsAllowed(List.of("10.0.0.0/8")))).isEqualTo("10.8.0.6");
+
+    cluster.onlyLoopbackSeeds = false;
+    assertThat(afterLocalJoin(c -> c)).isEqualTo("10.8.0.6");
+
+    cluster.onlyLoopbackSeeds = true;
+    machine.unreachableTunnels.clear();
+    assertThat(afterLocalJoin(c -> c)).isEqualTo("10.8.0.6");
+  }
+
+  private String afterLocalJoin(UnaryOperator<Config.Builder> settings) {
+    var addressMonitor = start(settings);
+    addressMonitor.prepareToAdvertise(at("127.0.0.1"), true);
+    check(addressMonitor, addressMonitor.needsCheck() ? 3 : 0);
+    return text(addressMonitor);
+  }
+
+  @Test
+  void aPeerThatConnectsThroughTheTunnelIsToldItsAddress() {
+    laptop();
+    connectVpn();
+    var addressMonitor = start(c -> c);
+    addressMonitor.prepareToAdvertise(at("127.0.0.1"), true);
+
+    addressMonitor.prepareToAdvertise(at("10.20.0.9"), true);
+    addressMonitor.prepareToAdvertise(at("127.0.0.1"), true);
+
+    assertThat(text(addressMonitor)).isEqualTo("10.8.0.6");
+  }
+
   private static void check(AddressMonitor addressMonitor, int times) {
     for (int i = 0; i < times; i++) {
       addressMonitor.check();
@@ -355,6 +460,7 @@ class AddressMonitorTest {
   private static final class Machine extends AddressMonitor.Machine {
     final List<MachineAddress> addresses = new ArrayList<>();
     final List<String> bridges = new ArrayList<>();
+    final List<String> unreachableTunnels = new ArrayList<>();
 
     void add(String cidr, String interfaceName, boolean defaultRoute) {
       var parts = cidr.split("/", -1);
@@ -399,12 +505,23 @@ class AddressMonitorTest {
     public boolean isBridge(InetAddress address) {
       return bridges.contains(address.getHostAddress());
     }
+
+    @Override
+    public boolean isUnreachableTunnel(InetAddress address) {
+      return unreachableTunnels.contains(address.getHostAddress());
+    }
   }
 
   private static final class Cluster implements AddressMonitor.Cluster {
     final List<String> others = new ArrayList<>();
     final List<String> moves = new ArrayList<>();
     Runnable whileMoving = () -> {};
+    boolean onlyLoopbackSeeds;
+
+    @Override
+    public boolean hasOnlyLoopbackSeeds() {
+      return onlyLoopbackSeeds;
+    }
 
     @Override
     public boolean isAlone() {

@@ -19,6 +19,8 @@ class MachineAddressTest {
 
     assertThat(MachineAddress.isOfThisMachine(loopback)).isTrue();
     assertThat(MachineAddress.isOfBridge(loopback)).isFalse();
+    assertThat(MachineAddress.isOfUnreachableTunnel(loopback)).isFalse();
+    assertThat(MachineAddress.reachesItself(loopback)).isTrue();
     assertThat(MachineAddress.mtu(loopback)).isPositive();
     assertThat(MachineAddress.sourceFor(loopback)).isNull();
   }
@@ -27,6 +29,7 @@ class MachineAddressTest {
   void whatNobodyHasIsNotOfThisMachine() throws Exception {
     assertThat(MachineAddress.isOfThisMachine(foreign())).isFalse();
     assertThat(MachineAddress.isOfBridge(foreign())).isFalse();
+    assertThat(MachineAddress.isOfUnreachableTunnel(foreign())).isFalse();
     assertThat(MachineAddress.mtu(foreign())).isZero();
   }
 }

@@ -30,6 +30,20 @@ class KnownSeedsTest {
         .endsWith("last");
   }
 
+  @Test
+  void seedsAreLoopbackOnlyIfThereIsOneAndNoneIsElsewhere() {
+    for (var other : List.of("10.0.0.1", "orders:7946", "srv+orders", "localhost:port")) {
+      var seeds = seeds(0);
+      assertThat(seeds.areLoopback()).isFalse();
+
+      seeds.add(List.of("localhost:7946", "a/127.0.0.1", "[::1]:7947", "b/former+10.8.0.6:7946"));
+      assertThat(seeds.areLoopback()).isTrue();
+
+      seeds.add(List.of(other));
+      assertThat(seeds.areLoopback()).as(other).isFalse();
+    }
+  }
+
   private static String text(List<Address> addresses) {
     return addresses.get(0).toString();
   }

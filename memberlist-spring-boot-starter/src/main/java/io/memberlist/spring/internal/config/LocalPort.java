@@ -39,14 +39,7 @@ public record LocalPort(TransportFactory transports, BooleanSupplier noOtherSeed
   }
 
   private static boolean isLoopback(String text) {
-    if (!PropertyChecks.isUsableSeed(text)) {
-      return false;
-    }
-    var seed = Seed.parse(text, DEFAULT);
-    var ip = IpAddress.parse(seed.host());
-    return ip == null
-        ? seed.host().equalsIgnoreCase("localhost")
-        : IpAddress.inetAddress(ip).isLoopbackAddress();
+    return PropertyChecks.isUsableSeed(text) && Seed.isLoopback(text);
   }
 
   /**
