@@ -1,0 +1,161 @@
+package io.memberlist.spring.internal.events;
+
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.ResolvableType;
+import org.springframework.util.ObjectUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * The fields of an event that arrive empty, or with a value of another class. Other differences are
+ * normal, such as a time zone's.
+ */
+final class Differences {
+
+  private static final int MAX_DEPTH = 8;
+
+  /**
+   * A position in the event.
+   *
+   * @param field the nearest field, which may hold a collection of the value
+   * @param mayOmit whether a class on the way leaves out fields on purpose
+   */
+  private record Place(String field, ResolvableType declared, int depth, boolean mayOmit) {
+    Place inside(ResolvableType element) {
+      return new Place(field, element, depth + 1, mayOmit);
+    }
+  }
+
+  final Set<String> lost = new TreeSet<>();
+  final Set<String> changed = new TreeSet<>();
+  private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Map<Class<?>, Boolean> omitting = new HashMap<>();
+
+  void find(Object event, Object copy) {
+    compare(event, copy, new Place("the event", ResolvableType.NONE, 0, false));
+  }
+
+  private void compare(@Nullable Object sent, @Nullable Object copy, Place at) {
+    if (sent == null || copy == null || sent == copy || at.depth > MAX_DEPTH) {
+      return;
+    }
+    if (sent instanceof Map<?, ?> map && copy instanceof Map<?, ?> copied) {
+      var types = at.declared.asMap();
+      compareAll(map.keySet(), copied.keySet(), at.inside(types.getGeneric(0)));
+      var values = new HashMap<>(copied); // a sorted map refuses keys of another class
+      var inside = at.inside(types.getGeneric(1));
+      map.forEach((key, value) -> compare(value, values.get(key), inside));
+    } else if (sent instanceof Collection<?> all && copy instanceof Collection<?> copied) {
+      if (all instanceof Set && !(copy instanceof Set) && at.declared.toClass() == Object.class) {
+        changed.add("a List instead of a Set in " + at.field);
+      }
+      compareAll(all, copied, at.inside(at.declared.asCollection().getGeneric()));
+    } else if (sent instanceof Object[] all && copy instanceof Object[] copied) {
+      compareAll(
+          Arrays.asList(all), Arrays.asList(copied), at.inside(at.declared.getComponentType()));
+    } else if (sent instanceof Optional<?> one && copy instanceof Optional<?> copied) {
+      compare(one.orElse(null), copied.orElse(null), at.inside(at.declared.getGeneric()));
+    } else if (sent.getClass() != copy.getClass()) {
+      compareClasses(sent, copy, at);
+    } else if (!isOfPlatform(sent.getClass()) && visited.add(copy)) {
+      compareFields(sent, copy, at);
+    }
+  }
+
+  private void compareAll(Collection<?> sent, Collection<?> copy, Place at) {
+    if (sent.size() == copy.size() && (copy instanceof List || copy.size() == 1)) {
+      var copies = copy.iterator();
+      sent.forEach(each -> compare(each, copies.next(), at));
+      return;
+    }
+    // The elements of a set cannot be paired, but one whose class is gone has changed.
+    var originals = new HashSet<>(sent);
+    var strangers = new HashMap<Class<?>, Object>();
+    for (var each : copy) {
+      if (!originals.remove(each) && each != null) {
+        strangers.put(each.getClass(), each);
+      }
+    }
+    for (var each : originals) {
+      if (each != null && !strangers.isEmpty() && !strangers.containsKey(each.getClass())) {
+        compareClasses(each, strangers.values().iterator().next(), at);
+      }
+    }
+  }
+
+  /** A {@code Timestamp} may arrive as an equal {@code Date}, and a JSON tree as another node. */
+  private void compareClasses(Object sent, Object copy, Place at) {
+    boolean alike =
+        (isOfPlatform(copy.getClass()) && copy.equals(sent))
+            || (sent instanceof Iterable && copy instanceof Iterable)
+            || (sent instanceof Map && copy instanceof Map);
+    if (!alike) {
+      changed.add(
+          "%s instead of %s in %s"
+              .formatted(
+                  copy.getClass().getSimpleName(), sent.getClass().getSimpleName(), at.field));
+    }
+  }
+
+  private void compareFields(Object sent, Object copy, Place at) {
+    boolean mayOmit =
+        at.mayOmit || omitting.computeIfAbsent(sent.getClass(), Differences::omitsOnPurpose);
+    ReflectionUtils.doWithFields(
+        sent.getClass(),
+        field -> {
+          var name = field.getDeclaringClass().getSimpleName() + "." + field.getName();
+          var value = field.get(sent);
+          var arrived = field.get(copy);
+          if (isEmpty(value) || !isEmpty(arrived)) {
+            var declared = ResolvableType.forField(field, sent.getClass());
+            compare(value, arrived, new Place(name, declared, at.depth + 1, mayOmit));
+          } else if (!mayOmit) {
+            lost.add(name);
+          }
+        },
+        Differences::holdsData);
+  }
+
+  /** A name with a dollar sign is generated, for example for a lazy property in Kotlin. */
+  private static boolean holdsData(Field field) {
+    return (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0
+        && !field.isSynthetic()
+        && !field.getName().contains("$")
+        && !isOfPlatform(field.getDeclaringClass())
+        && field.trySetAccessible();
+  }
+
+  private static boolean isOfPlatform(Class<?> type) {
+    return type.getName().startsWith("java.") || HeardTypes.isOfSpring(type);
+  }
+
+  /** A class that tells Jackson what to leave out, or how to write it, knows what it loses. */
+  private static boolean omitsOnPurpose(Class<?> type) {
+    return Stream.<AnnotatedElement[]>of(
+            new AnnotatedElement[] {type}, type.getDeclaredFields(), type.getMethods())
+        .flatMap(Arrays::stream)
+        .flatMap(element -> Arrays.stream(element.getAnnotations()))
+        .map(annotation -> annotation.annotationType().getSimpleName())
+        .anyMatch(Set.of("JsonIgnore", "JsonValue", "JsonSerialize")::contains);
+  }
+
+  private static boolean isEmpty(@Nullable Object value) {
+    return ObjectUtils.isEmpty(value)
+        || Boolean.FALSE.equals(value)
+        || (value instanceof Number number && number.doubleValue() == 0);
+  }
+}
