@@ -3,6 +3,7 @@ package io.memberlist.spring.internal.aot;
 import io.memberlist.spring.autoconfigure.MemberlistConfigProperties;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aot.hint.ExecutableMode;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
@@ -61,6 +62,11 @@ final class LookupRuntimeHints implements RuntimeHintsRegistrar {
   public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
     var reflection = hints.reflection();
     OPTIONAL_TYPES.forEach(type -> reflection.registerTypeIfPresent(classLoader, type));
+    // Before it sends an event or a request, the starter asks the tracer for the current span.
+    reflection.registerTypeIfPresent(
+        classLoader,
+        "io.micrometer.tracing.Tracer",
+        type -> type.withMethod("currentSpan", List.of(), ExecutableMode.INVOKE));
     // The node's settings are copied from the getters of the same name.
     for (var type : MemberlistConfigProperties.class.getNestMembers()) {
       reflection.registerType(type, MemberCategory.INVOKE_PUBLIC_METHODS);

@@ -30,6 +30,9 @@ import org.springframework.util.ReflectionUtils;
  * full name, which counts only if two classes have the same name. The reader looks that up among
  * the classes that it has {@linkplain #learn learnt} from local keys, so a peer can neither load a
  * class nor create an object of a class that is not already a key here.
+ *
+ * <p>A native image throws an {@code Error} for a record that is not registered for reflection.
+ * Such a key is treated like any other that cannot be taken apart.
  */
 final class KeyCodec {
 
@@ -79,7 +82,7 @@ final class KeyCodec {
       learn(key);
       var text = write(key, 0);
       return text.text().length() <= LONGEST_TEXT && key.equals(read(text)) ? text : null;
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
       return null;
     }
   }
@@ -151,7 +154,7 @@ final class KeyCodec {
   void learn(Object key) {
     try {
       learn(key, 0);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
       // A key that cannot be taken apart cannot be written either, so its eviction is a clear.
     }
   }
@@ -177,7 +180,11 @@ final class KeyCodec {
    * @throws RuntimeException if it cannot be read for another reason
    */
   Object read(KeyText key) {
-    return Objects.requireNonNull(read(key, 0));
+    try {
+      return Objects.requireNonNull(read(key, 0));
+    } catch (Error e) {
+      throw new IllegalArgumentException(e);
+    }
   }
 
   private @Nullable Object read(KeyText key, int depth) {

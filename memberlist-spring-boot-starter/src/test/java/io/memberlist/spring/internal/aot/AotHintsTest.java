@@ -16,6 +16,8 @@ import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
 import org.springframework.asm.ClassReader;
+import org.springframework.asm.ClassWriter;
+import org.springframework.asm.Opcodes;
 import org.springframework.beans.factory.aot.AotServices;
 import org.springframework.boot.json.JsonParserFactory;
 import org.springframework.core.io.ClassPathResource;
@@ -68,6 +70,28 @@ class AotHintsTest {
                 RuntimeHintsPredicates.reflection()
                     .onType(ClassUtils.resolveClassName(type, null))
                     .test(hints));
+  }
+
+  @Test
+  void theTracerOfAnApplicationMayBeAskedForItsSpan() {
+    var name = "io.micrometer.tracing.Tracer";
+    var withTracer =
+        new ClassLoader(getClass().getClassLoader()) {
+          {
+            var tracer = new ClassWriter(0);
+            tracer.visit(Opcodes.V17, 0, name.replace('.', '/'), null, "java/lang/Object", null);
+            var bytes = tracer.toByteArray();
+            defineClass(name, bytes, 0, bytes.length);
+          }
+        };
+    var hints = new RuntimeHints();
+
+    new LookupRuntimeHints().registerHints(hints, withTracer);
+
+    assertThat(hints.reflection().typeHints())
+        .filteredOn(hint -> hint.getType().getName().equals(name))
+        .flatMap(hint -> hint.methods().map(each -> each.getName() + " " + each.getMode()).toList())
+        .containsExactly("currentSpan INVOKE");
   }
 
   @Test

@@ -34,7 +34,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.http.HttpStatus;
+import org.springframework.objenesis.ObjenesisStd;
 
 class KeyCodecTest {
 
@@ -52,6 +54,8 @@ class KeyCodecTest {
       text = "tenant:" + text;
     }
   }
+
+  private record Unregistered(Size size) {}
 
   private record Bytes(byte[] value) {}
 
@@ -144,6 +148,28 @@ class KeyCodecTest {
             endless)) {
       assertThat(codec.write(key)).isNull();
     }
+  }
+
+  /** As in a native image, reflection on this copy of the record throws an {@code Error}. */
+  @Test
+  void aRecordThatReflectionCannotTakeApartIsNeitherWrittenNorRead() throws Exception {
+    var file = new ClassPathResource(Unregistered.class.getName().replace('.', '/') + ".class");
+    var bytes = file.getContentAsByteArray();
+    Class<?> type =
+        new ClassLoader(null) {
+          final Class<?> copy = defineClass(Unregistered.class.getName(), bytes, 0, bytes.length);
+        }.copy;
+    var key = new ObjenesisStd(false).newInstance(type);
+    var fromJvm = new KeyCodec().write(new Unregistered(Size.SMALL));
+    var codec = new KeyCodec();
+    codec.learn(Size.SMALL);
+    assertThatThrownBy(type::getRecordComponents).isInstanceOf(Error.class);
+
+    codec.learn(key);
+
+    assertThat(codec.write(key)).isNull();
+    assertThat(codec.write(List.of("a", key))).isNull();
+    assertThatThrownBy(() -> codec.read(fromJvm)).isInstanceOf(IllegalArgumentException.class);
   }
 
   @Test
