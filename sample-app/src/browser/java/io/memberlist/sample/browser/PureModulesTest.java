@@ -233,6 +233,21 @@ class PureModulesTest {
     assertThat(ask("view/detail.js", body.formatted(tags))).isEqualTo(link);
   }
 
+  @Test
+  void theHeaderSaysNothingOfEncryptionBeforeItKnows() {
+    var body =
+        """
+        return import(new URL('lib/lit-html/lit-html.js', document.baseURI).href).then(({ render }) =>
+          [null, { limits: {}, encryption: { keys: 1 } }].map((hello) => {
+            const header = document.createElement('header');
+            render(m.header({ connection: 'connecting', hello }, {}), header);
+            return header.textContent.match(/(not )?encrypted/)?.[0] ?? 'nothing';
+          }));\
+        """;
+
+    assertThat(ask("view/header.js", body)).isEqualTo(List.of("nothing", "encrypted"));
+  }
+
   /** The page stays open for days, and its lists change several times a second. */
   @Test
   void rowsThatLeaveAListLeaveNothingBehind() {

@@ -24,7 +24,7 @@ export function header(state, ui) {
   return html`<h1>${hello?.application ?? 'Cluster'}</h1>
     <span class="soft seen-from">${seenFrom(state, ui)}</span>
     ${hello?.label ? html`<span class="chip">label ${safe(hello.label)}</span>` : nothing}
-    <span class="chip minor">${keys ? `encrypted, ${keys} key${keys === 1 ? '' : 's'}` : 'not encrypted'}</span>
+    ${hello ? html`<span class="chip minor">${keys ? `encrypted, ${keys} key${keys === 1 ? '' : 's'}` : 'not encrypted'}</span>` : nothing}
     <span class="space"></span>
     <span class="chip ${tone}">${state.connection === 'live' ? '●' : '○'} ${WORDS[state.connection]}</span>
     ${hello?.limits.trafficPerSecond === 0 ? nothing : html`<button type="button" id="motion" class="minor" @click=${ui.toggleMotion}>Animation: ${ui.motion ? 'on' : 'off'}</button>`}
