@@ -25,6 +25,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -49,6 +51,9 @@ abstract class LivePageContract {
 
   /** An application of the kind, not yet run. */
   abstract SpringApplicationBuilder application();
+
+  /** Spring's filter that removes trailing slashes, by a redirect or within the server. */
+  abstract Object slashRemover(boolean redirects);
 
   @AfterEach
   void close() throws Exception {
@@ -143,7 +148,13 @@ abstract class LivePageContract {
     var script = get("/memberlist/page.js");
     assertThat(script.headers().firstValue("Content-Type").orElse(""))
         .startsWith("text/javascript");
-    assertThat(List.of(page, script, get("/memberlist/state"), get("/memberlist/page.css")))
+    assertThat(
+            List.of(
+                page,
+                script,
+                get("/memberlist/index.html"),
+                get("/memberlist/state"),
+                get("/memberlist/page.css")))
         .allSatisfy(
             answer -> {
               assertThat(answer.headers().firstValue("Content-Security-Policy").orElse(""))
@@ -174,12 +185,38 @@ abstract class LivePageContract {
     assertThat(get("/memberlist/").body()).contains("href=\"page.css\"", "src=\"page.js\"");
     assertThat(get("/memberlist/page.js").statusCode()).isEqualTo(200);
     assertThat(get("/memberlist").headers().firstValue("Location").orElse(""))
-        .endsWith("/app/memberlist/");
+        .endsWith("/app/memberlist/index.html");
     stream(null).await("state");
     var port = URI.create(base).getPort();
     assertThat(output.toString().substring(output.toString().indexOf("Started ")))
         .as("after the line with which a start ends")
         .contains("http://localhost:" + port + "/app/memberlist/");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, '', /memberlist", "true, /app, /ops/cluster"})
+  void thePageOpensWhereTrailingSlashesAreRemoved(boolean redirects, String prefix, String path)
+      throws Exception {
+    run(
+        application()
+            .initializers(
+                context ->
+                    context.getBeanFactory().registerSingleton("slashes", slashRemover(redirects))),
+        "memberlist.ui.enabled=true",
+        "memberlist.ui.path=" + path + "/",
+        "server.servlet.context-path=" + prefix,
+        "spring.webflux.base-path=" + prefix);
+    var browser = HttpClient.newBuilder().followRedirects(HttpClient.Redirect.NORMAL).build();
+
+    for (var end : List.of("/", "", "/index.html")) {
+      var request = HttpRequest.newBuilder(URI.create(base + prefix + path + end)).build();
+      var page = browser.send(request, HttpResponse.BodyHandlers.ofString());
+
+      assertThat(page.statusCode()).as(request.toString()).isEqualTo(200);
+      assertThat(page.body()).contains("src=\"page.js\"");
+      assertThat(page.headers().firstValue("Content-Type").orElse("")).startsWith("text/html");
+      assertThat(page.uri().resolve("page.js")).hasPath(prefix + path + "/page.js");
+    }
   }
 
   @Test

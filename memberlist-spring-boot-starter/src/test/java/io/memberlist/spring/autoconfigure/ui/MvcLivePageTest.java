@@ -4,6 +4,8 @@ import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.filter.UrlHandlerFilter;
 
 class MvcLivePageTest extends LivePageContract {
 
@@ -14,5 +16,11 @@ class MvcLivePageTest extends LivePageContract {
   @Override
   SpringApplicationBuilder application() {
     return new SpringApplicationBuilder(Application.class).web(WebApplicationType.SERVLET);
+  }
+
+  @Override
+  Object slashRemover(boolean redirects) {
+    var all = UrlHandlerFilter.trailingSlashHandler("/**");
+    return (redirects ? all.redirect(HttpStatus.PERMANENT_REDIRECT) : all.wrapRequest()).build();
   }
 }

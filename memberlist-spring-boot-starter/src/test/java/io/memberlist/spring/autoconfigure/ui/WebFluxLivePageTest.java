@@ -4,6 +4,8 @@ import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.filter.reactive.UrlHandlerFilter;
 
 /** On Tomcat, so that one web server serves all tests. */
 class WebFluxLivePageTest extends LivePageContract {
@@ -15,5 +17,11 @@ class WebFluxLivePageTest extends LivePageContract {
   @Override
   SpringApplicationBuilder application() {
     return new SpringApplicationBuilder(Application.class).web(WebApplicationType.REACTIVE);
+  }
+
+  @Override
+  Object slashRemover(boolean redirects) {
+    var all = UrlHandlerFilter.trailingSlashHandler("/**");
+    return (redirects ? all.redirect(HttpStatus.PERMANENT_REDIRECT) : all.mutateRequest()).build();
   }
 }

@@ -6,7 +6,6 @@ import io.memberlist.spring.ui.Frame;
 import io.memberlist.spring.ui.PageSink;
 import io.memberlist.spring.ui.UiHub;
 import java.io.IOException;
-import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import org.springframework.http.HttpStatus;
@@ -53,7 +52,7 @@ final class MvcRoutes {
 
   private static ServerResponse redirect(ServerRequest request) {
     return ServerResponse.status(HttpStatus.PERMANENT_REDIRECT)
-        .location(URI.create(request.uri().getRawPath() + "/"))
+        .location(UiPaths.index(request.uri()))
         .build();
   }
 

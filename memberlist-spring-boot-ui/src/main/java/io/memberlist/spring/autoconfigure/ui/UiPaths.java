@@ -1,5 +1,6 @@
 package io.memberlist.spring.autoconfigure.ui;
 
+import java.net.URI;
 import java.util.Map;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.core.io.ClassPathResource;
@@ -52,6 +53,14 @@ final class UiPaths {
           "It must begin with / and must not contain wildcards or variables.");
     }
     return path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
+  }
+
+  /**
+   * Returns where to redirect a request without the trailing slash that the page's relative links
+   * need. Adding only the slash would loop where a filter or a proxy removes it.
+   */
+  static URI index(URI request) {
+    return URI.create(request.getRawPath() + "/index.html");
   }
 
   /** Returns the validated maximum number of open pages. */

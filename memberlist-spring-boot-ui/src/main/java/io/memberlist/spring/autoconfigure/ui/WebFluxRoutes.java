@@ -6,7 +6,6 @@ import io.memberlist.spring.ui.Frame;
 import io.memberlist.spring.ui.PageSink;
 import io.memberlist.spring.ui.UiHub;
 import java.io.IOException;
-import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import org.springframework.context.ApplicationContext;
@@ -79,7 +78,7 @@ final class WebFluxRoutes {
   }
 
   private static Mono<ServerResponse> redirect(ServerRequest request) {
-    return ServerResponse.permanentRedirect(URI.create(request.uri().getRawPath() + "/")).build();
+    return ServerResponse.permanentRedirect(UiPaths.index(request.uri())).build();
   }
 
   private static ServerResponse.BodyBuilder secured(ServerResponse.BodyBuilder response) {
