@@ -36,6 +36,11 @@ public interface ChannelHost {
   /** Has the node look at its handlers in a few seconds, and again while any of them is busy. */
   default void scheduleSelfCheck() {}
 
+  /** Returns a future for when the node's event delegate has been told of all changes so far. */
+  default CompletableFuture<?> whenNotified() {
+    return CompletableFuture.completedFuture(true);
+  }
+
   RandomGenerator random();
 
   String localName();

@@ -275,6 +275,10 @@ public final class ChannelSession {
     }
   }
 
+  void awaitHandlers(long timeoutNanos) {
+    new Drain(this).awaitHandlerQueues(channels.values(), timeoutNanos);
+  }
+
   /** Waits for a future, and cancels it if that fails, so that its source can forget it. */
   boolean await(CompletableFuture<?> future, long timeoutNanos) {
     if (!future.isDone() && timeoutNanos > 0) {

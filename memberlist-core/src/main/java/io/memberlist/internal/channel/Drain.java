@@ -44,7 +44,7 @@ record Drain(ChannelSession session) {
     }
   }
 
-  private void awaitHandlerQueues(Collection<OpenChannel> channels, long timeoutNanos) {
+  void awaitHandlerQueues(Collection<OpenChannel> channels, long timeoutNanos) {
     var drained = channels.stream().map(OpenChannel::whenDrained);
     session.await(
         CompletableFuture.allOf(drained.toArray(CompletableFuture<?>[]::new)), timeoutNanos);

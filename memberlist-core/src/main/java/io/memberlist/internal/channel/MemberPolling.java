@@ -35,6 +35,7 @@ final class MemberPolling {
   private final AtomicInteger turn = new AtomicInteger();
   private volatile boolean left;
   private volatile long restAt;
+  private volatile boolean mayRest = true;
 
   /** Whether a message has been sent since the node left. */
   private volatile boolean sent;
@@ -48,7 +49,15 @@ final class MemberPolling {
   void setLeft(boolean hasLeft) {
     left = hasLeft;
     sent = false;
-    if (hasLeft && !session.openHandlerQueues().isEmpty()) {
+    if (hasLeft && !(mayRest && session.openHandlerQueues().isEmpty())) {
+      keepPolling(INTERVAL_NANOS);
+    }
+  }
+
+  /** Polls from the leave until the shutdown, which is known to follow soon. */
+  void neverRest() {
+    mayRest = false;
+    if (left) {
       keepPolling(INTERVAL_NANOS);
     }
   }
@@ -72,7 +81,7 @@ final class MemberPolling {
   private void tick() {
     polling.set(false);
     long now = host.uptime();
-    if (left && now < restAt && polling.compareAndSet(false, true)) {
+    if (left && (!mayRest || now < restAt) && polling.compareAndSet(false, true)) {
       long interval = Math.max(INTERVAL_NANOS, host.allNodes().size() * NANOS_PER_NODE);
       host.scheduleAt(now + interval, this::tick);
       nextMember().ifPresent(this::poll);

@@ -158,6 +158,11 @@ final class OpenChannel implements Channel {
     return !closed && current != null && current.session.isRunning() ? current : null;
   }
 
+  @Nullable ChannelSession runningSession() {
+    var current = running();
+    return current == null ? null : current.session;
+  }
+
   private IllegalStateException notRunning() {
     return new IllegalStateException(
         "channel \""

@@ -84,6 +84,11 @@ final class NodeChannelHost implements ChannelHost {
   }
 
   @Override
+  public CompletableFuture<?> whenNotified() {
+    return localNode.callbacks.whenDelivered();
+  }
+
+  @Override
   public void scheduleSelfCheck() {
     runtime.scheduleSelfCheck();
   }
