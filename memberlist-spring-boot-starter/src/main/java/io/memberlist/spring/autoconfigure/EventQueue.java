@@ -56,6 +56,7 @@ public final class EventQueue {
   private long sequence;
   private long undelivered;
   private boolean warned;
+  private volatile boolean ended;
 
   /**
    * Creates an empty queue.
@@ -86,9 +87,9 @@ public final class EventQueue {
     add(event);
   }
 
-  /** Adds an event without waiting for room, unless events are disabled. */
+  /** Adds an event without waiting for room, unless events are disabled or have ended. */
   public synchronized void add(EventFactory event) {
-    if (!enabled) {
+    if (!enabled || ended) {
       return;
     }
     pending.add(Optional.of(new PendingEvent(++sequence, Instant.now(), event)));
@@ -98,6 +99,17 @@ public final class EventQueue {
       log.warn("{} events are queued behind a slow listener", pending.size());
     }
     warned = backlog;
+  }
+
+  /** Adds the last event of an application that closes, whose node may run for a while yet. */
+  synchronized void addLast(EventFactory event) {
+    add(event);
+    ended = true;
+  }
+
+  /** Returns whether the application is to hear no more of its node. */
+  boolean hasEnded() {
+    return ended;
   }
 
   /** Ends delivery after the events that are already queued. */

@@ -5,7 +5,9 @@ import io.memberlist.JoinProgress;
 import io.memberlist.Problem;
 import io.memberlist.internal.node.JoinProgressSource;
 import io.memberlist.spring.internal.status.FeatureStatus;
+import io.memberlist.spring.internal.status.NodeStart;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -16,15 +18,41 @@ import java.util.function.UnaryOperator;
  * @hidden
  */
 @Internal
-public final class JoinBoard implements JoinProgressSource, FeatureStatus {
+public final class JoinBoard implements JoinProgressSource, FeatureStatus, NodeStart {
 
   private volatile JoinStatus status = JoinStatus.initial(List.of());
   private volatile boolean alone;
   private volatile Supplier<List<Problem>> problems = List::of;
   private volatile BooleanSupplier searching = () -> false;
   private volatile BooleanSupplier awaited = () -> false;
+  private volatile boolean startExpected;
+  private volatile CompletableFuture<Boolean> firstAttempt =
+      CompletableFuture.completedFuture(true);
 
   JoinBoard() {}
+
+  /** Says whether the application is about to start its node. */
+  synchronized void expectStart(boolean expected) {
+    if (expected && firstAttempt.isDone()) {
+      firstAttempt = new CompletableFuture<>();
+    }
+    startExpected = expected;
+  }
+
+  @Override
+  public boolean isStartExpected() {
+    return startExpected;
+  }
+
+  @Override
+  public void afterFirstAttempt(Runnable action) {
+    var unused = firstAttempt.thenRun(action);
+  }
+
+  /** Notes that an attempt to join has ended or been cancelled, or that there will be none. */
+  public void attemptEnded() {
+    firstAttempt.complete(true);
+  }
 
   /** Returns the current join status. */
   public JoinStatus status() {

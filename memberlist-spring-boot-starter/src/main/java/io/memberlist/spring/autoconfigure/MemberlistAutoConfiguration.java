@@ -11,6 +11,7 @@ import io.memberlist.spring.internal.config.PropertiesMemberlistConnectionDetail
 import io.memberlist.spring.internal.config.PropertyAdvice;
 import io.memberlist.spring.internal.delegate.DelegateBeans;
 import io.memberlist.spring.internal.lifecycle.KeepAlive;
+import io.memberlist.spring.internal.lifecycle.LastLifecycle;
 import io.memberlist.spring.internal.lifecycle.WorkerThreads;
 import io.memberlist.transport.TransportFactory;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandi
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
@@ -121,6 +123,7 @@ public final class MemberlistAutoConfiguration implements SmartInitializingSingl
       ObjectProvider<MemberlistConnectionDetails> details,
       Seeds seeds,
       NodeTags tags,
+      EventQueue queue,
       ListableBeanFactory beans,
       Environment environment,
       ObjectProvider<Keyring> keyring,
@@ -132,7 +135,7 @@ public final class MemberlistAutoConfiguration implements SmartInitializingSingl
     var builder = factory.builder();
     var keyProblem = factory.addKeys(builder, keyring.getIfAvailable());
     boolean messages = properties.getEvents().isEnabled() && properties.getEvents().isMessages();
-    var delegates = new DelegateBeans(beans);
+    var delegates = new DelegateBeans(beans, queue::hasEnded);
     builder.delegate(
         new NodeDelegate(
             delegates,
@@ -184,15 +187,20 @@ public final class MemberlistAutoConfiguration implements SmartInitializingSingl
     @Bean(destroyMethod = "shutdown")
     Memberlist memberlist(
         Config config,
+        MemberlistProperties properties,
+        JoinBoard board,
+        EventQueue queue,
         ObjectProvider<MemberlistEventPublisher> publisher,
         ObjectProvider<MemberlistLifecycle> lifecycle,
         ObjectProvider<NodeDecorator> decorators) {
+      board.expectStart(properties.isAutoStartup()); // A @PostConstruct method may publish.
       var node =
           Memberlist.of(
               DelegateBeans.withStarterDelegates(
                   config,
                   publisher.getIfAvailable(),
-                  MemberlistLifecycle.restartOnFailure(lifecycle)));
+                  MemberlistLifecycle.restartOnFailure(lifecycle),
+                  queue::hasEnded));
       for (var decorator : decorators.orderedStream().toList()) {
         node = decorator.apply(node);
       }
@@ -224,6 +232,16 @@ public final class MemberlistAutoConfiguration implements SmartInitializingSingl
     MemberlistShutdownLifecycle memberlistShutdownLifecycle(
         Memberlist memberlist, EventQueue queue) {
       return new MemberlistShutdownLifecycle(memberlist, queue);
+    }
+
+    @Bean(LastLifecycle.BEAN_NAME)
+    LastLifecycle memberlistLastLifecycle(
+        Memberlist memberlist,
+        MemberlistProperties properties,
+        JoinBoard board,
+        ConfigurableApplicationContext context) {
+      return new LastLifecycle(
+          memberlist, context, () -> board.expectStart(properties.isAutoStartup()));
     }
   }
 }

@@ -149,9 +149,13 @@ public class MemberlistLifecycle implements SmartLifecycle, BeanFactoryAware {
     // Jobs must not slip through between the start of the node and that of its join.
     boolean hasSeeds = seeds.any();
     board.searchingWhile(() -> hasSeeds);
-    if (memberlist.status() == Memberlist.Status.STOPPED) {
-      left = false;
-      memberlist.start();
+    try {
+      if (memberlist.status() == Memberlist.Status.STOPPED) {
+        left = false;
+        memberlist.start();
+      }
+    } finally {
+      board.expectStart(false);
     }
     running = true;
     boolean autoConfigured = memberlist.config().delegate() instanceof NodeDelegate;
@@ -160,6 +164,8 @@ public class MemberlistLifecycle implements SmartLifecycle, BeanFactoryAware {
     events.add(origin -> new MemberlistStartedEvent(origin, address));
     if (seeds.any()) { // After a restart, the start has added the members of the last run.
       join(waitForJoin);
+    } else {
+      board.attemptEnded();
     }
     if (keepAlive != null && properties.isKeepAlive()) {
       keepAlive.begin();

@@ -2,7 +2,7 @@ package io.memberlist.spring.autoconfigure;
 
 import io.memberlist.Memberlist;
 import io.memberlist.spring.event.MemberlistStoppedEvent;
-import io.memberlist.spring.internal.lifecycle.NodeKeeper;
+import io.memberlist.spring.internal.lifecycle.LastLifecycle;
 import io.memberlist.spring.internal.lifecycle.Phases;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -13,8 +13,8 @@ import org.springframework.context.SmartLifecycle;
 
 /**
  * Shuts the node down after the web server has stopped, so that in-flight requests can still query
- * it and send messages. If background tasks may still evict from shared caches, the node, which has
- * left by then, is shut down only after their executors.
+ * it and send messages. If the context is closing, this only ends the node's events: the node,
+ * which has left by then, goes on sending until the application's beans have been destroyed.
  */
 public class MemberlistShutdownLifecycle implements SmartLifecycle, ApplicationContextAware {
 
@@ -62,25 +62,15 @@ public class MemberlistShutdownLifecycle implements SmartLifecycle, ApplicationC
 
   @Override
   public void stop() {
-    if (isKept()) {
-      events.add(MemberlistStoppedEvent::new); // No event is delivered after the next phase.
+    if (context instanceof ConfigurableApplicationContext own
+        && own.isClosed()
+        && own.getBeanFactory().getSingleton(LastLifecycle.BEAN_NAME)
+            instanceof LastLifecycle last) {
+      last.afterWebServer();
+      events.addLast(MemberlistStoppedEvent::new);
     } else {
       shutDown(memberlist, events);
     }
-  }
-
-  private boolean isKept() {
-    if (!(context instanceof ConfigurableApplicationContext closing) || !closing.isClosed()) {
-      return false;
-    }
-    var beans = closing.getBeanFactory();
-    for (var name : beans.getBeanNamesForType(NodeKeeper.class, false, false)) {
-      if (beans.getSingleton(name) instanceof NodeKeeper keeper
-          && keeper.keepForBackgroundTasks(memberlist)) {
-        return true;
-      }
-    }
-    return false;
   }
 
   static void shutDown(Memberlist memberlist, EventQueue events) {

@@ -74,7 +74,9 @@ final class NodeDelegate implements Delegate {
 
   @Override
   public void notifyMsg(byte[] message) {
-    target.obtain().notifyMsg(message);
+    if (!beans.haveEnded()) {
+      target.obtain().notifyMsg(message);
+    }
   }
 
   @Override

@@ -8,21 +8,22 @@ import io.memberlist.cluster.internal.eviction.Eviction;
 import io.memberlist.cluster.internal.eviction.EvictionChannel;
 import io.memberlist.cluster.internal.eviction.EvictionSender;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
+import io.memberlist.spring.internal.NodeUser;
 import io.memberlist.spring.internal.cache.CacheAnnotations;
 import io.memberlist.spring.internal.cache.CacheBeans;
 import io.memberlist.spring.internal.cache.CacheNames;
 import io.memberlist.spring.internal.cache.ClearHistory;
 import io.memberlist.spring.internal.cache.ClearNotices;
 import io.memberlist.spring.internal.cache.Intercepted;
+import io.memberlist.spring.internal.cache.LiveCaches;
 import io.memberlist.spring.internal.cache.SecondLevel;
 import io.memberlist.spring.internal.cache.SharedCaches;
 import io.memberlist.spring.internal.cache.UnsharedCaches;
 import io.memberlist.spring.internal.config.NameLists;
-import io.memberlist.spring.internal.lifecycle.BackgroundTasks;
-import io.memberlist.spring.internal.lifecycle.NodeKeeper;
 import io.memberlist.spring.internal.status.CacheStatus;
 import io.memberlist.spring.internal.status.FeatureStatus;
 import io.memberlist.spring.internal.transaction.CommitRepeats;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +65,7 @@ public final class CacheEvictions
         ApplicationEventPublisherAware,
         SmartInitializingSingleton,
         DisposableBean,
-        NodeKeeper,
+        NodeUser,
         FeatureStatus {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
@@ -73,6 +74,7 @@ public final class CacheEvictions
   private final Supplier<Iterable<CacheManager>> managers;
   private final List<String> sharedStoreManagers;
   private final SharedCaches caches;
+  private final LiveCaches liveCaches;
   private final CacheAnnotations annotations;
   private final CacheBeans cacheBeans;
   private final EvictionSender outbox = new EvictionSender();
@@ -88,7 +90,6 @@ public final class CacheEvictions
   private @Nullable BeanFactory beans;
   private @Nullable ClearNotices notices;
   private @Nullable EvictionChannel channel;
-  private @Nullable Memberlist kept;
 
   /** Whether the start has found that nothing can be sent. */
   private volatile boolean off;
@@ -142,6 +143,7 @@ public final class CacheEvictions
     this.caches =
         new SharedCaches(
             names, excluded, eviction -> AfterCommit.unlessRolledBack(() -> sendFirst(eviction)));
+    this.liveCaches = new LiveCaches(caches);
     this.annotations = new CacheAnnotations(caches);
     this.cacheBeans = new CacheBeans(caches);
   }
@@ -233,7 +235,7 @@ public final class CacheEvictions
     if (node != null && found instanceof ClusterEvents own) {
       var peers = new ApplicationPeers(node, caches.sharesAllLocal());
       notices = new ClearNotices(node, this, listeners);
-      channel = EvictionChannel.open(node, caches, peers, outbox, new Listener(own, notices));
+      channel = EvictionChannel.open(node, liveCaches, peers, outbox, new Listener(own, notices));
       own.orderAfter(channel);
     }
     events = found;
@@ -342,31 +344,26 @@ public final class CacheEvictions
   }
 
   /**
-   * Takes over the shutdown of the node while the context closes, if tasks may still evict.
+   * Does nothing.
    *
-   * @return false if the caller is to shut the node down now
+   * @return false
+   * @deprecated the node outlives the application's background tasks, whichever features are on
    */
-  @Override
+  @Deprecated(since = "1.0")
   public boolean keepForBackgroundTasks(Memberlist node) {
-    if (channel == null
-        || !(beans instanceof ConfigurableListableBeanFactory all)
-        || !(events instanceof ClusterEvents own)
-        || !BackgroundTasks.endBeforeNode(all, ClusterEvents.class)) {
-      return false;
-    }
-    own.stopReceiving();
+    return false;
+  }
+
+  @Override
+  public void beforeDestruction(Duration timeout) {
+    liveCaches.end();
     closeNotices();
-    kept = node;
-    return true;
   }
 
   @Override
   public void destroy() {
     repeats.close();
     closeNotices();
-    if (kept != null) {
-      kept.shutdown();
-    }
     if (channel != null) {
       channel.close();
       outbox.close();

@@ -15,11 +15,13 @@ public interface ClusterEventPublisher {
    * the outcome is unknown. Finding a reactive transaction takes deprecated hooks in Reactor, which
    * affect the whole JVM; use {@link ReactiveClusterEventPublisher} there instead.
    *
+   * <p>While the application starts, the event is kept until the node has first tried to join.
+   *
    * @param event an instance of a type annotated with {@link ClusterEvent}
    * @return the id that receivers see
    * @throws IllegalArgumentException if the type is not declared, no codec supports it, or the
    *     event is too large
-   * @throws IllegalStateException if the node is not running
+   * @throws IllegalStateException if the node has been stopped, or waits to be started by hand
    */
   String publish(Object event);
 

@@ -8,6 +8,7 @@ import io.memberlist.broadcast.TransmitLimitedQueue;
 import io.memberlist.cluster.internal.eviction.EvictionChannel;
 import io.memberlist.spring.autoconfigure.NodeMessages;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
+import io.memberlist.spring.internal.NodeUser;
 import io.memberlist.spring.internal.Traces;
 import io.memberlist.spring.internal.events.CallerTransaction;
 import io.memberlist.spring.internal.events.EventChannel;
@@ -24,6 +25,7 @@ import io.memberlist.spring.internal.events.legacy.Envelope;
 import io.memberlist.spring.internal.events.legacy.OldMembers;
 import io.memberlist.spring.internal.status.EventBacklog;
 import io.memberlist.spring.internal.status.FeatureStatus;
+import io.memberlist.spring.internal.status.NodeStart;
 import io.memberlist.spring.internal.transaction.Transactions;
 import io.micrometer.observation.Observation;
 import java.time.Duration;
@@ -50,6 +52,7 @@ public final class ClusterEvents
     implements ClusterEventPublisher,
         NodeMessages,
         FeatureStatus,
+        NodeUser,
         BeanNameAware,
         SmartInitializingSingleton,
         AutoCloseable {
@@ -59,6 +62,7 @@ public final class ClusterEvents
 
   private final Supplier<Memberlist> memberlist;
   private final Supplier<ClusterEventTypes> types;
+  private final Supplier<List<ClusterEventCodec>> codecs;
   private final ApplicationEventPublisher publisher;
   private final ClusterEventCounts counts = new ClusterEventCounts();
   private final EventLosses losses = new EventLosses(counts);
@@ -110,15 +114,22 @@ public final class ClusterEvents
     this.memberlist = memberlist;
     this.types = SingletonSupplier.of(types);
     this.publisher = publisher;
-    Supplier<List<ClusterEventCodec>> knownCodecs = SingletonSupplier.of(codecs);
+    this.codecs = SingletonSupplier.of(codecs);
     var listeners = new EventListeners(this, publisher, counts, traces);
-    var reader = new EventReader(this.types, knownCodecs, listeners, counts, losses);
+    var reader = new EventReader(this.types, this.codecs, listeners, counts, losses);
     var settings = EventSettings.of(publisher);
     this.transactions = new Transactions(settings.reactorHooks());
     var old = new OldMembers(options, settings.sendToOldMembers(), reader, counts);
-    this.writer = new EventWriter(this.types, knownCodecs, options.maxBytes());
+    this.writer = new EventWriter(this.types, this.codecs, options.maxBytes());
     this.parts =
-        new EventChannel.Parts(reader, listeners, old, losses, settings.application(), locally);
+        new EventChannel.Parts(
+            reader,
+            listeners,
+            old,
+            losses,
+            SingletonSupplier.of(this::findStart),
+            settings.application(),
+            locally);
     this.connection = new EventConnection(memberlist, parts);
     this.broadcasts =
         new TransmitLimitedQueue(
@@ -188,6 +199,12 @@ public final class ClusterEvents
     }
   }
 
+  private NodeStart findStart() {
+    return publisher instanceof ConfigurableApplicationContext context && context.isActive()
+        ? context.getBeanProvider(NodeStart.class).getIfUnique(() -> NodeStart.BY_HAND)
+        : NodeStart.BY_HAND;
+  }
+
   private void watchTransactions(boolean publishing) {
     if (publisher instanceof ConfigurableApplicationContext context && context.isActive()) {
       transactions.watch(context.getBeanFactory(), () -> publishing || isObtained(context));
@@ -254,11 +271,12 @@ public final class ClusterEvents
     var message = traced(writer.write(event, target), parent);
     var open = connection.channel();
     var bytes = writer.encode(message, open.node().config().channelBacklogBytes());
-    if (open.node().status() == Memberlist.Status.STOPPED) {
+    // The node is running before its start is no longer expected, so this order leaves no gap.
+    if (!parts.start().get().isStartExpected()
+        && open.node().status() == Memberlist.Status.STOPPED) {
       throw new IllegalStateException(
-          "the node is not running, so nothing can be published. In an application it starts"
-              + " after @PostConstruct and stops before @PreDestroy; publish from an"
-              + " ApplicationRunner or on ContextClosedEvent instead");
+          "the node is not running, so nothing can be published. Either it has been stopped, or"
+              + " it has to be started by hand, as with memberlist.auto-startup=false");
     }
     return new Prepared(
         message.id().toString(),
@@ -314,9 +332,16 @@ public final class ClusterEvents
         sender);
   }
 
-  /** Keeps the events of other members from listeners that are about to be destroyed. */
-  void stopReceiving() {
-    connection.stopReceiving();
+  /**
+   * Is called by the starter before Spring destroys the application's beans.
+   *
+   * @hidden
+   */
+  @Override
+  public void beforeDestruction(Duration timeout) {
+    connection.current().ifPresent(open -> open.stopReceiving(timeout));
+    // The first event may be yet to come, and these are lazy beans.
+    var unused = List.of(types.get(), codecs.get(), parts.start().get());
   }
 
   /** Returns whether a member without channels is a Spring application, not a Go program. */

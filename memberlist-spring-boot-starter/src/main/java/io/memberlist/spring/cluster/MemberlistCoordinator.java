@@ -17,6 +17,7 @@ import io.memberlist.spring.event.MemberlistStartedEvent;
 import io.memberlist.spring.event.MemberlistStoppedEvent;
 import io.memberlist.spring.event.NodeJoinedEvent;
 import io.memberlist.spring.internal.Listeners;
+import io.memberlist.spring.internal.NodeUser;
 import io.memberlist.spring.internal.SoleInstance;
 import io.memberlist.spring.internal.config.TestMode;
 import io.memberlist.spring.internal.jobs.Availability;
@@ -67,6 +68,7 @@ public final class MemberlistCoordinator
         EventDelegate, // kept for compatibility; its callbacks do nothing
         SmartInitializingSingleton,
         SmartLifecycle,
+        NodeUser,
         AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.coordinator");
@@ -436,6 +438,20 @@ public final class MemberlistCoordinator
   @Override
   public int getPhase() {
     return Phases.LIFECYCLE + 256; // Higher phases stop first, so this comes before the leave.
+  }
+
+  /**
+   * Is called by the starter when the context closes. The election's last message passes on the due
+   * times that have come since the hand-over, which the successor must not get late.
+   *
+   * @hidden
+   */
+  @Override
+  public void afterWebServer() {
+    var entered = runner;
+    if (entered != null) {
+      entered.leaveElection();
+    }
   }
 
   @Override

@@ -133,8 +133,8 @@ public final class Instances implements SmartInitializingSingleton {
       log.warn(
           "A lookup of {} came before the memberlist node has started, and found no member. The node"
               + " starts after all beans have been created: call other services from an"
-              + " ApplicationRunner or on ApplicationReadyEvent, not from a constructor or"
-              + " @PostConstruct.",
+              + " ApplicationRunner or on ApplicationReadyEvent, not from a constructor,"
+              + " @PostConstruct or the start of a lifecycle bean.",
           subject);
     }
   }

@@ -1,6 +1,9 @@
 package io.memberlist.spring.event;
 
-/** Published when the local node has shut down. This is its last event until it restarts. */
+/**
+ * Published when the local node has stopped. This is its last event until it restarts. If the
+ * context is closing, the node may still send for the application's remaining work.
+ */
 public class MemberlistStoppedEvent extends MemberlistEvent {
   private static final long serialVersionUID = 1L;
 

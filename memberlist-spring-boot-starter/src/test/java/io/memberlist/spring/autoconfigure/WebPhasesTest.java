@@ -179,7 +179,7 @@ class WebPhasesTest {
     assertThat(MARKS.indexOf("early starts, node STOPPED"))
         .isNotNegative()
         .isLessThan(MARKS.indexOf("web listens"));
-    assertThat(MARKS.get(MARKS.size() - 1)).isEqualTo("early stops, node STOPPED");
+    assertThat(MARKS).endsWith("stopped event", "early stops, node LEFT");
   }
 
   private static boolean accepts(int port) {

@@ -14,7 +14,6 @@ import io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoCon
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
 import io.memberlist.spring.cluster.EventMember.Note;
 import io.memberlist.spring.test.Peers;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
@@ -84,7 +83,6 @@ class EventLifecycleTest {
   /** Publishes at each step of its life. */
   static class Chatty implements InitializingBean, SmartLifecycle, DisposableBean {
     private final ClusterEventPublisher publisher;
-    private final List<String> refusals = new ArrayList<>();
     private boolean running;
 
     Chatty(ClusterEventPublisher publisher) {
@@ -92,11 +90,7 @@ class EventLifecycleTest {
     }
 
     private void publish(int number) {
-      try {
-        publisher.publish(note(number));
-      } catch (IllegalStateException e) {
-        refusals.add(number + ": " + e.getMessage());
-      }
+      publisher.publish(note(number));
     }
 
     @Override
@@ -133,21 +127,16 @@ class EventLifecycleTest {
   }
 
   @Test
-  void anEventIsDeliveredOrRefusedWithTheRemedy() {
-    var chatty = new AtomicReference<Chatty>();
-
+  void eventsOfTheWholeLifeArriveInOrder() {
     runner
         .withPropertyValues("memberlist.join.seeds=" + seed)
         .withBean(Chatty.class)
         .withBean(Ears.class, () -> ears)
-        .run(context -> chatty.set(context.getBean(Chatty.class)));
+        .run(context -> assertThat(context).hasNotFailed());
 
-    await().until(() -> other.heard().contains(4));
-    assertThat(other.heard()).containsExactly(2, 3, 4);
-    assertThat(ears.heard).containsExactly(2, 3, 4);
-    assertThat(chatty.get().refusals)
-        .hasSize(2)
-        .allMatch(text -> text.contains("not running") && text.contains("ApplicationRunner"));
+    await().until(() -> other.heard().contains(5));
+    assertThat(other.heard()).containsExactly(1, 2, 3, 4, 5);
+    assertThat(ears.heard).as("none once beans are destroyed").containsExactly(1, 2, 3, 4);
   }
 
   @Test

@@ -13,6 +13,7 @@ import io.memberlist.spring.internal.events.EventChannel;
 import io.memberlist.spring.internal.events.EventMessage;
 import io.memberlist.spring.test.Peers;
 import io.memberlist.test.VirtualCluster;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -132,7 +133,7 @@ class EventLossesTest {
     var orders = start("orders");
     var billing = start("billing");
     join();
-    orders.listener = note -> orders.events.stopReceiving();
+    orders.listener = note -> orders.events.beforeDestruction(Duration.ZERO);
 
     billing.events.publish(note(1));
     billing.events.publish(note(2));

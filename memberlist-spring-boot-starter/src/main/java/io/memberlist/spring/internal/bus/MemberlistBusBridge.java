@@ -3,12 +3,14 @@ package io.memberlist.spring.internal.bus;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.memberlist.Memberlist;
+import io.memberlist.spring.internal.NodeUser;
 import io.memberlist.spring.internal.config.KeyRequirement;
 import io.memberlist.spring.internal.relay.Losses;
 import io.memberlist.spring.internal.relay.RelayChannel;
 import io.memberlist.spring.internal.status.FeatureStatus;
 import java.io.IOException;
 import java.lang.reflect.Field;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -29,7 +31,8 @@ import org.springframework.util.ReflectionUtils;
  * acknowledges and traces its own events when they come back. Each receiver matches the destination
  * itself.
  */
-public final class MemberlistBusBridge implements BusBridge, FeatureStatus, AutoCloseable {
+public final class MemberlistBusBridge
+    implements BusBridge, FeatureStatus, NodeUser, AutoCloseable {
 
   private static final Field ORIGIN =
       Objects.requireNonNull(
@@ -97,6 +100,11 @@ public final class MemberlistBusBridge implements BusBridge, FeatureStatus, Auto
       ReflectionUtils.setField(ORIGIN, event, event.getOriginService() + "@" + sender);
     }
     consumer.accept(event);
+  }
+
+  @Override
+  public void beforeDestruction(Duration timeout) {
+    channel.stopReceiving();
   }
 
   @Override

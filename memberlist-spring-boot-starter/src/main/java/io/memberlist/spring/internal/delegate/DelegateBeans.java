@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -30,10 +31,18 @@ import org.springframework.util.function.SingletonSupplier;
 public final class DelegateBeans {
 
   private final ListableBeanFactory beanFactory;
+  private final BooleanSupplier ended;
   private final List<SingletonSupplier<?>> lookups = new ArrayList<>();
 
-  public DelegateBeans(ListableBeanFactory beanFactory) {
+  /** Takes what tells that the application is closing, and is to hear no more of its node. */
+  public DelegateBeans(ListableBeanFactory beanFactory, BooleanSupplier ended) {
     this.beanFactory = beanFactory;
+    this.ended = ended;
+  }
+
+  /** Returns whether the calls that only notify a delegate have ended. */
+  public boolean haveEnded() {
+    return ended.getAsBoolean();
   }
 
   /**
@@ -42,11 +51,15 @@ public final class DelegateBeans {
    * @param restartOnFailure called after all other event delegates, because it blocks
    */
   public void applyTo(Config.Builder builder, EventDelegate restartOnFailure) {
+    var events = lazily(() -> eventDelegates(restartOnFailure));
     builder
-        .events(new CompositeEventDelegate(lazily(() -> eventDelegates(restartOnFailure))))
+        .events(new CompositeEventDelegate(until(ended, events)))
         .alive(composite(AliveDelegate.class, CompositeAliveDelegate::new))
         .merge(composite(MergeDelegate.class, CompositeMergeDelegate::new))
-        .conflict(composite(ConflictDelegate.class, CompositeConflictDelegate::new))
+        .conflict(
+            composite(
+                ConflictDelegate.class,
+                beans -> new CompositeConflictDelegate(until(ended, beans))))
         .ping(composite(PingDelegate.class, CompositePingDelegate::new))
         .metricsListener(composite(MetricsListener.class, CompositeMetricsListener::new));
   }
@@ -83,16 +96,23 @@ public final class DelegateBeans {
    * application's own bean or because a customizer replaced them.
    */
   public static Config withStarterDelegates(
-      Config config, @Nullable MemberlistEventPublisher publisher, EventDelegate restartOnFailure) {
+      Config config,
+      @Nullable MemberlistEventPublisher publisher,
+      EventDelegate restartOnFailure,
+      BooleanSupplier ended) {
     if (config.events() instanceof CompositeEventDelegate) {
       return config;
     }
     var events = wrap(EventDelegate.class, config.events(), publisher, restartOnFailure);
     var conflicts = wrap(ConflictDelegate.class, config.conflict(), publisher);
     return config.toBuilder()
-        .events(new CompositeEventDelegate(() -> events))
-        .conflict(new CompositeConflictDelegate(() -> conflicts))
+        .events(new CompositeEventDelegate(until(ended, () -> events)))
+        .conflict(new CompositeConflictDelegate(until(ended, () -> conflicts)))
         .build();
+  }
+
+  private static <T> Supplier<List<T>> until(BooleanSupplier ended, Supplier<List<T>> delegates) {
+    return () -> ended.getAsBoolean() ? List.of() : delegates.get();
   }
 
   private <T> @Nullable T composite(

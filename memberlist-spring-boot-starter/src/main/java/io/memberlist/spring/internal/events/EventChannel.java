@@ -20,17 +20,24 @@ import io.memberlist.spring.internal.events.legacy.OldMemberQueues;
 import io.memberlist.spring.internal.events.legacy.OldMembers;
 import io.memberlist.spring.internal.events.legacy.RefusedEvents;
 import io.memberlist.spring.internal.status.EventBacklog;
+import io.memberlist.spring.internal.status.NodeStart;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The channel of cluster events on one node: who gets an event, and what arrives. */
 public final class EventChannel {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
   public static final String NAME = "memberlist.events";
 
@@ -45,6 +52,7 @@ public final class EventChannel {
   /**
    * What does not depend on the node.
    *
+   * @param start is looked up at the first event
    * @param application the application's name, for a node that does not announce one
    * @param locally whether the application hears its own events
    */
@@ -53,6 +61,7 @@ public final class EventChannel {
       EventListeners listeners,
       OldMembers old,
       EventLosses losses,
+      Supplier<NodeStart> start,
       @Nullable String application,
       boolean locally) {}
 
@@ -65,6 +74,7 @@ public final class EventChannel {
   private final Channel channel;
   private final MissedNotices notices;
   private final LocalEvents local;
+  private final EarlyEvents early;
   private final Backpressure backpressure;
   private final Map<String, TargetApplication> applications = new HashMap<>();
   private volatile @Nullable Announced announced;
@@ -78,6 +88,9 @@ public final class EventChannel {
 
   /** Events that arrive after the application has stopped listening are no loss. */
   private volatile boolean drained;
+
+  private boolean toldOfLateEvent;
+  private volatile boolean closed;
 
   /** Until an event has a target, what Go members refuse need not be read. */
   private volatile boolean targeted;
@@ -95,6 +108,8 @@ public final class EventChannel {
     this.refusals = new RefusedEvents(node, parts.old, oldQueues, parts.losses);
     this.notices = new MissedNotices(channel, parts.listeners, parts.losses);
     this.local = new LocalEvents(this::name, channel, parts.listeners, notices, parts.losses);
+    this.early =
+        new EarlyEvents(() -> node.config().channelBacklogBytes(), parts.losses, this::tellOfDrops);
     this.backpressure = new Backpressure(node, channel, local, parts.losses);
   }
 
@@ -112,11 +127,37 @@ public final class EventChannel {
   }
 
   /**
-   * Sends an event to its target. The lock gives the local listeners the order that others see.
+   * Sends an event to its target, or keeps it while the application starts. The lock gives the
+   * local listeners the order that others see.
    *
    * @param member the only receiver, or null
    */
   public synchronized void send(
+      Object event, EventMessage message, byte[] encoded, @Nullable String member) {
+    var start = parts.start.get();
+    boolean first = early.isEmpty();
+    if (first && (closed || !start.isStartExpected() || channel.isRunning())) {
+      sendNow(event, message, encoded, member);
+      return;
+    }
+    early.add(() -> sendNow(event, message, encoded, member), encoded.length);
+    if (first) {
+      start.afterFirstAttempt(this::releaseEarly);
+    }
+  }
+
+  private synchronized void releaseEarly() {
+    early.release();
+  }
+
+  private void tellOfDrops() {
+    channel.send(EventMessage.droppedNotice());
+    if (parts.locally) {
+      channel.execute(() -> notices.dropped(name()));
+    }
+  }
+
+  private void sendNow(
       Object event, EventMessage message, byte[] encoded, @Nullable String member) {
     watch();
     var bytes = marked(encoded);
@@ -137,8 +178,14 @@ public final class EventChannel {
       application(message.target()).send(message.name(), bytes, own);
       here = parts.locally && own;
     }
-    if (here) {
+    if (here && receiving) {
       local.add(event, message, bytes.length);
+    } else if (here && !toldOfLateEvent) {
+      toldOfLateEvent = true;
+      log.info(
+          "Cluster event '{}' and later ones go only to other instances, because the beans of this"
+              + " one are being destroyed",
+          message.name());
     }
     backpressure.sent(bytes.length);
   }
@@ -157,7 +204,16 @@ public final class EventChannel {
 
   /** Waits for room, unless the caller is a listener, which would wait for itself. */
   public boolean awaitRoom(Duration timeout) {
-    return backpressure.awaitRoom(parts.listeners.isDelivering() ? Duration.ZERO : timeout);
+    var allowed = parts.listeners.isDelivering() ? Duration.ZERO : timeout;
+    boolean starting = parts.start.get().isStartExpected();
+    CompletableFuture<?> room;
+    synchronized (this) {
+      room = early.whenRoom();
+    }
+    if (!channel.isRunning()) {
+      return starting && room.isDone();
+    }
+    return room.isDone() ? backpressure.awaitRoom(allowed) : channel.await(room, allowed);
   }
 
   /** Returns what waits for the listeners, from this instance and from others. */
@@ -258,13 +314,25 @@ public final class EventChannel {
     return application.equalsIgnoreCase(known == null ? parts.application : known.application);
   }
 
-  void stopReceiving() {
+  /** Gives the listeners what waits for them, within the time, and nothing after that. */
+  public void stopReceiving(Duration timeout) {
+    long end = System.nanoTime() + timeout.toNanos();
+    var done = new CompletableFuture<Boolean>();
     channel.execute(
         () -> {
-          withGate(EventGate::flush);
+          withGate(EventGate::stopping);
+          local.deliverUntil(end);
+          synchronized (this) {
+            receiving = false;
+          }
+          local.deliverUntil(end); // Another thread may have published meanwhile.
           drained = true;
+          done.complete(true);
         });
+    channel.await(done, parts.listeners.isDelivering() ? Duration.ZERO : timeout);
     receiving = false;
+    parts.listeners.stop();
+    local.close();
   }
 
   private void stoppedBefore(long events) {
@@ -273,7 +341,9 @@ public final class EventChannel {
   }
 
   void close() {
+    closed = true;
     channel.close();
+    releaseEarly();
     long held = held().messages();
     if (held > 0) {
       stoppedBefore(held);
@@ -301,7 +371,9 @@ public final class EventChannel {
         inTurn(sender, bytes, null, () -> malformed(sender, e));
         return;
       }
-      if (message.target().isBlank() || isInstanceOf(message.target())) {
+      if (message.target().equals(EventMessage.DROPPED)) {
+        inTurn(sender, bytes, null, () -> notices.droppedAtStart(sender));
+      } else if (message.target().isBlank() || isInstanceOf(message.target())) {
         inTurn(sender, bytes, message.name(), () -> deliver(sender, message));
       } else {
         inTurn(sender, bytes, null, () -> {});
@@ -315,7 +387,7 @@ public final class EventChannel {
      */
     private void inTurn(String sender, byte[] bytes, @Nullable String event, Runnable handling) {
       var current = gate;
-      if (current == null) {
+      if (current == null || !receiving) {
         unlessStopped(handling);
         return;
       }
@@ -349,6 +421,9 @@ public final class EventChannel {
 
     @Override
     public void missed(Gap gap) {
+      if (drained) {
+        return;
+      }
       var current = gate;
       if (current == null || gap.cause() == Gap.Cause.RESTARTED) {
         withGate(EventGate::restarted);

@@ -98,13 +98,6 @@ public final class EventConnection {
     }
   }
 
-  public void stopReceiving() {
-    var open = channel;
-    if (open != null) {
-      open.stopReceiving();
-    }
-  }
-
   public synchronized void close() {
     closed = true;
     var open = channel;

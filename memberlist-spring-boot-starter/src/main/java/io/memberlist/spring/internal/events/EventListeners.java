@@ -44,6 +44,8 @@ public final class EventListeners {
   /** The thread that creates the application's beans, until its listeners are registered. */
   private volatile @Nullable Thread starting;
 
+  private volatile boolean stopped;
+
   public EventListeners(
       Object source,
       ApplicationEventPublisher publisher,
@@ -65,6 +67,11 @@ public final class EventListeners {
 
   public void release() {
     starting = null;
+  }
+
+  /** Calls no listener from now on. */
+  void stop() {
+    stopped = true;
   }
 
   /** Spring never releases a bean that it creates lazily, so a running context does too. */
@@ -127,6 +134,9 @@ public final class EventListeners {
   }
 
   private void tell(Object published, Object event, Observation observation) {
+    if (stopped) {
+      return;
+    }
     awaitRelease();
     boolean interrupted = Thread.currentThread().isInterrupted();
     var outer = delivering.get();

@@ -43,11 +43,23 @@ public record EventMessage(
   /** No application can be addressed by a blank name. */
   public static final String ONE_MEMBER = " ";
 
+  /**
+   * The target of {@link #droppedNotice}. Releases that do not know it take it for another
+   * application's name, and discard the notice.
+   */
+  static final String DROPPED = "memberlist:dropped";
+
   static final byte[] NO_MARK = {};
 
   private static final byte VERSION = 1;
   private static final int FIXED_BYTES = 1 + 3 * Long.BYTES + 3 * Short.BYTES + 2 * Integer.BYTES;
   private static final int LONGEST_TEXT = 4096;
+
+  /** Returns the message that stands for events which were dropped before they could be sent. */
+  static byte[] droppedNotice() {
+    return new EventMessage(new UUID(0, 0), 0, DROPPED, DROPPED, DROPPED, new byte[0], null)
+        .encode();
+  }
 
   /** Creates a message without a trace. */
   public EventMessage(

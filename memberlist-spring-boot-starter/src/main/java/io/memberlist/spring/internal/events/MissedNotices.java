@@ -59,6 +59,15 @@ final class MissedNotices {
     listeners.missed(sender, gap.cause());
   }
 
+  /** Takes a sender's word that it has dropped events before it could send any. */
+  void droppedAtStart(String sender) {
+    losses.warn(
+        "Cluster events of {} were dropped, because it published more during its start than it"
+            + " could keep; its log has the remedy",
+        sender);
+    dropped(sender);
+  }
+
   /** Takes a loss that has been logged. */
   void dropped(String sender) {
     if (resting.replace(sender, true) == null) {

@@ -307,10 +307,15 @@ public final class JobRunner {
     return answer.join();
   }
 
-  /** Leaves the election, and removes the meters. */
-  public void close() {
+  /** Starts no more runs, here or on demand elsewhere. Those under way go on. */
+  public void leaveElection() {
     election.close();
     manualRuns.close();
+  }
+
+  /** Leaves the election, and removes the meters. */
+  public void close() {
+    leaveElection();
     var present = meters;
     if (present != null) {
       present.close();

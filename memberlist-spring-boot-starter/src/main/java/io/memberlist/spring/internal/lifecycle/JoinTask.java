@@ -144,7 +144,7 @@ public final class JoinTask implements JoinListener {
   /** Interrupts an attempt in progress, and waits for its end, so that no event comes later. */
   public synchronized void cancel() {
     cancelled = true;
-    attempted.countDown();
+    attemptEnded();
     if (join != null) {
       join.close();
     }
@@ -199,6 +199,12 @@ public final class JoinTask implements JoinListener {
     return false;
   }
 
+  /** The events that have waited for the attempt are sent before a stop may go on to leave. */
+  private void attemptEnded() {
+    board.attemptEnded();
+    attempted.countDown();
+  }
+
   private synchronized RetryingJoin started() {
     return Objects.requireNonNull(join, "the join has not been started");
   }
@@ -230,7 +236,7 @@ public final class JoinTask implements JoinListener {
     failingSince = null;
     searching = false;
     board.update(status -> status.succeeded(Instant.now()));
-    attempted.countDown();
+    attemptEnded();
     events.add(origin -> new JoinSucceededEvent(origin, answered, attempt, false));
     log.debug("Joined the cluster at attempt {}: {} others answered", attempt, answered);
   }
@@ -250,7 +256,7 @@ public final class JoinTask implements JoinListener {
     if (failure.alone()) {
       board.foundAlone();
     }
-    attempted.countDown();
+    attemptEnded();
     loopbackSeeds.onFailure(
         failure.seeds(), () -> !cancelled && !board.status().joined() && isCutOff());
     boolean repeated = previous != null && reasons.equals(previous.reasons());

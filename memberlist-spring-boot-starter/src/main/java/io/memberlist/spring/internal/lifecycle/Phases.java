@@ -19,11 +19,17 @@ public final class Phases {
    */
   public static final int LIFECYCLE = GRACEFUL_SHUTDOWN + 512;
 
-  /** The node's sockets close after the web server has stopped and STOMP sessions have ended. */
+  /**
+   * The node stops after the web server has stopped and STOMP sessions have ended. If the context
+   * is closing, only its events end here.
+   */
   public static final int SHUTDOWN = WEB_SERVER - 512;
 
   /** Events are delivered from before the node starts until after it has stopped. */
   public static final int EVENTS = WEB_SERVER - 1024;
+
+  /** A context that closes destroys its beans after this phase, and the node last of all. */
+  public static final int LAST = Integer.MIN_VALUE;
 
   private Phases() {}
 }

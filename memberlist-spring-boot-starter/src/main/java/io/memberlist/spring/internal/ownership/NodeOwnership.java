@@ -12,6 +12,7 @@ import io.memberlist.spring.cluster.OwnershipChangedEvent;
 import io.memberlist.spring.discovery.ServiceTags;
 import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.FeatureMeters;
+import io.memberlist.spring.internal.NodeUser;
 import io.memberlist.spring.internal.SoleInstance;
 import java.time.Duration;
 import java.util.Optional;
@@ -24,7 +25,7 @@ import org.springframework.util.ClassUtils;
  * The one ownership of the application's node. The load balancer only looks up owners in it, so the
  * instance takes a share of the keys no earlier than {@link #takePart}.
  */
-public final class NodeOwnership implements AutoCloseable {
+public final class NodeOwnership implements NodeUser, AutoCloseable {
 
   public static final String BEAN_NAME = "memberlistNodeOwnership";
 
@@ -35,6 +36,7 @@ public final class NodeOwnership implements AutoCloseable {
   private final @Nullable SoleInstance sole;
   private final ManagedOwnership ownership;
   private volatile @Nullable Readiness readiness;
+  private volatile boolean listening = true;
   private @Nullable FeatureMeters meters;
 
   public NodeOwnership(
@@ -121,9 +123,14 @@ public final class NodeOwnership implements AutoCloseable {
   }
 
   private void publish(OwnershipChange change) {
-    if (readiness != null) {
+    if (readiness != null && listening) {
       context.publishEvent(new OwnershipChangedEvent(ownership, change));
     }
+  }
+
+  @Override
+  public void beforeDestruction(Duration timeout) {
+    listening = false;
   }
 
   @Override

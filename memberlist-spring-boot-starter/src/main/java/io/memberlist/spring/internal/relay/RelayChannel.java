@@ -10,6 +10,7 @@ import io.memberlist.channel.Refusal;
 import io.memberlist.spring.internal.config.KeyRequirement;
 import io.memberlist.spring.internal.relay.Losses.Reason;
 import java.io.IOException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.msgpack.core.MessagePackException;
 import org.slf4j.event.Level;
@@ -32,6 +33,7 @@ public final class RelayChannel implements AutoCloseable {
   private final Channel channel;
   private final Audience audience;
   private final Losses losses;
+  private final AtomicBoolean receiving = new AtomicBoolean(true);
 
   /** Opens the channel to the members that match the filter. */
   public RelayChannel(
@@ -42,7 +44,7 @@ public final class RelayChannel implements AutoCloseable {
       Losses losses,
       Receiver receiver) {
     this.losses = losses;
-    this.channel = node.channel(name, new Handler(node, key, losses, receiver));
+    this.channel = node.channel(name, new Handler(node, key, losses, receiver, receiving));
     this.audience = channel.to(filter);
   }
 
@@ -61,16 +63,29 @@ public final class RelayChannel implements AutoCloseable {
     }
   }
 
+  /** Discards what arrives from now on, and goes on sending. */
+  public void stopReceiving() {
+    receiving.set(false);
+  }
+
   @Override
   public void close() {
     channel.close();
   }
 
-  private record Handler(Memberlist node, KeyRequirement key, Losses losses, Receiver receiver)
+  private record Handler(
+      Memberlist node,
+      KeyRequirement key,
+      Losses losses,
+      Receiver receiver,
+      AtomicBoolean receiving)
       implements ChannelHandler {
 
     @Override
     public void received(String sender, byte[] message) {
+      if (!receiving.get()) {
+        return;
+      }
       if (!key.isMet()) {
         losses.add(Reason.UNVERIFIED, "ignored an unverified message from " + sender);
         return;

@@ -10,13 +10,16 @@ import io.memberlist.cluster.request.Requests;
 import io.memberlist.spring.cluster.ClusterEventCodec;
 import io.memberlist.spring.discovery.ServiceTags;
 import io.memberlist.spring.internal.ApplicationInstances;
+import io.memberlist.spring.internal.NodeUser;
 import io.memberlist.spring.internal.Traces;
 import io.memberlist.spring.internal.config.KeyRequirement;
 import io.memberlist.spring.request.Question;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -26,7 +29,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
 
 /** The requests of the application's node, with their types and handlers. */
-public final class NodeRequests implements AutoCloseable {
+public final class NodeRequests implements NodeUser, AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.cluster.requests");
 
@@ -40,6 +43,7 @@ public final class NodeRequests implements AutoCloseable {
   private final Map<Class<?>, RequestType<Object, Object>> types = new ConcurrentHashMap<>();
   private final Map<String, HandlerMethod> handlers = new HashMap<>();
   private volatile String lastUnknown = "";
+  private volatile boolean answering = true;
 
   public NodeRequests(
       Memberlist memberlist,
@@ -144,11 +148,20 @@ public final class NodeRequests implements AutoCloseable {
             "request '%s' can have only one handler, and %s answers it already"
                 .formatted(type.name(), other));
       }
-      requests.handleAsync(type, handler);
+      // Without an answer, the asker reports this instance as missing, like any that has stopped.
+      requests.handleAsync(
+          type,
+          (asker, request) ->
+              answering ? handler.answer(asker, request) : new CompletableFuture<Object>());
     } catch (IllegalArgumentException | IllegalStateException e) {
       throw new IllegalStateException(
           name + " cannot be a @ClusterRequestHandler: " + e.getMessage());
     }
+  }
+
+  @Override
+  public void beforeDestruction(Duration timeout) {
+    answering = false;
   }
 
   @Override

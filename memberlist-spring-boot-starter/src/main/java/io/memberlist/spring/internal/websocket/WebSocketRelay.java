@@ -11,11 +11,13 @@ import io.memberlist.channel.ChannelHandler;
 import io.memberlist.spring.cluster.LocalClients;
 import io.memberlist.spring.discovery.ServiceTags;
 import io.memberlist.spring.internal.ApplicationInstances;
+import io.memberlist.spring.internal.NodeUser;
 import io.memberlist.spring.internal.config.KeyRequirement;
 import io.memberlist.spring.internal.relay.Losses;
 import io.memberlist.spring.internal.relay.RelayChannel;
 import io.memberlist.spring.internal.status.FeatureStatus;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,7 +33,7 @@ import org.springframework.messaging.simp.broker.SimpleBrokerMessageHandler;
 
 /** Repeats what the simple broker is given on the other instances of the application. */
 public final class WebSocketRelay
-    implements SmartInitializingSingleton, FeatureStatus, AutoCloseable {
+    implements SmartInitializingSingleton, FeatureStatus, NodeUser, AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
@@ -105,6 +107,13 @@ public final class WebSocketRelay
   @Override
   public Map<String, String> settings() {
     return Map.of("memberlist.websocket.enabled", "true");
+  }
+
+  @Override
+  public void beforeDestruction(Duration timeout) {
+    if (channel != null) {
+      channel.stopReceiving();
+    }
   }
 
   @Override

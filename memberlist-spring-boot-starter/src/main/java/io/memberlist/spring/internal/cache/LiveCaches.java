@@ -1,0 +1,53 @@
+package io.memberlist.spring.internal.cache;
+
+import io.memberlist.cluster.internal.eviction.KeyText;
+import io.memberlist.cluster.internal.eviction.LocalCaches;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Shows other members' evictions the caches only until Spring begins to destroy them. The node
+ * outlives them, and a cache that is closed fails every call.
+ */
+public final class LiveCaches implements LocalCaches {
+
+  private final LocalCaches caches;
+  private volatile boolean ended;
+
+  public LiveCaches(LocalCaches caches) {
+    this.caches = caches;
+  }
+
+  public void end() {
+    ended = true;
+  }
+
+  @Override
+  public Set<String> names() {
+    return ended ? Set.of() : caches.names();
+  }
+
+  @Override
+  public boolean accepts(String cache) {
+    return !ended && caches.accepts(cache);
+  }
+
+  @Override
+  public void clear(String cache) {
+    if (!ended) {
+      caches.clear(cache);
+    }
+  }
+
+  @Override
+  public boolean evict(String cache, KeyText key) {
+    return ended || caches.evict(cache, key);
+  }
+
+  @Override
+  public void search(String cache, List<KeyText> keys) {
+    if (!ended) {
+      caches.search(cache, keys);
+    }
+  }
+}
