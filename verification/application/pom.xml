@@ -11,7 +11,7 @@
 
   <artifactId>memberlist-application</artifactId>
   <name>Memberlist: an ordinary application</name>
-  <description>Runs a shop with JPA, a login, caches, STOMP, jobs and shards as several processes; ships nothing.</description>
+  <description>Runs a shop with JPA, a login, caches, STOMP, jobs, shards and background work as several processes; ships nothing.</description>
 
   <properties>
     <module.name>io.memberlist.application</module.name>
@@ -57,6 +57,16 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-websocket</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-restclient</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-starter-loadbalancer</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

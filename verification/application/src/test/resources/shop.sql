@@ -7,3 +7,6 @@ create index on shipment (purchase);
 
 create table job_run (due bigint not null, instance text not null);
 create table stocktaking (instance text not null);
+
+create table invoice (id bigint primary key);
+create table filing (invoice bigint not null, instance text not null);

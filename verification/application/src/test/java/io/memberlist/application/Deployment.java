@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.springframework.util.FileSystemUtils;
 
 /** The database, the instances that were started on it, and the load balancer's list. */
@@ -121,6 +122,10 @@ final class Deployment implements AutoCloseable {
                     .filter(line -> line.contains(text))
                     .map(line -> each + ": " + line))
         .toList();
+  }
+
+  List<String> warnings() {
+    return Stream.concat(logged(" WARN ").stream(), logged(" ERROR ").stream()).toList();
   }
 
   @Override

@@ -29,7 +29,11 @@ class ThreeInstancesTest {
 
   @BeforeAll
   static void deploy() throws Exception {
-    shop = new Deployment("three", "--spring.profiles.include=stocktaking");
+    shop =
+        new Deployment(
+            "three",
+            "--spring.profiles.include=stocktaking,invoicing",
+            "--spring.task.execution.mode=force");
     shop.serve(shop.start(BUILD, List.of("first-1", "first-2", "first-3")));
   }
 
@@ -114,10 +118,11 @@ class ThreeInstancesTest {
     var old = shop.serving();
     long firstDueTime = shop.latestDueTime();
     int clears = shop.logged("Cleared cache").size();
+    var warnings = shop.warnings();
 
     try (var customers = new Customers(shop)) {
       for (var replaced : old) {
-        replaceDuringASlowPurchase(replaced);
+        replaceDuringASlowInvoice(replaced, old.indexOf(replaced));
         customers.awaitRounds();
       }
       shop.awaitShippingBy(shop.serving());
@@ -128,6 +133,31 @@ class ThreeInstancesTest {
     assertThat(shop.logged("Heard twice")).isEmpty();
     assertThat(shop.logged("Missed events")).isEmpty();
     assertThat(shop.logged("Cleared cache")).hasSize(clears);
+    assertThat(shop.warnings()).containsExactlyInAnyOrderElementsOf(warnings);
+  }
+
+  /** The invoice is written in the background, and ends when the web server has long stopped. */
+  private static void replaceDuringASlowInvoice(Instance replaced, long invoice) throws Exception {
+    try (var lock = shop.database().connect()) {
+      lock.createStatement().execute("select pg_advisory_lock(" + invoice + ")");
+      replaced.post("/invoices/" + invoice).join();
+      var waiting = "select count(*) from pg_locks where locktype = 'advisory' and not granted";
+      Await.until("the invoice to wait", () -> shop.database().number(waiting) > 0);
+
+      replaceDuringASlowPurchase(replaced);
+
+      Await.until(
+          replaced + " to await its tasks", () -> replaced.log().contains("Waiting for invoices"));
+    }
+    replaced.awaitEnd();
+
+    assertThat(shop.database().list(Long.class, "select id from invoice")).contains(invoice);
+    var filed = "select instance from filing where invoice = ?";
+    for (var each : shop.serving()) {
+      Await.until(
+          "the invoice on " + each,
+          () -> shop.database().list(String.class, filed, invoice).contains(each.name()));
+    }
   }
 
   /** The purchase waits for a locked row, and publishes when its instance has long left. */
@@ -157,7 +187,6 @@ class ThreeInstancesTest {
       for (var each : shop.serving()) {
         Await.until("the slow purchase on " + each, () -> each.hasHeardOf(id));
       }
-      replaced.awaitEnd();
     }
   }
 
