@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.memberlist.Config;
+import io.memberlist.channel.ChannelHandler;
 import io.memberlist.cluster.internal.request.RequestTracing;
 import io.memberlist.cluster.request.Answer.Failure;
 import io.memberlist.cluster.request.Answer.Missing;
@@ -76,6 +78,34 @@ class RequestsTest {
 
   private static Failure.Cause causeOf(Answer<?> answer) {
     return ((Failure<?>) answer).cause();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aMemberThatJoinedAfterTheAskerLeftAnswersUnlessItChoosesItsMembers(boolean chooses) {
+    start(2);
+    var asker = cluster.node("node-1").memberlist();
+    asker.leave(ofSeconds(5));
+    cluster.advance(ofSeconds(10));
+    var newcomer =
+        cluster
+            .add(Config.lan().name("new").alive(chooses ? node -> {} : null).build())
+            .memberlist();
+    Requests.open(newcomer).handle(ECHO, (name, text) -> text + " " + name);
+    var broadcasts = new ArrayList<String>();
+    asker.channel("news", (sender, message) -> broadcasts.add(sender));
+    var news = newcomer.channel("news", ChannelHandler.NONE);
+    newcomer.start();
+    newcomer.join(List.of(cluster.node("node-2").memberlist().localNode().addressText()));
+    cluster.awaitUntil(() -> asker.node("new").isPresent(), ofSeconds(2));
+
+    var answers = within(ofSeconds(6), first.ask(node -> true, ECHO, "hi"));
+    news.send(new byte[1]);
+    cluster.advance(ofSeconds(3));
+
+    assertThat(answers.values().get("new")).isEqualTo(chooses ? null : "hi node-1");
+    assertThat(newcomer.node("node-1")).isEmpty();
+    assertThat(broadcasts).as("it gets only what names it").isEmpty();
   }
 
   @Test

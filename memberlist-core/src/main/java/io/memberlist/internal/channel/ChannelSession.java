@@ -21,6 +21,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChannelSession {
 
+  /** The ping that has carried a frame. */
+  @FunctionalInterface
+  public interface Origin {
+    /** Returns the ping's sender if it has that name and could become a member, or else null. */
+    @Nullable Node asStranger(String name);
+  }
+
   final ChannelHost host;
   final MemberPolling memberPolling;
   final Map<String, HandlerQueue> handlerQueues = new ConcurrentHashMap<>();
@@ -222,18 +229,28 @@ public final class ChannelSession {
     restarts.answered(name);
   }
 
+  /** Handles the frame of a ping packet whose origin is not known. */
+  void onPacket(byte[] bytes, Consumer<byte[]> reply) {
+    onPacket(bytes, name -> null, reply);
+  }
+
   /** Handles the frame of a ping packet. The reply may come later, or never. */
-  public void onPacket(byte[] bytes, Consumer<byte[]> reply) {
+  public void onPacket(byte[] bytes, Origin origin, Consumer<byte[]> reply) {
     var frame = closed ? null : Pings.parse(bytes, host);
     if (frame instanceof Data data) {
-      reply.accept(receive(data).encode());
+      reply.accept(receive(data, origin).encode());
     } else if (frame instanceof Forward forward) {
       forwarder().forwardPacket(forward, receipt -> reply.accept(receipt.encode()));
     }
   }
 
+  /** Handles the frame of a stream ping whose origin is not known. */
+  CompletableFuture<byte[]> onStream(byte[] bytes) {
+    return onStream(bytes, name -> null);
+  }
+
   /** Handles the frame of a stream ping, and returns the reply, which is empty if there is none. */
-  public CompletableFuture<byte[]> onStream(byte[] bytes) {
+  public CompletableFuture<byte[]> onStream(byte[] bytes, Origin origin) {
     var frame = closed ? null : Pings.parse(bytes, host);
     if (frame instanceof Forward forward) {
       return forwarder()
@@ -241,10 +258,17 @@ public final class ChannelSession {
           .thenApply(receipt -> receipt == null ? new byte[0] : receipt.encode());
     }
     return CompletableFuture.completedFuture(
-        frame instanceof Data data ? receive(data).encode() : new byte[0]);
+        frame instanceof Data data ? receive(data, origin).encode() : new byte[0]);
   }
 
-  private Receipt receive(Data data) {
+  /** A node that left before this one joined is in no table here, but awaits its answers. */
+  private Receipt receive(Data data, Origin origin) {
+    if (data.channel().equals(Channels.REQUESTS) && host.node(data.sender()).isEmpty()) {
+      var asker = origin.asStranger(data.sender());
+      if (asker != null) {
+        sender().askedByStranger(asker);
+      }
+    }
     var current = sender;
     if (current != null) {
       current.heardFrom(data.sender());
@@ -273,6 +297,12 @@ public final class ChannelSession {
     if (isRunning()) {
       new Drain(this).forShutdown(channels.values(), leftOfLeaveNanos);
     }
+  }
+
+  void stopApplicationChannels() {
+    channels.values().stream()
+        .filter(channel -> !Channels.belongsToAFeature(channel.name()))
+        .forEach(OpenChannel::stopping);
   }
 
   void awaitHandlers(long timeoutNanos) {

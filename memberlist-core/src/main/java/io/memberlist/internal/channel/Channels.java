@@ -16,6 +16,9 @@ public final class Channels {
 
   private static final int MAX_NAME_BYTES = 128;
 
+  /** The channel on which nodes ask each other. */
+  static final String REQUESTS = "memberlist.requests";
+
   private static final Set<String> COORDINATION =
       Set.of(
           LossReporter.REPORTS,
@@ -25,7 +28,7 @@ public final class Channels {
           "memberlist.keys",
           "memberlist.overview",
           "memberlist.ownership",
-          "memberlist.requests",
+          REQUESTS,
           "memberlist.run-now");
 
   private final Map<String, OpenChannel> open = new LinkedHashMap<>();

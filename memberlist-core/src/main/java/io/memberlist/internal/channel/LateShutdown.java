@@ -23,6 +23,11 @@ public final class LateShutdown {
     withSession(node, session -> session.await(session.host.whenNotified(), timeout.toNanos()));
   }
 
+  /** Tells the watchers of the application's own channels now that the node is about to stop. */
+  public static void tellWatchers(Memberlist node) {
+    withSession(node, ChannelSession::stopApplicationChannels);
+  }
+
   /** Waits for the calls that the handlers of all channels are making, or have queued. */
   public static void awaitHandlers(Memberlist node, Duration timeout) {
     withSession(node, session -> session.awaitHandlers(timeout.toNanos()));

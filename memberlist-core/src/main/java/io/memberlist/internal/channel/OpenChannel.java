@@ -41,7 +41,8 @@ final class OpenChannel implements Channel {
       HandlerQueue handlerQueue,
       AtomicBoolean changeQueued,
       AtomicBoolean absenceQueued,
-      AtomicLong silentSince) {}
+      AtomicLong silentSince,
+      AtomicBoolean toldOfStop) {}
 
   private final String name;
   private final ChannelHandler handler;
@@ -74,7 +75,8 @@ final class OpenChannel implements Channel {
               handlerQueue,
               new AtomicBoolean(),
               new AtomicBoolean(),
-              new AtomicLong(NO_SILENCE));
+              new AtomicLong(NO_SILENCE),
+              new AtomicBoolean());
     }
     session.add(this, handlerQueue);
   }
@@ -139,7 +141,10 @@ final class OpenChannel implements Channel {
   }
 
   void stopping() {
-    tellWatcher(NodeWatcher::stopping);
+    var current = attachment;
+    if (current != null && current.toldOfStop.compareAndSet(false, true)) {
+      tellWatcher(NodeWatcher::stopping);
+    }
   }
 
   private void tellWatcher(Consumer<NodeWatcher> call) {

@@ -47,6 +47,9 @@ final class Peer {
   /** Is null while the name has only been addressed, and has never been in the member table. */
   volatile @Nullable Node node;
 
+  /** Where answers go while the name has never been in the member table, if it has asked. */
+  volatile @Nullable Node stranger;
+
   volatile boolean listed;
   volatile Support support = Support.UNKNOWN;
   Route route = new Route();
@@ -104,7 +107,7 @@ final class Peer {
   }
 
   Node knownNode() {
-    return Objects.requireNonNull(node);
+    return Objects.requireNonNull(node != null ? node : stranger);
   }
 
   /** Takes news from the member table. Another process may now be behind the name. */
@@ -133,12 +136,16 @@ final class Peer {
 
   /** A node that has left is in touch for as long as it drains its requests. */
   boolean isReachable(long now) {
-    return node != null && (listed || heardAt > now - IN_TOUCH_NANOS);
+    return (node != null || stranger != null) && (listed || heardAt > now - IN_TOUCH_NANOS);
   }
 
   /** Returns whether a stopping node waits for the peer. A restarted one answers before gossip. */
   boolean isAwaited(long now) {
-    return listed || (support == Support.CHANNELS && startedAfter > newsAt && isReachable(now));
+    return listed
+        || (node != null
+            && support == Support.CHANNELS
+            && startedAfter > newsAt
+            && isReachable(now));
   }
 
   /** Returns whether a session has answered a ping from that time or later. Needs no lock. */

@@ -126,6 +126,20 @@ final class Sender {
     }
   }
 
+  /** Lets messages that name a node reach it, although the member table has never had it. */
+  void askedByStranger(Node asker) {
+    sendLoop.submit(
+        () -> {
+          long now = host.uptime();
+          var peer = destinations.named(asker.name(), now);
+          if (peer.node == null) {
+            peer.stranger = asker;
+            peer.heardAt = now;
+            dispatcher.changed(peer);
+          }
+        });
+  }
+
   private void heardFrom(Peer peer, long at) {
     peer.usedAt = Math.max(peer.usedAt, at);
     if (peer.support == Support.NONE) {

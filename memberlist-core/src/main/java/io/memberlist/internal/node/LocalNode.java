@@ -43,7 +43,7 @@ public final class LocalNode {
   final ChannelSession channels;
   private final PacketReceiver receiver;
   private final StreamServer server;
-  private final GuardedHooks hooks;
+  final GuardedHooks hooks;
   private final Operations operations;
   private final AtomicBoolean wakeQueued = new AtomicBoolean();
   private volatile Config config;

@@ -3,6 +3,7 @@ package io.memberlist.internal.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.memberlist.Node;
+import io.memberlist.NodeState;
 import io.memberlist.OperationInterruptedException;
 import io.memberlist.internal.channel.ChannelHost;
 import io.memberlist.internal.codec.PacketEncoder;
@@ -140,6 +141,31 @@ final class NodeChannelHost implements ChannelHost {
     var source = ping.source();
     var to = source != null && source.usable() && source.port() > 0 ? source : from;
     send(to, ping.sourceNode(), new Ack(ping.seqNo(), null, frame), true);
+  }
+
+  /**
+   * Returns the sender of a ping as a node that has left, if it has that name. It must be able to
+   * join by announcing itself, so that nobody gets an answer whom the application would keep out.
+   */
+  @Nullable Node stranger(String name, Ping ping) {
+    var at = ping.source();
+    if (at == null
+        || !at.usable()
+        || !ping.sourceNode().equals(name)
+        || !localNode.hooks.addressAllowed(at)
+        || localNode.hooks.hasAliveDelegate()) {
+      return null;
+    }
+    return new Node(
+        name,
+        at.ip(),
+        at.port(),
+        new byte[0],
+        NodeState.LEFT,
+        0,
+        instant(uptime()),
+        Node.Versions.NONE,
+        null);
   }
 
   /** Logs quietly, because the channel repeats the packet and probes report a lasting fault. */

@@ -133,7 +133,9 @@ final class PacketReceiver {
         localNode.channels.onAck(ack.seqNo(), ack.frameOrEmpty());
       } else if (message instanceof Ping ping && ping.frame() != null && isForThisNode(ping)) {
         localNode.channels.onPacket(
-            ping.frame(), frame -> localNode.channelHost.reply(ping, source, frame));
+            ping.frame(),
+            name -> localNode.channelHost.stranger(name, ping),
+            frame -> localNode.channelHost.reply(ping, source, frame));
       } else {
         submit(message, TaskPriority.BLOCKING, 0, "probe");
       }

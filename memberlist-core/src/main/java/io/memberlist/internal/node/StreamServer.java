@@ -199,7 +199,7 @@ final class StreamServer {
           observe(Kind.APPLICATION, ping.sourceNode(), stream, frame);
           return localNode
               .channels
-              .onStream(ping.frame())
+              .onStream(ping.frame(), name -> localNode.channelHost.stranger(name, ping))
               .thenCompose(reply -> answerFrame(stream, ping.seqNo(), reply));
         }
         ping(stream, frame, ping);

@@ -280,7 +280,9 @@ public class MemberlistLifecycle implements SmartLifecycle, BeanFactoryAware {
     var task = join;
     var timeout = properties.getLeave().getTimeout();
     if (task != null && memberlist.status() == Memberlist.Status.RUNNING) {
-      timeout = UnfinishedJoin.await(task, board, memberlist, beans, timeout);
+      timeout =
+          UnfinishedJoin.await(
+              task, board, memberlist, beans, timeout, properties.getJoin().isFailFast());
     }
     cancelJoin();
     leave(timeout);

@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.BeanNameAware;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.ApplicationContext;
@@ -340,8 +341,12 @@ public final class ClusterEvents
   @Override
   public void beforeDestruction(Duration timeout) {
     connection.current().ifPresent(open -> open.stopReceiving(timeout));
-    // The first event may be yet to come, and these are lazy beans.
-    var unused = List.of(types.get(), codecs.get(), parts.start().get());
+    try {
+      // The first event may be yet to come, and these are lazy beans.
+      var unused = List.of(parts.start().get(), types.get(), codecs.get());
+    } catch (BeansException e) {
+      // If that event does come, its publisher gets the failure.
+    }
   }
 
   /** Returns whether a member without channels is a Spring application, not a Go program. */

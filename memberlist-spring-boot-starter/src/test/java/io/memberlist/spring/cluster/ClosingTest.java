@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import io.memberlist.EventDelegate;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
+import io.memberlist.channel.ChannelHandler;
+import io.memberlist.channel.NodeWatcher;
 import io.memberlist.internal.channel.LateShutdown;
 import io.memberlist.metrics.Metric;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
@@ -333,6 +335,46 @@ class ClosingTest {
         .run(context -> context.getBean(ClusterRequests.class).askAll(new Square(1)).join());
 
     assertThat(calls).containsExactly(1, Set.of());
+  }
+
+  @Test
+  void theLastInstanceAsksNobodyAtItsStopWithoutAWarning(CapturedOutput output) {
+    Moment.STOP_OF_A_LIFECYCLE_BEAN
+        .addTo(
+            withoutFeatures
+                .withConfiguration(AutoConfigurations.of(MemberlistRequestsAutoConfiguration.class))
+                .withPropertyValues(
+                    "spring.application.name=shop", "memberlist.trusted-network=true"),
+            beans -> {
+              var requests = beans.getBean(ClusterRequests.class);
+              return () -> calls.add(requests.askAll(new Square(2)).join().all());
+            })
+        .run(context -> assertThat(context).hasNotFailed());
+
+    assertThat(calls).containsExactly(List.of());
+    assertThat(output).doesNotContain("no member announces");
+  }
+
+  @Test
+  void theWatcherOfAnOwnChannelHearsOfTheStopOnceAndBeforeItsBeanIsDestroyed() {
+    var watcher =
+        new NodeWatcher() {
+          @Override
+          public void stopping() {
+            calls.add("stopping");
+          }
+        };
+
+    Moment.PRE_DESTROY
+        .addTo(
+            withoutFeatures,
+            beans -> {
+              beans.getBean(Memberlist.class).channel("own", ChannelHandler.NONE).watch(watcher);
+              return () -> calls.add("destroyed");
+            })
+        .run(context -> assertThat(context).hasNotFailed());
+
+    assertThat(calls).containsExactly("stopping", "destroyed");
   }
 
   @Test

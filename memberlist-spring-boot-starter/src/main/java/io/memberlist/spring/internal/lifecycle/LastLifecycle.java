@@ -1,5 +1,6 @@
 package io.memberlist.spring.internal.lifecycle;
 
+import io.memberlist.AliveDelegate;
 import io.memberlist.Memberlist;
 import io.memberlist.internal.channel.LateShutdown;
 import io.memberlist.spring.internal.NodeUser;
@@ -76,14 +77,18 @@ public final class LastLifecycle
   public void stop() {
     running = false;
     if (context.isClosed() && isNodeStarted()) {
-      endCalls();
-      orderDestruction(context.getBeanFactory());
+      try {
+        endCalls();
+      } finally {
+        orderDestruction(context.getBeanFactory());
+      }
     }
   }
 
   private void endCalls() {
-    long end = System.nanoTime() + LISTENER_TIMEOUT.toNanos();
+    LateShutdown.tellWatchers(node);
     LateShutdown.awaitHandlers(node, LISTENER_TIMEOUT);
+    long end = System.nanoTime() + LISTENER_TIMEOUT.toNanos();
     users().forEach(user -> user.beforeDestruction(Duration.ofNanos(end - System.nanoTime())));
     // Further calls may have begun since the first wait.
     LateShutdown.awaitHandlers(node, Duration.ofNanos(end - System.nanoTime()));
@@ -98,6 +103,7 @@ public final class LastLifecycle
       if (bean instanceof Memberlist
           || bean instanceof NodeUser
           || bean instanceof TransportFactory
+          || bean instanceof AliveDelegate
           || name.equals(LOAD_BALANCERS)) {
         addWithDependencies(name, needed, beans);
       }

@@ -35,6 +35,7 @@ public final class UnfinishedJoin {
    * Waits for the first attempt to join, and reports the events that are lost if it fails.
    *
    * @param timeout the time for leaving
+   * @param failFast whether the start has waited for the join already
    * @return the time that is left for leaving
    */
   public static Duration await(
@@ -42,7 +43,8 @@ public final class UnfinishedJoin {
       JoinBoard board,
       Memberlist node,
       @Nullable BeanFactory beans,
-      Duration timeout) {
+      Duration timeout,
+      boolean failFast) {
     var counts = board.status().joined() ? null : counts(beans);
     long published = counts == null ? 0 : counts.get(Outcome.PUBLISHED);
     if (counts == null || published == 0) {
@@ -56,9 +58,9 @@ public final class UnfinishedJoin {
       counts.count(Outcome.UNSENT, published);
       log.warn(
           "This instance stops without having joined the cluster, so its {} cluster events and"
-              + " evictions have reached no other. With memberlist.join.fail-fast=true, it joins"
-              + " before it starts.",
-          published);
+              + " evictions have reached no other.{}",
+          published,
+          failFast ? "" : " With memberlist.join.fail-fast=true, it joins before it starts.");
     }
     var left = limit.minusNanos(System.nanoTime() - start);
     return left.compareTo(LEAST_FOR_LEAVING) < 0 ? LEAST_FOR_LEAVING : left;

@@ -96,7 +96,9 @@ public final class NodeRequests implements NodeUser, AutoCloseable {
     }
     var names =
         node.members().stream().filter(each -> runs(each, application)).map(Node::name).toList();
-    if (names.isEmpty() && !application.equals(lastUnknown)) {
+    boolean lastOneHasLeft =
+        node.status() == Memberlist.Status.LEFT && application.equalsIgnoreCase(application());
+    if (names.isEmpty() && !lastOneHasLeft && !application.equals(lastUnknown)) {
       lastUnknown = application;
       log.warn(
           "A request is addressed to application '{}', but no member announces that name",
