@@ -333,11 +333,7 @@ public final class ClusterEvents
         sender);
   }
 
-  /**
-   * Is called by the starter before Spring destroys the application's beans.
-   *
-   * @hidden
-   */
+  /** Calls no more listeners. This is for the starter, and may change in any release. */
   @Override
   public void beforeDestruction(Duration timeout) {
     connection.current().ifPresent(open -> open.stopReceiving(timeout));

@@ -441,10 +441,8 @@ public final class MemberlistCoordinator
   }
 
   /**
-   * Is called by the starter when the context closes. The election's last message passes on the due
-   * times that have come since the hand-over, which the successor must not get late.
-   *
-   * @hidden
+   * Leaves the election, whose last message passes on the due times since the hand-over, which the
+   * successor must not get late. This is for the starter, and may change in any release.
    */
   @Override
   public void afterWebServer() {
