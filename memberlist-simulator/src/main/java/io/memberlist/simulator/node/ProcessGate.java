@@ -5,12 +5,14 @@ import io.memberlist.internal.wire.NodeAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sits between a node and its environment, and simulates the two ways in which a process stalls.
  *
  * <p>A <em>paused</em> process, as in a long garbage collection, handles neither inputs nor timers.
- * A <em>blocked</em> process still fires its timers, but its inputs and outgoing packets wait.
+ * A <em>blocked</em> process still fires its timers, but its inputs and outgoing packets wait. With
+ * a {@link CpuBudget}, inputs and timers first wait for the CPU.
  */
 final class ProcessGate {
 
@@ -20,6 +22,8 @@ final class ProcessGate {
   private final World world;
   private final InputQueue inputs;
   private final ArrayDeque<Packet> heldPackets = new ArrayDeque<>();
+  private @Nullable ProcessThreads threads;
+  private long droppedForCpu;
   private boolean blocked;
   private boolean timerDeferred;
 
@@ -33,13 +37,24 @@ final class ProcessGate {
     inputs.setBehaviour(behaviour);
   }
 
+  void runOn(CpuBudget budget) {
+    threads = new ProcessThreads(budget);
+  }
+
+  /** Counts work against the CPU budget, if there is one. */
+  void charge(long nanos) {
+    if (threads != null) {
+      threads.budget().charge(nanos);
+    }
+  }
+
   boolean stopped() {
     return inputs.stopped();
   }
 
   /** Returns the number of packets dropped because the receive buffer was full. */
   long dropped() {
-    return inputs.dropped();
+    return inputs.dropped() + droppedForCpu;
   }
 
   /** Discards everything that was held back, because the process has exited. */
@@ -48,6 +63,9 @@ final class ProcessGate {
     timerDeferred = false;
     heldPackets.clear();
     inputs.clear();
+    if (threads != null) {
+      threads.clear();
+    }
   }
 
   /** Holds back inputs and timers for a while. */
@@ -102,10 +120,24 @@ final class ProcessGate {
 
   /** Passes on an input other than a packet, or holds it back. */
   void offer(Runnable input) {
-    inputs.offer(input);
+    if (threads == null) {
+      inputs.offer(input);
+    } else {
+      threads.workers().add(() -> inputs.offer(input));
+    }
   }
 
   void packet(SimRuntime receiver, byte[] packet, NodeAddress source) {
+    if (threads == null) {
+      receive(receiver, packet, source);
+    } else if (threads.packets().size() < node.behaviour().receiveBuffer()) {
+      threads.packets().add(() -> receive(receiver, packet, source));
+    } else {
+      droppedForCpu++;
+    }
+  }
+
+  private void receive(SimRuntime receiver, byte[] packet, NodeAddress source) {
     if (inputs.handlesPacketsImmediately()) {
       receiver.packet(packet, source);
     } else {
@@ -119,6 +151,7 @@ final class ProcessGate {
   }
 
   void send(NodeAddress to, byte[] buffer, int length) {
+    charge(CpuBudget.PACKET_NANOS);
     if (blocked) {
       heldPackets.add(new Packet(to, Arrays.copyOf(buffer, length)));
     } else {
@@ -127,6 +160,14 @@ final class ProcessGate {
   }
 
   void onTimerDue(SimRuntime due) {
+    if (threads == null) {
+      fireTimer(due);
+    } else {
+      threads.timers().add(() -> fireTimer(due));
+    }
+  }
+
+  private void fireTimer(SimRuntime due) {
     if (inputs.stopped() && !blocked) {
       timerDeferred = true;
     } else {

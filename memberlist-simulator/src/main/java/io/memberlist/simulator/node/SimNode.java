@@ -127,6 +127,11 @@ public final class SimNode implements NetworkEndpoint {
     gate.setBehaviour(newBehaviour);
   }
 
+  /** Makes the node's packets, streams, timers and tasks count against a CPU budget. */
+  public void runOn(CpuBudget budget) {
+    gate.runOn(budget);
+  }
+
   /** Returns the speed and the clock of the machine. */
   public Behaviour behaviour() {
     return behaviour;
