@@ -42,6 +42,7 @@ class CronJobs implements Scenario {
   final Set<Instance> unscheduled = new LinkedHashSet<>();
   Duration jobLength = Duration.ofMillis(50);
   boolean inherits = true;
+  boolean nightly = true;
   long longestOverlapNanos;
 
   private final BiFunction<Instance, Coordinator.Builder, Coordinator.Builder> settings;
@@ -89,7 +90,9 @@ class CronJobs implements Scenario {
     cluster.clock().at((second + 1) * SECOND, () -> tick(second + 1));
     for (var instance : List.copyOf(coordinators.keySet())) {
       if (instance.running() && !instance.stopping() && !unscheduled.contains(instance)) {
-        whenAwake(instance, () -> fire(instance, new Due("nightly-" + second % 60, second)));
+        if (nightly) {
+          whenAwake(instance, () -> fire(instance, new Due("nightly-" + second % 60, second)));
+        }
         // After a pause, a scheduler runs the first due time that it has missed, and no other.
         if (late.add(instance)) {
           whenAwake(

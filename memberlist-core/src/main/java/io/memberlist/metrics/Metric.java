@@ -93,7 +93,10 @@ public enum Metric {
   CHANNEL_GAPS_SENDER_FAILED("memberlist.channel.gaps", COUNTER, "cause", "sender_failed"),
   CHANNEL_GAPS_NOT_OPEN("memberlist.channel.gaps", COUNTER, "cause", "not_open"),
   CHANNEL_GAPS_RESTARTED("memberlist.channel.gaps", COUNTER, "cause", "restarted"),
-  CHANNEL_FORGOTTEN("memberlist.channel.forgotten", COUNTER);
+  CHANNEL_FORGOTTEN("memberlist.channel.forgotten", COUNTER),
+  CHANNEL_POSTPONED_PACKET("memberlist.channel.postponed", COUNTER, "repair", "packet"),
+  CHANNEL_POSTPONED_RELAY("memberlist.channel.postponed", COUNTER, "repair", "relay"),
+  CHANNEL_POSTPONED_STREAM("memberlist.channel.postponed", COUNTER, "repair", "stream");
 
   /** The type of a metric. */
   public enum Kind {
@@ -184,6 +187,8 @@ public enum Metric {
       case CHANNEL_RECEIVED -> "Messages handed to the handlers of channels";
       case CHANNEL_FORGOTTEN ->
           "Absent members and ended senders that this node no longer remembers for others";
+      case CHANNEL_POSTPONED_PACKET, CHANNEL_POSTPONED_RELAY, CHANNEL_POSTPONED_STREAM ->
+          "Repairs of channels that had to wait, because too many others were on trial";
       case CHANNEL_BUSY ->
           "Times that this node told a sender to wait, because a handler was behind";
       case CHANNEL_BACKLOG -> "Size of the channel messages that wait for confirmation";

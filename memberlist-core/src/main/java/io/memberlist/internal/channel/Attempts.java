@@ -70,6 +70,7 @@ final class Attempts {
     } else if (link.refused <= link.confirmed) {
       link.confirm(receipt.next());
     }
+    link.sendWindow.receiverExpectsMore = attempt.activity == Activity.ACTIVE;
     boolean busy = receipt.status() == Status.BUSY;
     link.sendWindow.answered(busy, attempt.sentAt, now);
     if (!busy && attempt.end == link.end && receipt.next() == link.end) {

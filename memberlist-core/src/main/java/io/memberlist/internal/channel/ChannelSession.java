@@ -41,6 +41,7 @@ public final class ChannelSession {
   private volatile @Nullable LossReporter lossReporter;
   private @Nullable Forwarder forwarder;
   private volatile boolean started;
+  private volatile boolean draining;
   private volatile boolean closed;
   private volatile long outOfTouchAt = Link.NEVER;
   private volatile long leftOfLeaveNanos;
@@ -152,6 +153,10 @@ public final class ChannelSession {
 
   boolean isRunning() {
     return started && !closed;
+  }
+
+  boolean isDraining() {
+    return draining;
   }
 
   /** Lets a channel receive on its handler queue. */
@@ -289,12 +294,18 @@ public final class ChannelSession {
    * for what is sent in between.
    */
   public void drainForLeave(long timeoutNanos) {
-    leftOfLeaveNanos = new Drain(this).forLeave(timeoutNanos);
+    draining = true;
+    try {
+      leftOfLeaveNanos = new Drain(this).forLeave(timeoutNanos);
+    } finally {
+      draining = false;
+    }
   }
 
   /** Delivers what the node has accepted, in both directions, and ends its links. */
   public void drainForShutdown() {
     if (isRunning()) {
+      draining = true;
       new Drain(this).forShutdown(channels.values(), leftOfLeaveNanos);
     }
   }

@@ -33,6 +33,9 @@ final class Destinations {
   /** Stands for the local node, whatever its name. */
   final Peer local;
 
+  /** Is shared by the routes to all peers. */
+  final LocalHealth health = new LocalHealth();
+
   private final ChannelHost host;
   private final Backlog backlog;
   private final Map<String, Peer> inOrder = new LinkedHashMap<>();
@@ -46,7 +49,7 @@ final class Destinations {
   Destinations(ChannelHost host, Backlog backlog) {
     this.host = host;
     this.backlog = backlog;
-    local = new Peer("", backlog);
+    local = new Peer("", backlog, health);
     local.listed = true;
   }
 
@@ -94,7 +97,7 @@ final class Destinations {
     }
     var peer = byName.get(name);
     if (peer == null) {
-      peer = new Peer(name, backlog);
+      peer = new Peer(name, backlog, health);
       byName.put(name, peer);
       inOrder.put(name, peer);
     }

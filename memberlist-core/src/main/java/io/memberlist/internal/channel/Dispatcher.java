@@ -64,10 +64,12 @@ final class Dispatcher implements Transmitter.Context {
     introducer = new Introducer(session, this);
   }
 
-  /** Notes whether the local node has left the cluster. */
-  void setLeft(boolean hasLeft) {
-    if (left != hasLeft) {
+  /** Notes whether the local node has left the cluster, or waits for its members before a stop. */
+  void update(boolean hasLeft) {
+    boolean stopping = hasLeft || session.isDraining();
+    if (left != hasLeft || destinations.health.stopping != stopping) {
       left = hasLeft;
+      destinations.health.stopping = stopping;
       destinations.others().forEach(this::changed);
     }
   }
@@ -278,6 +280,11 @@ final class Dispatcher implements Transmitter.Context {
     long current = peer.session;
     long askedAt = peer.askedAt;
     afterUnlock(() -> session.sessionAnswered(peer.name, current, askedAt));
+  }
+
+  @Override
+  public LocalHealth health() {
+    return destinations.health;
   }
 
   @Override

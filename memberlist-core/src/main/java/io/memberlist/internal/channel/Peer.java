@@ -52,7 +52,8 @@ final class Peer {
 
   volatile boolean listed;
   volatile Support support = Support.UNKNOWN;
-  Route route = new Route();
+  private final LocalHealth health;
+  Route route;
   long listedAt = Link.NEVER;
   volatile long heardAt = Link.NEVER;
 
@@ -101,8 +102,10 @@ final class Peer {
   /** The latest ignored answer, which still counts if the next one is even slower. */
   private @Nullable Answer slowAnswer;
 
-  Peer(String name, Backlog backlog) {
+  Peer(String name, Backlog backlog, LocalHealth health) {
     this.name = name;
+    this.health = health;
+    route = new Route(health);
     hello = new Link(this, "", backlog);
   }
 
@@ -126,7 +129,7 @@ final class Peer {
       listedAt = now;
     }
     if (listed && (!wasListed || moved)) {
-      route = new Route();
+      route = new Route(health);
     }
     boolean maybeUpgraded = support == Support.NONE && current.state() == NodeState.ALIVE;
     if (maybeUpgraded || (listed && (!wasListed || moved))) {
@@ -152,6 +155,11 @@ final class Peer {
   boolean hasAnswered(long bySession, long since) {
     var answer = lastAnswer;
     return answer != null && answer.session == bySession && answer.askedAt >= since;
+  }
+
+  /** Returns whether a new session has answered, but too slowly to tell when it began. */
+  boolean awaitsPromptAnswer() {
+    return ignoredAt != Long.MAX_VALUE;
   }
 
   /** Needs no lock. */

@@ -21,7 +21,8 @@ final class Pings {
   /** Forgetting a ping is like losing its ack: the sender repeats the frame. */
   private static final int MAX_UNANSWERED = 16_384;
 
-  private static final long FORGET_AFTER_NANOS = TimeUnit.SECONDS.toNanos(5);
+  /** In an overloaded cluster answers take many seconds, and each that is ignored adds work. */
+  private static final long FORGET_AFTER_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private record Unanswered(long sentAt, Consumer<Receipt> onReceipt) {}
 

@@ -4,20 +4,40 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import org.jspecify.annotations.Nullable;
 
-/** How one peer is reached at present: by packets or streams, directly or through a relay. */
+/**
+ * How one peer is reached at present: by packets or streams, directly or through a relay.
+ *
+ * <p>A packet without an answer is either lost or waits in a queue. The first calls for repairs,
+ * which make the second worse. So a route is patient for as long as answers come late, be it those
+ * of its peer or all that this node gets. Silence alone never makes it patient.
+ */
 final class Route {
 
   /** A new attempt is as good as TCP's own repetition of a lost request to connect. */
   static final long CONNECT_TIMEOUT_NANOS = MILLISECONDS.toNanos(1000);
 
-  private static final long MIN_TIMEOUT_NANOS = MILLISECONDS.toNanos(20);
-  private static final long MAX_TIMEOUT_NANOS = MILLISECONDS.toNanos(1000);
+  /** A packet may still be in a queue until it is this many times as late as recent answers. */
+  static final int PATIENCE_FACTOR = 4;
+
+  static final long MIN_TIMEOUT_NANOS = MILLISECONDS.toNanos(20);
+  static final long MAX_TIMEOUT_NANOS = MILLISECONDS.toNanos(1000);
+
+  /** With its jitter this is under 3 s, while a receiver reports a gap after 10 s of silence. */
+  private static final long MAX_PATIENT_TIMEOUT_NANOS = MILLISECONDS.toNanos(2400);
+
+  /** More would only delay the first packet after a short cut. */
+  private static final int MAX_DOUBLINGS = 2;
+
   private static final long MAX_BACKOFF_NANOS = MILLISECONDS.toNanos(500);
   private static final long MIN_MUTE_NANOS = MILLISECONDS.toNanos(250);
   private static final long DIRECT_RETRY_NANOS = MILLISECONDS.toNanos(200);
   private static final long ANSWERED = Long.MAX_VALUE;
 
-  private long roundTrip = MILLISECONDS.toNanos(10);
+  private final LocalHealth health;
+  private final RoundTrip roundTrip = new RoundTrip();
+  private final Lateness lateness = new Lateness();
+  private long newestAnsweredSentAt = Link.NEVER;
+  private long streamSucceededAt = Link.NEVER;
   private long unansweredSince = ANSWERED;
   private long directSentAt = Link.NEVER;
   private long directAnswerAt = Link.NEVER;
@@ -32,35 +52,75 @@ final class Route {
 
   final StreamPace pace = new StreamPace();
 
-  private long timeout() {
-    return Math.min(MIN_TIMEOUT_NANOS + 2 * roundTrip, MAX_TIMEOUT_NANOS);
+  Route(LocalHealth health) {
+    this.health = health;
+  }
+
+  /** Returns the time-out of a route without queues, which a stopping node always keeps. */
+  private long shortestTimeout() {
+    return Math.min(MIN_TIMEOUT_NANOS + 2 * roundTrip.low(), MAX_TIMEOUT_NANOS);
+  }
+
+  private long timeout(long now) {
+    return timeout(0, MAX_TIMEOUT_NANOS, now);
+  }
+
+  private long timeout(int doublings, long most, long now) {
+    long expected = Math.max(roundTrip.smoothed(), 2 * health.lateness(now));
+    long measured = Math.min(Math.max(roundTrip.high(), expected << doublings), most);
+    return health.stopping ? shortestTimeout() : Math.max(shortestTimeout(), measured);
+  }
+
+  /** Returns for how long a packet may be waiting in a queue. */
+  private long patience(long now) {
+    long lateBy = Math.max(lateness.get(now), health.lateness(now));
+    return health.stopping ? 0 : PATIENCE_FACTOR * lateBy;
   }
 
   private long silence(long now) {
     return Math.max(0, now - unansweredSince);
   }
 
-  /** Returns how long to wait for a receipt, which grows with the peer's silence. */
-  long retransmitAfter(long now) {
-    return Math.max(timeout(), Math.min(silence(now) / 4, MAX_BACKOFF_NANOS));
+  /**
+   * Returns how long to wait for a receipt, which grows with the repetitions of the packet and with
+   * the peer's silence.
+   *
+   * @param jitter a random number from 0 to 1
+   */
+  long retransmitAfter(int repetitions, double jitter, long now) {
+    long most = Math.min(Math.max(MAX_TIMEOUT_NANOS, patience(now)), MAX_PATIENT_TIMEOUT_NANOS);
+    long wait = timeout(Math.min(repetitions, MAX_DOUBLINGS), most, now);
+    wait += (long) (jitter * (wait - shortestTimeout()) / 4);
+    return Math.max(wait, Math.min(silence(now) / 4, MAX_BACKOFF_NANOS));
   }
 
-  long connectTimeout() {
-    return Math.max(CONNECT_TIMEOUT_NANOS, 4 * timeout());
+  /** Returns whether a packet may be in a queue. It is not if a later one has been answered. */
+  boolean mayBeQueued(long sentAt, long now) {
+    return newestAnsweredSentAt <= sentAt && now - sentAt < patience(now);
+  }
+
+  long connectTimeout(long now) {
+    return Math.max(CONNECT_TIMEOUT_NANOS, 4 * timeout(now));
   }
 
   /** Returns whether about three packets in a row went unanswered, so that a relay is tried. */
   boolean isSilent(long now) {
-    return silence(now) > 2 * timeout();
+    return silence(now) > Math.max(2 * timeout(now), patience(now));
   }
 
   /** Returns whether packets have gone unanswered for so long that streams are tried. */
   boolean isMute(long now) {
-    return silence(now) > muteAfter();
+    return silence(now) > muteAfter(now);
   }
 
-  long muteAfter() {
-    return Math.max(MIN_MUTE_NANOS, 5 * timeout());
+  long muteAfter(long now) {
+    long nanos = Math.max(MIN_MUTE_NANOS, 5 * timeout(now));
+    return streamsWork() ? nanos : Math.max(nanos, patience(now));
+  }
+
+  /** Returns whether streams get through to a peer whose packets go unanswered. */
+  boolean streamsWork() {
+    return lastStreamSucceeded && streamSucceededAt >= unansweredSince;
   }
 
   /** Returns whether the peer has not been reached lately by any means. */
@@ -81,10 +141,11 @@ final class Route {
     return direct;
   }
 
-  /** The estimate falls at once and rises slowly, so that one pause does not slow later repairs. */
   void packetAnswered(@Nullable Peer relay, long sentAt, long now) {
-    long sample = Math.min(now - sentAt, MAX_TIMEOUT_NANOS);
-    roundTrip = Math.min(sample, roundTrip + (sample - roundTrip) / 8);
+    long lateBy = roundTrip.add(now - sentAt);
+    lateness.add(lateBy, now);
+    health.answered(this, lateBy, now);
+    newestAnsweredSentAt = Math.max(newestAnsweredSentAt, sentAt);
     unansweredSince = ANSWERED;
     if (relay == null) {
       directAnswerAt = now;
@@ -93,6 +154,11 @@ final class Route {
     } else if (directAnswerAt < sentAt) {
       packetRelay = relay;
     }
+  }
+
+  void streamSucceeded(long now) {
+    lastStreamSucceeded = true;
+    streamSucceededAt = now;
   }
 
   /** Notes a failed stream, and returns whether the next one should go through a relay. */

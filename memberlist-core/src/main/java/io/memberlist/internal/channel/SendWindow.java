@@ -17,6 +17,14 @@ final class SendWindow {
     final long firstSentAt;
     long sentAt;
 
+    /** When the packet was last sent, or its repetition was postponed. */
+    long waitsSince;
+
+    int repetitions;
+
+    /** Keeps packets that were repeated together from staying in step. It is from 0 to 1. */
+    double jitter;
+
     Segment(long offset, int length, long firstSentAt) {
       this.offset = offset;
       this.length = length;
@@ -32,6 +40,9 @@ final class SendWindow {
 
   /** When the latest receipt came. */
   long answeredAt = Link.NEVER;
+
+  /** Whether the receiver has confirmed an active frame last, and so takes silence for a gap. */
+  boolean receiverExpectsMore;
 
   /** Whether bytes wait for a receipt to make way. The threads that take receipts read this. */
   volatile boolean holdsBack;

@@ -37,6 +37,7 @@ final class Sender {
   private @Nullable String localName;
   private volatile boolean closing;
   private boolean closed;
+  private long dueAt = Long.MAX_VALUE;
 
   private final Map<String, Node> changedMembers = new LinkedHashMap<>();
 
@@ -279,11 +280,15 @@ final class Sender {
     channelBuffers.values().forEach(channelBuffer -> seal(channelBuffer, now));
     backlog.trim(now);
     long peersDue = destinations.expire(now);
-    dispatcher.setLeft(host.hasLeft());
+    if (dueAt <= now) {
+      destinations.health.timerFired(now - dueAt, now);
+    }
+    dispatcher.update(host.hasLeft());
     long linksDue = dispatcher.dispatch(now);
     drops.logLater(afterUnlock);
     waiters.release(channelBuffers.values(), now, this::afterUnlock);
     host.gauge(Metric.CHANNEL_BACKLOG, backlog.unconfirmedBytes());
-    return Math.min(Math.min(linksDue, peersDue), backlog.nextExpiry());
+    dueAt = Math.max(now, Math.min(Math.min(linksDue, peersDue), backlog.nextExpiry()));
+    return dueAt;
   }
 }

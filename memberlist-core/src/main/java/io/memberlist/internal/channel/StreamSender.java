@@ -6,6 +6,7 @@ import io.memberlist.internal.channel.Attempts.Attempt;
 import io.memberlist.internal.channel.Frame.Forward;
 import io.memberlist.internal.channel.Frame.Receipt;
 import io.memberlist.internal.channel.Transmitter.Context;
+import io.memberlist.metrics.Metric;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the bytes of links over streams, of which the node may use only a few at a time. */
@@ -28,6 +29,7 @@ final class StreamSender {
   private final Pings pings;
   private final Context context;
   private final Attempts attempts;
+  private final RepairBudget trials;
   private int streams;
   private int doubtfulStreams;
 
@@ -36,6 +38,7 @@ final class StreamSender {
     this.pings = pings;
     this.context = context;
     this.attempts = attempts;
+    trials = new RepairBudget(host, context, "streams", Metric.CHANNEL_POSTPONED_STREAM);
   }
 
   /** Opens a stream if the link may have one now, and otherwise returns when to ask again. */
@@ -55,6 +58,9 @@ final class StreamSender {
     if (streams >= MAX_STREAMS || (doubtful && doubtfulStreams >= MAX_DOUBTFUL_STREAMS)) {
       return now + (doubtful ? STREAM_RETRY_NANOS : STREAM_INTERVAL_NANOS);
     }
+    if (!bulk && !route.streamsWork() && !trials.tryStart(now)) {
+      return Long.MAX_VALUE; // The link asks again when its packet is due.
+    }
     if (bulk && !sendWindow.lastStreamFailed) {
       sendWindow.packetsHeldUntil = now + route.pace.headStart(false);
       sendWindow.packetsHeldIfConnected = now + route.pace.headStart(true);
@@ -70,7 +76,7 @@ final class StreamSender {
     var attempt = new Attempt(link, link.sendWindow, relay, data.activity(), data.end(), now);
     var to = (relay == null ? link.peer : relay).knownNode();
     var frame = relay == null ? data : new Forward(link.peer.name, data);
-    long timeout = route.connectTimeout();
+    long timeout = route.connectTimeout(now);
     link.sendWindow.streaming = true;
     link.sendWindow.nextStreamAt = now + STREAM_INTERVAL_NANOS;
     streams++;
@@ -106,7 +112,7 @@ final class StreamSender {
     sendWindow.lastStreamFailed =
         receipt == null || attempts.isPlainAckOfRelay(attempt, receipt, now);
     if (receipt != null && !sendWindow.lastStreamFailed) {
-      peer.route.lastStreamSucceeded = true;
+      peer.route.streamSucceeded(now);
       peer.route.pace.succeeded(length, connectedAt - attempt.sentAt(), now - attempt.sentAt());
       sendWindow.segments.removeIf(segment -> segment.length == 0);
       attempts.take(attempt, receipt, now);

@@ -9,6 +9,9 @@ import io.memberlist.internal.channel.Frame.Forward;
 import io.memberlist.internal.channel.Frame.Receipt;
 import io.memberlist.internal.channel.Frame.Status;
 import io.memberlist.internal.channel.SendWindow.Segment;
+import io.memberlist.metrics.Metric;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +32,9 @@ final class Transmitter {
   private static final int MAX_PACKETS_PER_LINK = 32;
   private static final int MIN_PACKETS_PER_LINK = 2;
   private static final int MIN_SEGMENT_BYTES = 64;
+
+  /** With one more wait this is under 6 s, while a receiver reports a gap after 10 s of silence. */
+  private static final long MAX_POSTPONED_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   /** What the transmitter needs from the sender, under whose lock it runs. */
   interface Context {
@@ -59,6 +65,8 @@ final class Transmitter {
     Activity activity(Link link, long now);
 
     @Nullable Peer pickRelay(Peer target, long now);
+
+    LocalHealth health();
   }
 
   private final ChannelHost host;
@@ -66,6 +74,9 @@ final class Transmitter {
   private final Context context;
   private final Attempts attempts;
   private final StreamSender batches;
+  private final RepairBudget repetitions;
+  private final RepairBudget relays;
+  private final SplittableRandom jitter;
 
   Transmitter(ChannelHost host, Pings pings, long session, Context context) {
     this.host = host;
@@ -73,6 +84,9 @@ final class Transmitter {
     this.context = context;
     attempts = new Attempts(host, session, context);
     batches = new StreamSender(host, pings, context, attempts);
+    jitter = new SplittableRandom(session);
+    repetitions = new RepairBudget(host, context, "repetitions", Metric.CHANNEL_POSTPONED_PACKET);
+    relays = new RepairBudget(host, context, "relays", Metric.CHANNEL_POSTPONED_RELAY);
   }
 
   /** Sends what is due on a link that has something to say, and returns when to call again. */
@@ -99,22 +113,23 @@ final class Transmitter {
   /** A path may drop one large packet for ever, while it lets the small ones through. */
   private static boolean packetsFail(Link link, long now) {
     var route = link.peer.route;
-    return route.isMute(now) || link.sendWindow.oldestPacketAge(now) > route.muteAfter();
+    return route.isMute(now) || link.sendWindow.oldestPacketAge(now) > route.muteAfter(now);
   }
 
   /** Repeats overdue packets and sends new ones. A silent peer gets only the oldest. */
   private long sendPackets(Link link, long end, long now) {
     var sendWindow = link.sendWindow;
     var segments = sendWindow.segments;
-    boolean silent = link.peer.route.isSilent(now);
-    long timeout = link.peer.route.retransmitAfter(now);
-    long due = now + timeout;
+    var peer = link.peer;
+    boolean silent = peer.route.isSilent(now);
+    long due = Long.MAX_VALUE;
     for (var segment : silent && !segments.isEmpty() ? segments.subList(0, 1) : segments) {
-      if (segment.sentAt + timeout <= now) {
-        sendPacket(link, segment, now);
+      if (dueAt(peer, segment, now) <= now) {
+        repeat(link, segment, now);
       }
-      due = Math.min(due, segment.sentAt + timeout);
+      due = Math.min(due, dueAt(peer, segment, now));
     }
+    int sent = segments.size();
     int window = silent ? 1 : packetsPerLink();
     while (sendWindow.unsent < end
         && segments.size() < window
@@ -129,7 +144,36 @@ final class Transmitter {
       startSegment(link, 0, now);
     }
     sendWindow.holdsBack = sendWindow.unsent < link.end;
-    return due;
+    return segments.size() > sent ? Math.min(due, dueAt(peer, segments.get(sent), now)) : due;
+  }
+
+  private static long dueAt(Peer peer, Segment segment, long now) {
+    long wait = peer.route.retransmitAfter(segment.repetitions, segment.jitter, now);
+    // Otherwise a slow answer would date the new session, and it might get earlier messages.
+    return segment.waitsSince
+        + (peer.awaitsPromptAnswer() ? Math.min(wait, Route.MAX_TIMEOUT_NANOS) : wait);
+  }
+
+  private void repeat(Link link, Segment segment, long now) {
+    segment.jitter = jitter.nextDouble();
+    if (!isUrgent(link, segment, now)
+        && link.peer.route.mayBeQueued(segment.sentAt, now)
+        && !repetitions.tryStart(now)) {
+      segment.waitsSince = now;
+    } else {
+      segment.repetitions++;
+      sendPacket(link, segment, now);
+    }
+  }
+
+  /**
+   * Returns whether a repetition has to keep the receiver from reporting a gap. A node that reads
+   * everything seconds late is about to be declared dead, and more packets would only hasten that.
+   */
+  private boolean isUrgent(Link link, Segment segment, long now) {
+    return link.sendWindow.receiverExpectsMore
+        && now - segment.sentAt >= MAX_POSTPONED_NANOS
+        && context.health().lateness(now) < MAX_POSTPONED_NANOS;
   }
 
   private int packetsPerLink() {
@@ -157,11 +201,13 @@ final class Transmitter {
     int length = (int) Math.max(0, segment.offset + segment.length - offset);
     var data = attempts.data(link, offset, length, now);
     segment.sentAt = now;
+    segment.waitsSince = now;
     if (route.sendsDirectly(now)) {
       sendPacket(link, segment, data, null, now);
     }
-    var relay = route.isSilent(now) ? context.pickRelay(link.peer, now) : route.packetRelay;
-    if (relay != null) {
+    boolean trial = route.isSilent(now);
+    var relay = trial ? context.pickRelay(link.peer, now) : route.packetRelay;
+    if (relay != null && (!trial || relays.tryStart(now))) {
       sendPacket(link, segment, data, relay, now);
     }
   }

@@ -10,17 +10,17 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /** One process with two caches. For comparison, it can send the same bytes as plain events. */
-final class Caching implements LocalCaches, EvictionChannel.Listener {
+public final class Caching implements LocalCaches, EvictionChannel.Listener {
 
   /** The keys for which "prices" holds a value. */
-  final Set<String> cached = new HashSet<>();
+  public final Set<String> cached = new HashSet<>();
 
   final Set<String> heard = new HashSet<>();
   final Set<String> written = new HashSet<>();
   final List<String> clears = new ArrayList<>();
   private final BiConsumer<String, String> sender;
 
-  Caching(Memberlist node, boolean evictions) {
+  public Caching(Memberlist node, boolean evictions) {
     if (evictions) {
       var out = new EvictionSender();
       EvictionChannel.open(node, this, new TagPeers(null, true), out, this);
@@ -37,7 +37,7 @@ final class Caching implements LocalCaches, EvictionChannel.Listener {
     return new Eviction(cache, new KeyText("text", key));
   }
 
-  void change(String cache, String key) {
+  public void change(String cache, String key) {
     evict(cache, new KeyText("text", key));
     written.add(key);
     sender.accept(cache, key);
