@@ -124,7 +124,8 @@ class SkippedCallsTest {
         "memberlist.join.seeds=" + seeds,
         "memberlist.join.fail-fast=true",
         "memberlist.trusted-network=true",
-        "memberlist.coordinator.settle-time=0");
+        // Without a wait, the second would take the role until it has heard of the first.
+        "memberlist.coordinator.settle-time=" + (seeds.isEmpty() ? "0" : "5s"));
   }
 
   @Test
