@@ -46,6 +46,7 @@ class ArchitectureTest {
           "cluster and internal.cache",
           "cluster and internal.events",
           "cluster and internal.jobs",
+          "cluster and internal.lifecycle",
           // MemberlistRequestsAutoConfiguration is beside ClusterRequests.
           "internal.request and request");
 

@@ -20,6 +20,7 @@ import io.memberlist.spring.internal.cache.SecondLevel;
 import io.memberlist.spring.internal.cache.SharedCaches;
 import io.memberlist.spring.internal.cache.UnsharedCaches;
 import io.memberlist.spring.internal.config.NameLists;
+import io.memberlist.spring.internal.lifecycle.NodeKeeper;
 import io.memberlist.spring.internal.status.CacheStatus;
 import io.memberlist.spring.internal.status.FeatureStatus;
 import io.memberlist.spring.internal.transaction.CommitRepeats;
@@ -65,6 +66,7 @@ public final class CacheEvictions
         ApplicationEventPublisherAware,
         SmartInitializingSingleton,
         DisposableBean,
+        NodeKeeper,
         NodeUser,
         FeatureStatus {
 
@@ -350,6 +352,7 @@ public final class CacheEvictions
    * @deprecated the node outlives the application's background tasks, whichever features are on
    */
   @Deprecated(since = "1.0")
+  @Override
   public boolean keepForBackgroundTasks(Memberlist node) {
     return false;
   }
