@@ -80,8 +80,10 @@ class ReadBackCheckTest {
       Set<List<Long>> pairs,
       Set<ZonedDateTime> times,
       Date date,
-      Shape shape,
-      JsonNode tree) {}
+      Shape shape) {}
+
+  @ClusterEvent("tree")
+  record Tree(JsonNode tree) {}
 
   static Stream<Arguments> changed() {
     var loose = new Loose(1L);
@@ -145,8 +147,15 @@ class ReadBackCheckTest {
             Set.of(List.of(1L), List.of(2L, 3L)),
             Set.of(time, time.plusDays(1)),
             Timestamp.from(time.toInstant()),
-            new Circle(1),
-            JsonNodeFactory.instance.objectNode().put("id", 1L)));
+            new Circle(1)));
+
+    assertThat(warnings(output)).isEmpty();
+  }
+
+  // Only Spring 7 uses the Jackson that has this class of trees.
+  @Test
+  void aTreeIsNoReasonToWarn(CapturedOutput output) {
+    publish(new Tree(JsonNodeFactory.instance.objectNode().put("id", 1L)));
 
     assertThat(warnings(output)).isEmpty();
   }
