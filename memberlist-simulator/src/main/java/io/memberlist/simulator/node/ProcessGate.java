@@ -2,6 +2,7 @@ package io.memberlist.simulator.node;
 
 import io.memberlist.internal.core.Protocol;
 import io.memberlist.internal.wire.NodeAddress;
+import io.memberlist.simulator.internal.CpuBudget;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;

@@ -1,6 +1,7 @@
 package io.memberlist.simulator.node;
 
-import io.memberlist.simulator.node.CpuBudget.WorkQueue;
+import io.memberlist.simulator.internal.CpuBudget;
+import io.memberlist.simulator.internal.CpuBudget.WorkQueue;
 
 /**
  * The threads of a node that compete for a {@link CpuBudget}. Timers and workers do not queue

@@ -20,6 +20,7 @@ import io.memberlist.internal.table.PeerAddress;
 import io.memberlist.internal.wire.Message;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.metrics.Metric;
+import io.memberlist.simulator.internal.CpuBudget;
 import io.memberlist.simulator.network.NetworkEndpoint;
 import io.memberlist.simulator.network.Reach;
 import io.memberlist.simulator.network.SimStream;

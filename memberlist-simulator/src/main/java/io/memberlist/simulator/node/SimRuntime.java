@@ -23,6 +23,7 @@ import io.memberlist.internal.table.NodeInfo;
 import io.memberlist.internal.wire.MessageReader;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.metrics.Metric;
+import io.memberlist.simulator.internal.CpuBudget;
 import io.memberlist.simulator.network.SimStream;
 import io.memberlist.simulator.time.DriftingClock;
 import io.memberlist.simulator.time.SimEvent;

@@ -1,6 +1,5 @@
-package io.memberlist.simulator.node;
+package io.memberlist.simulator.internal;
 
-import io.memberlist.Internal;
 import io.memberlist.simulator.time.SimClock;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -12,20 +11,17 @@ import java.util.ArrayDeque;
  *
  * <p>The costs are those of Spring Boot applications with a key on Linux, in a JVM that is mostly
  * idle and therefore has cold caches.
- *
- * @hidden
  */
-@Internal
 public final class CpuBudget {
 
   /** The cost of sending a packet, and again of receiving it. */
-  static final long PACKET_NANOS = 100_000;
+  public static final long PACKET_NANOS = 100_000;
 
   /** The cost of a stream for each of its two ends, which includes a thread. */
-  static final long STREAM_NANOS = 600_000;
+  public static final long STREAM_NANOS = 600_000;
 
   /** The cost of waking a thread for a timer or a task. */
-  static final long TASK_NANOS = 60_000;
+  public static final long TASK_NANOS = 60_000;
 
   /** A quota that is not used is saved up for this long, as in a period of Linux's scheduler. */
   private static final long PERIOD_NANOS = 100_000_000;
@@ -55,22 +51,22 @@ public final class CpuBudget {
     return Duration.ofNanos(usedNanos);
   }
 
-  void charge(long nanos) {
+  public void charge(long nanos) {
     usedNanos += nanos;
     long from = Math.max(throttledUntil, clock.now() - PERIOD_NANOS);
     throttledUntil = from + (long) (nanos * 1000 / millicores);
   }
 
   /** The work of one thread, each piece of which has the same cost. */
-  final class WorkQueue {
+  public final class WorkQueue {
     private final ArrayDeque<Runnable> work = new ArrayDeque<>();
     private final long costNanos;
 
-    WorkQueue(long costNanos) {
+    public WorkQueue(long costNanos) {
       this.costNanos = costNanos;
     }
 
-    void add(Runnable piece) {
+    public void add(Runnable piece) {
       if (work.isEmpty()) {
         runnable.add(this);
       }
@@ -78,11 +74,11 @@ public final class CpuBudget {
       scheduleTurn();
     }
 
-    int size() {
+    public int size() {
       return work.size();
     }
 
-    void clear() {
+    public void clear() {
       work.clear();
       runnable.remove(this);
     }

@@ -1,4 +1,4 @@
-package io.memberlist.simulator.node;
+package io.memberlist.simulator.internal;
 
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
