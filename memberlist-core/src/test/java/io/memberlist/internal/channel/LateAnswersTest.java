@@ -34,6 +34,11 @@ class LateAnswersTest {
     }
   }
 
+  private void losePacketsToTheFirstTwenty() {
+    var names = others.subList(0, 20).stream().map(member -> member.name).toList();
+    network.packetsBlocked = (from, to) -> names.contains(to);
+  }
+
   private void answersTakeFourSeconds() {
     network.latency = TWO_SECONDS;
     sendEachSecond(12);
@@ -82,8 +87,7 @@ class LateAnswersTest {
   void theBudgetKeepsNoReceiverWaitingUntilItReportsAGap() {
     network.latency = ofMillis(1400).toNanos();
     sendEachSecond(12);
-    var losing = others.subList(0, 20).stream().map(member -> member.name).toList();
-    network.packetsBlocked = (from, to) -> losing.contains(to);
+    losePacketsToTheFirstTwenty();
     sendEachSecond(4);
     network.heal();
     sendEachSecond(15);
@@ -125,8 +129,7 @@ class LateAnswersTest {
 
   @Test
   void aSlowSenderKeepsUsingTheStreamsThatHaveSucceeded() {
-    var blocked = others.subList(0, 20).stream().map(member -> member.name).toList();
-    network.packetsBlocked = (from, to) -> blocked.contains(to);
+    losePacketsToTheFirstTwenty();
     sendEachSecond(2);
     answersTakeFourSeconds();
 
@@ -138,8 +141,7 @@ class LateAnswersTest {
   void aSlowSenderTriesFewRelaysAndStreamsAtOnceUntilAllAreReached() {
     network.latency = ofMillis(400).toNanos();
     sendEachSecond(10);
-    var blocked = others.subList(0, 20).stream().map(member -> member.name).toList();
-    network.packetsBlocked = (from, to) -> blocked.contains(to);
+    losePacketsToTheFirstTwenty();
 
     sendEachSecond(30);
 
