@@ -73,9 +73,9 @@
     <release.scm/>
     <release.connection/>
 
-    <spring-boot.version>4.2.0</spring-boot.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
     <!-- the release train for that Spring Boot -->
-    <spring-cloud.version>2026.0.0</spring-cloud.version>
+    <spring-cloud.version>2026.0.1</spring-cloud.version>
     <!-- the oldest line that the starter runs on, and its release train -->
     <spring-boot3.version>3.5.16</spring-boot3.version>
     <spring-cloud3.version>2025.0.0</spring-cloud3.version>
