@@ -7,8 +7,9 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /**
- * Events with the mark of an eviction as release b640d371 wrote them. Old and new members exchange
- * them during an upgrade, so a new format adds a sample and changes none.
+ * Events with the mark of an eviction as release b640d371 wrote them, and the notice of dropped
+ * events of 4e93139f. Old and new members exchange them during an upgrade, so a new format adds a
+ * sample and changes none.
  */
 class ReleasedBytesTest {
 
@@ -28,6 +29,15 @@ class ReleasedBytesTest {
   @Test
   void aMarkFollowsATrace() {
     assertReleased(EVENT.withTrace(new byte[] {7, 8}), BEFORE_THE_TRACE + "00020708" + MARK);
+  }
+
+  @Test
+  void theNoticeOfDroppedEventsHasNoBody() {
+    var dropped = "00126d656d6265726c6973743a64726f70706564";
+    var hex = "01" + "00".repeat(24) + dropped.repeat(3) + "00000000ffffffff";
+
+    assertThat(HEX.formatHex(EventMessage.droppedNotice())).isEqualTo(hex);
+    assertThat(EventMessage.decode(HEX.parseHex(hex)).target()).isEqualTo(EventMessage.DROPPED);
   }
 
   private static void assertReleased(EventMessage event, String hex) {
