@@ -3,16 +3,20 @@ package io.memberlist.spring.autoconfigure.docker;
 import io.memberlist.spring.autoconfigure.MemberlistConnectionDetails;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.docker.compose.core.ConnectionPorts;
 import org.springframework.boot.docker.compose.core.RunningService;
 import org.springframework.boot.docker.compose.service.connection.DockerComposeConnectionDetailsFactory;
 import org.springframework.boot.docker.compose.service.connection.DockerComposeConnectionSource;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Uses a Docker Compose service as a seed if it is a Serf agent or has the label {@code
@@ -45,7 +49,7 @@ final class MemberlistDockerComposeConnectionDetailsFactory
     var service = source.getRunningService();
     int port = KnownImages.port(service.image().getName());
     try {
-      int published = service.ports().get(port);
+      int published = tcpPort(service.ports(), port);
       if (published == KnownImages.DEFAULT_PORT) {
         takeFreePort(service, source.getEnvironment());
       }
@@ -62,6 +66,18 @@ final class MemberlistDockerComposeConnectionDetailsFactory
           port);
       return null;
     }
+  }
+
+  /**
+   * Spring Boot 4.0.11, 4.1.4 and 4.2.1 refuse {@code get} for a port that is published for both
+   * TCP and UDP, as a gossip port is. Earlier versions lack {@code getTcp}.
+   */
+  private static int tcpPort(ConnectionPorts ports, int port) {
+    var method =
+        Objects.requireNonNullElseGet(
+            ClassUtils.getMethodIfAvailable(ConnectionPorts.class, "getTcp", int.class),
+            () -> ClassUtils.getMethod(ConnectionPorts.class, "get", int.class));
+    return (int) Objects.requireNonNull(ReflectionUtils.invokeMethod(method, ports, port));
   }
 
   /** The container has the default port of this machine, so the node could not start on it. */

@@ -17,13 +17,14 @@ import org.springframework.boot.docker.compose.core.RunningService;
 import org.springframework.boot.docker.compose.service.connection.DockerComposeConnectionSource;
 import org.springframework.core.env.Environment;
 import org.springframework.mock.env.MockEnvironment;
+import org.springframework.util.ClassUtils;
 
 /** Services of Docker Compose as seeds. */
 class DockerComposeTest {
 
   private static final String LABEL = "org.springframework.boot.service-connection";
 
-  /** A service that publishes these ports under numbers that are higher by the offset. */
+  /** A service that publishes these ports for UDP, and for TCP higher by the offset. */
   private record Service(
       ImageReference image, Map<String, String> labels, Set<Integer> published, int offset)
       implements RunningService {
@@ -41,17 +42,22 @@ class DockerComposeTest {
     @Override
     public ConnectionPorts ports() {
       return new ConnectionPorts() {
+        /** A Spring Boot that tells protocols apart refuses a port that has both. */
         @Override
+        @SuppressWarnings("removal")
         public int get(int containerPort) {
+          if (ClassUtils.hasMethod(ConnectionPorts.class, "get", int.class, String.class)) {
+            throw new IllegalStateException("multiple mappings");
+          }
+          return get(containerPort, "tcp");
+        }
+
+        @SuppressWarnings("MissingOverride") // older Spring Boots lack it
+        public int get(int containerPort, String protocol) {
           if (!published.contains(containerPort)) {
             throw new IllegalStateException("as Boot does");
           }
-          return containerPort + offset;
-        }
-
-        @SuppressWarnings({"MissingOverride", "UnusedMethod"}) // older Spring Boots lack it
-        public int get(int containerPort, String protocol) {
-          return get(containerPort);
+          return protocol.equals("tcp") ? containerPort + offset : containerPort;
         }
 
         @Override
