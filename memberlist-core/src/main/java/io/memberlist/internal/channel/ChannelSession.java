@@ -316,10 +316,6 @@ public final class ChannelSession {
         .forEach(OpenChannel::stopping);
   }
 
-  void awaitHandlers(long timeoutNanos) {
-    new Drain(this).awaitHandlerQueues(channels.values(), timeoutNanos);
-  }
-
   /** Waits for a future, and cancels it if that fails, so that its source can forget it. */
   boolean await(CompletableFuture<?> future, long timeoutNanos) {
     if (!future.isDone() && timeoutNanos > 0) {

@@ -1,6 +1,7 @@
 package io.memberlist.internal.channel;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -44,7 +45,32 @@ record Drain(ChannelSession session) {
     }
   }
 
-  void awaitHandlerQueues(Collection<OpenChannel> channels, long timeoutNanos) {
+  /**
+   * Waits until no handler has anything to do, and returns the time that remains. One round is not
+   * enough, because a call may queue further ones, such as the next batch of a backlog.
+   */
+  long untilHandlersAreIdle(long timeoutNanos) {
+    long end = session.host.uptime() + timeoutNanos;
+    boolean progress = true;
+    for (var busy = busyHandlers(); progress && !busy.isEmpty(); busy = busyHandlers()) {
+      long left = end - session.host.uptime();
+      progress = left > 0 && session.await(busy.get(0).whenDrained(), left);
+    }
+    return Math.max(0, end - session.host.uptime());
+  }
+
+  /** Spares the shutdown a wait for the handlers that are busy now, and returns their channels. */
+  List<String> giveUpOnBusyHandlers() {
+    var busy = busyHandlers();
+    busy.forEach(HandlerQueue::markOverdue);
+    return busy.stream().map(queue -> queue.name).toList();
+  }
+
+  private List<HandlerQueue> busyHandlers() {
+    return session.openHandlerQueues().stream().filter(HandlerQueue::needsWaitingFor).toList();
+  }
+
+  private void awaitHandlerQueues(Collection<OpenChannel> channels, long timeoutNanos) {
     var drained = channels.stream().map(OpenChannel::whenDrained);
     session.await(
         CompletableFuture.allOf(drained.toArray(CompletableFuture<?>[]::new)), timeoutNanos);

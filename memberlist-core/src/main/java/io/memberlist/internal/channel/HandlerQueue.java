@@ -50,6 +50,7 @@ final class HandlerQueue {
   private final Consumer<Throwable> logFailure = this::logFailure;
   private final Runnable gapForAll = this::tellGapForAll;
   private final ArrayDeque<Call> calls = new ArrayDeque<>();
+  private final CompletableFuture<@Nullable Void> whenClosed = new CompletableFuture<>();
   private long bytes;
   private long queuedMessages;
   private int queuedTasks;
@@ -64,6 +65,7 @@ final class HandlerQueue {
   private boolean draining;
   private volatile boolean closed;
   private volatile boolean stopped;
+  private volatile boolean overdue;
   private volatile @Nullable Thread worker;
 
   HandlerQueue(String name, ChannelHandler handler, ChannelHost host) {
@@ -191,19 +193,28 @@ final class HandlerQueue {
     wake();
   }
 
-  /** Returns a future that completes when the calls queued so far have been made. */
+  /** Returns a future that completes when the calls queued so far have been made or dropped. */
   CompletableFuture<@Nullable Void> whenDrained() {
     var drained = new CompletableFuture<@Nullable Void>();
-    if (isIdle() || worker == Thread.currentThread()) { // a handler cannot wait for itself
-      drained.complete(null);
-    } else {
+    if (needsWaitingFor()) {
       run(() -> drained.complete(null));
+      whenClosed.thenRun(() -> drained.complete(null));
+    } else {
+      drained.complete(null);
     }
     return drained;
   }
 
-  private synchronized boolean isIdle() {
-    return closed || (!draining && calls.isEmpty());
+  /** Returns whether calls are running or queued. A handler cannot wait for itself. */
+  synchronized boolean needsWaitingFor() {
+    boolean busy = !closed && (draining || !calls.isEmpty());
+    return busy && !overdue && worker != Thread.currentThread();
+  }
+
+  /** Lets nobody wait for this handler until it has made the calls that it has now. */
+  void markOverdue() {
+    overdue = true;
+    run(() -> overdue = false);
   }
 
   private synchronized void add(Runnable action, int retainedBytes, int messages) {
@@ -305,5 +316,6 @@ final class HandlerQueue {
     bytes = 0;
     queuedMessages = 0;
     queuedTasks = 0;
+    whenClosed.complete(null);
   }
 }

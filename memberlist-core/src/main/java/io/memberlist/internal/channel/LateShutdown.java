@@ -3,7 +3,8 @@ package io.memberlist.internal.channel;
 import io.memberlist.Memberlist;
 import io.memberlist.channel.ChannelHandler;
 import java.time.Duration;
-import java.util.function.Consumer;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Serves a node that goes on sending while its application ends. The application needs some steps
@@ -15,32 +16,40 @@ public final class LateShutdown {
 
   /** Keeps the member table current after a leave until the shutdown, even if nothing is sent. */
   public static void keepMembersCurrent(Memberlist node) {
-    withSession(node, session -> session.memberPolling.neverRest());
+    sessionOf(node).ifPresent(session -> session.memberPolling.neverRest());
   }
 
   /** Waits until the event delegate has been told of all changes so far. */
   public static void awaitEventDelegate(Memberlist node, Duration timeout) {
-    withSession(node, session -> session.await(session.host.whenNotified(), timeout.toNanos()));
+    sessionOf(node)
+        .ifPresent(session -> session.await(session.host.whenNotified(), timeout.toNanos()));
   }
 
   /** Tells the watchers of the application's own channels now that the node is about to stop. */
   public static void tellWatchers(Memberlist node) {
-    withSession(node, ChannelSession::stopApplicationChannels);
+    sessionOf(node).ifPresent(ChannelSession::stopApplicationChannels);
   }
 
-  /** Waits for the calls that the handlers of all channels are making, or have queued. */
-  public static void awaitHandlers(Memberlist node, Duration timeout) {
-    withSession(node, session -> session.awaitHandlers(timeout.toNanos()));
+  /** Waits until the handlers of all channels are idle, and returns the time that remains. */
+  public static Duration awaitHandlers(Memberlist node, Duration timeout) {
+    return sessionOf(node)
+        .map(session -> new Drain(session).untilHandlersAreIdle(timeout.toNanos()))
+        .map(Duration::ofNanos)
+        .orElse(timeout);
+  }
+
+  /** Spares the shutdown a wait for the handlers that are busy now, and returns their channels. */
+  public static List<String> giveUpOnBusyHandlers(Memberlist node) {
+    return sessionOf(node)
+        .map(session -> new Drain(session).giveUpOnBusyHandlers())
+        .orElse(List.of());
   }
 
   /** Goes through a channel, because that also reaches a node behind a decorator. */
-  private static void withSession(Memberlist node, Consumer<ChannelSession> action) {
-    ChannelSession session;
+  private static Optional<ChannelSession> sessionOf(Memberlist node) {
     try (var channel = node.channel("memberlist.shutdown", ChannelHandler.NONE)) {
-      session = channel instanceof OpenChannel open ? open.runningSession() : null;
-    }
-    if (session != null) {
-      action.accept(session);
+      return Optional.ofNullable(
+          channel instanceof OpenChannel open ? open.runningSession() : null);
     }
   }
 }

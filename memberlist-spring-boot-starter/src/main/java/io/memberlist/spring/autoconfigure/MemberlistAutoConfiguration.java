@@ -11,6 +11,7 @@ import io.memberlist.spring.internal.config.PropertiesMemberlistConnectionDetail
 import io.memberlist.spring.internal.config.PropertyAdvice;
 import io.memberlist.spring.internal.delegate.DelegateBeans;
 import io.memberlist.spring.internal.lifecycle.KeepAlive;
+import io.memberlist.spring.internal.lifecycle.LastDisposable;
 import io.memberlist.spring.internal.lifecycle.LastLifecycle;
 import io.memberlist.spring.internal.lifecycle.WorkerThreads;
 import io.memberlist.transport.TransportFactory;
@@ -234,14 +235,20 @@ public final class MemberlistAutoConfiguration implements SmartInitializingSingl
       return new MemberlistShutdownLifecycle(memberlist, queue);
     }
 
+    @Bean
+    static LastDisposable memberlistLastDisposable() {
+      return new LastDisposable();
+    }
+
     @Bean(LastLifecycle.BEAN_NAME)
     LastLifecycle memberlistLastLifecycle(
         Memberlist memberlist,
         MemberlistProperties properties,
         JoinBoard board,
+        LastDisposable last,
         ConfigurableApplicationContext context) {
       return new LastLifecycle(
-          memberlist, context, () -> board.expectStart(properties.isAutoStartup()));
+          memberlist, context, last, () -> board.expectStart(properties.isAutoStartup()));
     }
   }
 }

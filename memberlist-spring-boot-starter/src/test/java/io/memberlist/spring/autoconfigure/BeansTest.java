@@ -80,7 +80,7 @@ class BeansTest {
               "memberlistClusterEventTypes",
               "memberlistJacksonClusterEventCodec",
               "memberlistSanitizingFunction")
-          .hasSizeLessThanOrEqualTo(28);
+          .hasSizeLessThanOrEqualTo(29);
     }
   }
 

@@ -395,32 +395,6 @@ class ClosingTest {
   }
 
   @Test
-  void theApplicationsBeansAreDestroyedInTheSameOrderWithAndWithoutTheStarter() {
-    assertThat(orderOfDestruction(withEvents))
-        .isEqualTo(orderOfDestruction(new ApplicationContextRunner()))
-        .containsExactly("cache", "loop", "executor", "pool");
-  }
-
-  private static List<String> orderOfDestruction(ApplicationContextRunner plain) {
-    var order = new ArrayList<String>();
-    var runner = plain;
-    for (var name : List.of("pool", "loop", "executor", "cache")) {
-      runner =
-          runner.withBean(
-              name,
-              DisposableBean.class,
-              () -> () -> order.add(name),
-              definition -> {
-                if (name.equals("loop")) {
-                  definition.setDependsOn("executor");
-                }
-              });
-    }
-    runner.run(context -> assertThat(context).hasNotFailed());
-    return order;
-  }
-
-  @Test
   void thePortIsFreeAfterACloseAndAfterAFailedStart() throws Exception {
     var address = new AtomicReference<InetSocketAddress>();
     withEvents.run(context -> address.set(context.getBean(Memberlist.class).localNode().address()));

@@ -1,55 +1,56 @@
 package io.memberlist.spring.internal.lifecycle;
 
-import io.memberlist.AliveDelegate;
 import io.memberlist.Memberlist;
 import io.memberlist.internal.channel.LateShutdown;
 import io.memberlist.spring.internal.NodeUser;
-import io.memberlist.transport.TransportFactory;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.stream.Stream;
-import org.springframework.beans.factory.DisposableBean;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 
 /**
- * Shuts the node down when the context closes, after all of the application's work.
+ * Ends the node's calls to the application when the context closes.
  *
- * <p>Spring waits for some work in a lifecycle phase, and for other work only when it destroys the
- * bean that does it, such as an executor with virtual threads or {@code await-termination}. So this
- * bean stops in the last phase, where it ends the calls to the application, and then has Spring
- * destroy in this order:
- *
- * <ol>
- *   <li>all beans that the node does not need, in the order that they would have anyway;
- *   <li>this bean, which shuts the node down;
- *   <li>the node, each {@link NodeUser}, and whatever they depend on.
- * </ol>
+ * <p>Listeners and handlers get what is queued for them right after the web server has stopped,
+ * while executors and connections still work. Background work may queue more, so they are awaited
+ * again in the last phase, after which Spring destroys them. The node itself outlives that.
  */
 public final class LastLifecycle
-    implements SmartLifecycle, ApplicationListener<ContextClosedEvent>, DisposableBean {
+    implements SmartLifecycle, ApplicationListener<ContextClosedEvent> {
 
   public static final String BEAN_NAME = "memberlistLastLifecycle";
 
-  /** As long as a node that shuts down waits for its handlers and delegates. */
-  private static final Duration LISTENER_TIMEOUT = Duration.ofSeconds(3);
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.events");
 
-  /** Spring Cloud's bean that holds the load balancers for calls by name. */
-  private static final String LOAD_BALANCERS = "loadBalancerClientFactory";
+  /** As long as a node that shuts down waits for its delegates. */
+  private static final Duration DELEGATE_TIMEOUT = Duration.ofSeconds(3);
+
+  /** For all waits for handlers. With the leave and the shutdown, it fits into Docker's 10 s. */
+  private static final Duration BUDGET = Duration.ofSeconds(6);
+
+  /** The part of the budget that one stuck handler cannot take from the last calls of others. */
+  private static final Duration FOR_LAST_PHASE = Duration.ofSeconds(1);
 
   private final Memberlist node;
   private final ConfigurableApplicationContext context;
+  private final LastDisposable last;
   private final Runnable starting;
+  private volatile Duration budget = BUDGET;
   private volatile boolean running;
 
   /** Takes what to run before any other lifecycle bean starts, also after a pause. */
-  public LastLifecycle(Memberlist node, ConfigurableApplicationContext context, Runnable starting) {
+  public LastLifecycle(
+      Memberlist node,
+      ConfigurableApplicationContext context,
+      LastDisposable last,
+      Runnable starting) {
     this.node = node;
     this.context = context;
+    this.last = last;
     this.starting = starting;
   }
 
@@ -70,7 +71,8 @@ public final class LastLifecycle
   /** Does those steps of a shutdown that must not wait for the application's background work. */
   public void afterWebServer() {
     users().forEach(NodeUser::afterWebServer);
-    LateShutdown.awaitEventDelegate(node, LISTENER_TIMEOUT);
+    LateShutdown.awaitEventDelegate(node, DELEGATE_TIMEOUT);
+    budget = LateShutdown.awaitHandlers(node, BUDGET.minus(FOR_LAST_PHASE)).plus(FOR_LAST_PHASE);
   }
 
   @Override
@@ -80,49 +82,31 @@ public final class LastLifecycle
       try {
         endCalls();
       } finally {
-        orderDestruction(context.getBeanFactory());
+        last.shutDownAtTheEnd(node);
       }
     }
   }
 
   private void endCalls() {
     LateShutdown.tellWatchers(node);
-    LateShutdown.awaitHandlers(node, LISTENER_TIMEOUT);
-    long end = System.nanoTime() + LISTENER_TIMEOUT.toNanos();
+    var left = LateShutdown.awaitHandlers(node, budget);
+    long end = System.nanoTime() + left.toNanos();
     users().forEach(user -> user.beforeDestruction(Duration.ofNanos(end - System.nanoTime())));
     // Further calls may have begun since the first wait.
-    LateShutdown.awaitHandlers(node, Duration.ofNanos(end - System.nanoTime()));
-  }
-
-  /** Spring destroys a bean's dependents before it, in the order of their registration. */
-  private static void orderDestruction(ConfigurableListableBeanFactory beans) {
-    var needed = new HashSet<String>();
-    var names = beans.getSingletonNames();
-    for (var name : names) {
-      var bean = beans.getSingleton(name);
-      if (bean instanceof Memberlist
-          || bean instanceof NodeUser
-          || bean instanceof TransportFactory
-          || bean instanceof AliveDelegate
-          || name.equals(LOAD_BALANCERS)) {
-        addWithDependencies(name, needed, beans);
-      }
-    }
-    for (int i = names.length - 1; i >= 0; i--) {
-      if (needed.contains(names[i])) {
-        beans.registerDependentBean(names[i], BEAN_NAME);
-      } else if (beans.containsBeanDefinition(names[i]) && !names[i].equals(BEAN_NAME)) {
-        beans.registerDependentBean(BEAN_NAME, names[i]);
-      }
+    if (LateShutdown.awaitHandlers(node, Duration.ofNanos(end - System.nanoTime())).isZero()) {
+      giveUp();
     }
   }
 
-  private static void addWithDependencies(
-      String name, Set<String> names, ConfigurableListableBeanFactory beans) {
-    if (names.add(name)) {
-      for (var dependency : beans.getDependenciesForBean(name)) {
-        addWithDependencies(dependency, names, beans);
-      }
+  private void giveUp() {
+    var busy = LateShutdown.giveUpOnBusyHandlers(node);
+    if (!busy.isEmpty()) {
+      log.warn(
+          "Listeners or handlers are still running after the {} s that a stop waits for them, and"
+              + " Spring now destroys their beans. Their channels are {}. Move long work to an"
+              + " executor that Spring waits for",
+          BUDGET.toSeconds(),
+          busy);
     }
   }
 
@@ -133,13 +117,6 @@ public final class LastLifecycle
         .map(beans::getSingleton)
         .filter(NodeUser.class::isInstance)
         .map(NodeUser.class::cast);
-  }
-
-  @Override
-  public void destroy() {
-    if (isNodeStarted()) {
-      node.shutdown();
-    }
   }
 
   /** A mock has no configuration. */

@@ -21,7 +21,7 @@ public final class Phases {
 
   /**
    * The node stops after the web server has stopped and STOMP sessions have ended. If the context
-   * is closing, only its events end here.
+   * is closing, only its events end here, and listeners get what is queued.
    */
   public static final int SHUTDOWN = WEB_SERVER - 512;
 

@@ -1,0 +1,145 @@
+package io.memberlist.spring.internal.lifecycle;
+
+import io.memberlist.AliveDelegate;
+import io.memberlist.Memberlist;
+import io.memberlist.spring.internal.NodeUser;
+import io.memberlist.transport.TransportFactory;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.context.event.ApplicationEventMulticaster;
+import org.springframework.context.support.AbstractApplicationContext;
+import org.springframework.core.PriorityOrdered;
+
+/**
+ * Shuts the node down after the application's beans have been destroyed, because Spring waits for
+ * some work only then, such as that of an executor with {@code await-termination}.
+ *
+ * <p>Spring destroys its disposable beans in the reverse order of their registration, and a bean's
+ * dependents before it. That order stays as it is without the starter:
+ *
+ * <ol>
+ *   <li>This bean is a post-processor, so it is registered before all ordinary beans.
+ *   <li>It registers the names of the node and of each {@link NodeUser} next, so that they never
+ *       take a dependent bean with them before its turn.
+ *   <li>A bean that the node needs keeps its turn, but is only noted then, and is destroyed after
+ *       the node's shutdown.
+ * </ol>
+ */
+public final class LastDisposable
+    implements BeanFactoryPostProcessor, PriorityOrdered, DisposableBean {
+
+  private static final Logger log = LoggerFactory.getLogger(LastDisposable.class);
+
+  /** Spring Cloud's bean that holds the load balancers for calls by name. */
+  private static final String LOAD_BALANCERS = "loadBalancerClientFactory";
+
+  private final List<String> postponed = new ArrayList<>();
+  private @Nullable DefaultListableBeanFactory beans;
+  private @Nullable Memberlist node;
+  private boolean destroyed;
+
+  @Override
+  public void postProcessBeanFactory(ConfigurableListableBeanFactory factory) {
+    beans = (DefaultListableBeanFactory) factory;
+    for (var type : List.of(Memberlist.class, NodeUser.class)) {
+      for (var name : factory.getBeanNamesForType(type, false, false)) {
+        beans.registerDisposableBean(name, () -> {}); // The bean's own callback takes this place.
+      }
+    }
+  }
+
+  @Override
+  public int getOrder() {
+    return HIGHEST_PRECEDENCE;
+  }
+
+  /** Keeps the node and what it needs until all other beans have been destroyed. */
+  void shutDownAtTheEnd(Memberlist node) {
+    this.node = node;
+    // The newest callback runs first, when Spring has already fixed its order. Any earlier, a
+    // callback for a bean that has none would give that bean a turn, and so change the order.
+    beans().registerDisposableBean(LastDisposable.class.getName(), this::postponeNeededBeans);
+  }
+
+  private void postponeNeededBeans() {
+    var needed = new HashSet<String>();
+    for (var name : beans().getSingletonNames()) {
+      var bean = beans().getSingleton(name);
+      if (bean instanceof Memberlist
+          || bean instanceof NodeUser
+          || bean instanceof TransportFactory
+          || bean instanceof AliveDelegate
+          || name.equals(LOAD_BALANCERS)) {
+        addWithDependencies(name, needed);
+      }
+    }
+    for (var name : needed) {
+      if (beans().containsBeanDefinition(name) && beans().containsSingleton(name)) {
+        beans().registerDisposableBean(name, () -> atTurnOf(name));
+      }
+    }
+  }
+
+  private void addWithDependencies(String name, Set<String> names) {
+    if (names.add(name)) {
+      for (var dependency : beans().getDependenciesForBean(name)) {
+        addWithDependencies(dependency, names);
+      }
+    }
+  }
+
+  private void atTurnOf(String name) {
+    if (destroyed) {
+      destroyBean(name);
+    } else {
+      postponed.add(name);
+    }
+  }
+
+  @Override
+  public void destroy() {
+    destroyed = true;
+    try {
+      if (node != null) {
+        node.shutdown();
+      }
+    } finally {
+      log.debug("Destroying the beans that the node has needed: {}", postponed);
+      postponed.forEach(this::destroyBean);
+    }
+  }
+
+  private void destroyBean(String name) {
+    // Each load balancer is a child context, whose last event would reach destroyed listeners.
+    if (name.equals(LOAD_BALANCERS)
+        && beans().getSingleton(AbstractApplicationContext.APPLICATION_EVENT_MULTICASTER_BEAN_NAME)
+            instanceof ApplicationEventMulticaster events) {
+      events.removeAllListeners();
+    }
+    try {
+      beans().destroyBean(name, withoutProxies(Objects.requireNonNull(beans().getSingleton(name))));
+    } catch (RuntimeException e) {
+      log.warn("Could not destroy bean '{}'", name, e);
+    }
+  }
+
+  private static Object withoutProxies(Object bean) {
+    var target = AopProxyUtils.getSingletonTarget(bean);
+    return target == null ? bean : withoutProxies(target);
+  }
+
+  private DefaultListableBeanFactory beans() {
+    return Objects.requireNonNull(beans);
+  }
+}
