@@ -77,7 +77,8 @@ final class Gossip {
     announce(
         context.localRecord.info().toAlive(context.localRecord.incarnation()),
         member ->
-            !broadcasts.needsNameCheck(member)
+            member.isMember()
+                && !broadcasts.needsNameCheck(member)
                 && (context.refuted
                     || (members > 2 && !member.info().address().sameEndpoint(seed.address()))));
   }
@@ -85,12 +86,16 @@ final class Gossip {
   /**
    * With {@code join.resync}, the leave message also goes to every member directly. A member that
    * gossip misses would report a failure, and the node is no longer there to correct it.
+   *
+   * <p>Nodes that have left get it too, until their records are pruned. They may still be stopping,
+   * and would wait for this one, although nobody gossips to them.
    */
   void announceLeave() {
     if (announcesDirectly()) {
+      boolean fewHaveLeft = context.table.count(NodeState.LEFT) <= MAX_DIRECT_NOTIFICATIONS;
       announce(
           new Dead(context.localRecord.incarnation(), context.localName, context.localName),
-          member -> true);
+          member -> member.isMember() || (fewHaveLeft && member.state() == NodeState.LEFT));
     }
   }
 
@@ -100,7 +105,7 @@ final class Gossip {
 
   private void announce(Message message, Predicate<MemberRecord> to) {
     for (var member : context.table.records()) {
-      if (member.isMember() && !context.isLocal(member) && to.test(member)) {
+      if (!context.isLocal(member) && to.test(member)) {
         broadcasts.sendWithoutPiggyback(
             member.info().address(), member.name(), member.info().readsCrc(), message);
       }

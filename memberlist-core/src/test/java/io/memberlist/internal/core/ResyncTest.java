@@ -107,6 +107,20 @@ class ResyncTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"1, 2", "128, 129", "129, 1"})
+  void aLeaveAlsoGoesToThoseThatHaveLeftUnlessTheyAreMany(int left, int told) {
+    var node = node(true).knowing("b", "failed");
+    node.hears(new Dead(1, "failed", "b"));
+    for (int i = 0; i < left; i++) {
+      node.knowing("m" + i).hears(new Dead(1, "m" + i, "m" + i));
+    }
+
+    node.protocol.leave(() -> {}, node.now);
+
+    assertThat(node.receivers(Dead.class)).hasSize(told).contains("b").doesNotContain("failed");
+  }
+
+  @ParameterizedTest
   @CsvSource({"false, 3", "true, 128"})
   void withoutTheOptionOrInALargeClusterThatIsLeftToGossip(boolean resync, int others) {
     var node = node(resync);
