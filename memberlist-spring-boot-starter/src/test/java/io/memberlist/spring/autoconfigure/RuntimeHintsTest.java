@@ -16,6 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.beans.factory.aot.AotServices;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.core.OverridingClassLoader;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.context.ApplicationEvent;
@@ -61,6 +65,25 @@ class RuntimeHintsTest {
             OperationDescriptors.Failure.class)) {
       assertThat(RuntimeHintsPredicates.reflection().onType(type)).accepts(hints);
     }
+  }
+
+  @Test
+  void anApplicationWithoutTheActuatorIsProcessedToo() {
+    var loader =
+        new OverridingClassLoader(new FilteredClassLoader("org.springframework.boot.actuate")) {
+          @Override
+          protected boolean isEligibleForOverriding(String name) {
+            return name.startsWith(EventDescriptor.class.getPackageName());
+          }
+        };
+    var hints = new RuntimeHints();
+
+    AotServices.factories(loader).load(RuntimeHintsRegistrar.class).stream()
+        .filter(registrar -> registrar.getClass().getName().startsWith("io.memberlist"))
+        .forEach(registrar -> registrar.registerHints(hints, loader));
+
+    assertThat(RuntimeHintsPredicates.reflection().onType(ReceivedClusterEvent.class))
+        .accepts(hints);
   }
 
   @Test

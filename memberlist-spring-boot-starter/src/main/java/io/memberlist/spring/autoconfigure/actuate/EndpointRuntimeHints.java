@@ -17,6 +17,10 @@ final class EndpointRuntimeHints implements RuntimeHintsRegistrar {
 
   @Override
   public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
+    if (!ClassUtils.isPresent(
+        "org.springframework.boot.actuate.endpoint.web.WebEndpointResponse", classLoader)) {
+      return; // The records cannot be loaded without the actuator's interfaces.
+    }
     var scanner = new ClassPathScanningCandidateComponentProvider(false);
     scanner.setResourceLoader(new DefaultResourceLoader(classLoader));
     scanner.addIncludeFilter(new AssignableTypeFilter(Record.class));
