@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * An immutable snapshot of a node, safe to keep and to share.
  *
- * <p>Equality is based on all fields except the round-trip time.
+ * <p>Equality is based on all fields except the round-trip time, so two snapshots of one member
+ * differ as soon as its state or metadata has changed. The snapshot of a member that has left does
+ * not remove the one of its join from a {@code Set<Node>}. To keep something for each member, use a
+ * map by {@link #name()}.
  */
 public final class Node {
 

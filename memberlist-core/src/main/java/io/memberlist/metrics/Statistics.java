@@ -1,5 +1,6 @@
 package io.memberlist.metrics;
 
+import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
@@ -26,5 +27,18 @@ public final class Statistics {
   /** Sets a gauge. */
   public void gauge(Metric metric, long value) {
     values.setRelease(metric.ordinal(), value);
+  }
+
+  /** Returns the values that are not zero. */
+  @Override
+  public String toString() {
+    var text = new StringJoiner(", ", "Statistics[", "]");
+    for (var metric : Metric.values()) {
+      long value = get(metric);
+      if (value != 0) {
+        text.add(metric + "=" + value);
+      }
+    }
+    return text.toString();
   }
 }

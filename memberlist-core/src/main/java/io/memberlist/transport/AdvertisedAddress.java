@@ -1,5 +1,6 @@
 package io.memberlist.transport;
 
+import io.memberlist.internal.net.IpAddress;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -33,5 +34,11 @@ public record AdvertisedAddress(byte[] ip, int port, String reason) {
   @Override
   public int hashCode() {
     return 31 * Arrays.hashCode(ip) + port;
+  }
+
+  @Override
+  public String toString() {
+    var host = ip.length == 4 || ip.length == 16 ? IpAddress.text(ip) : Arrays.toString(ip);
+    return "AdvertisedAddress[ip=" + host + ", port=" + port + ", reason=" + reason + "]";
   }
 }

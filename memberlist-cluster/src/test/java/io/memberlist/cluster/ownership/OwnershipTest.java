@@ -72,6 +72,17 @@ class OwnershipTest {
   }
 
   @Test
+  void theTextOfOwnersNamesTheInstances() {
+    var shop = ready(1, "shop");
+    ready(3, "billing");
+    var billing = shop.of("billing");
+    settle();
+
+    assertThat(shop.toString()).contains(shop.status().name(), "node-1");
+    assertThat(billing.toString()).startsWith("Owners[instances=[node-3 ");
+  }
+
+  @Test
   void aMemberCountsOnlyOnceItUsesOwnership() {
     var first = ready(1, "shop");
     settle();

@@ -114,6 +114,11 @@ final class ApplicationOwners implements Owners {
     return shards.computeIfAbsent(set.name(), name -> new NamedShards(set));
   }
 
+  @Override
+  public String toString() {
+    return "Owners[instances=" + instances() + "]";
+  }
+
   private final class NamedShards implements Shards {
 
     private final ShardSet set;

@@ -87,4 +87,9 @@ public final class DefaultOwnership implements ManagedOwnership {
   public void close() {
     participant.close();
   }
+
+  @Override
+  public String toString() {
+    return "Ownership[status=" + status() + ", instances=" + instances() + "]";
+  }
 }

@@ -69,6 +69,11 @@ final class SoleOwnership implements Ownership {
     return shared.of(application);
   }
 
+  @Override
+  public String toString() {
+    return "Ownership[instances=" + instances() + "]";
+  }
+
   private final class SoleShards implements Shards {
 
     private final Shards shards;
