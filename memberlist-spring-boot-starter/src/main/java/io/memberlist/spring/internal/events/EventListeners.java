@@ -1,5 +1,6 @@
 package io.memberlist.spring.internal.events;
 
+import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import io.memberlist.channel.Gap;
 import io.memberlist.spring.cluster.ClusterEventCounts;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
@@ -166,6 +167,7 @@ public final class EventListeners {
   }
 
   /** What Spring would wrap an object in, except that its type is not resolved for every event. */
+  @JsonIncludeProperties({"payload", "timestamp"}) // the source leads to the encryption key
   private static final class Payload extends PayloadApplicationEvent<Object> {
     private static final long serialVersionUID = 1L;
 
