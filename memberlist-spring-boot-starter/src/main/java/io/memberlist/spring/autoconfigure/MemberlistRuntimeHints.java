@@ -1,6 +1,8 @@
 package io.memberlist.spring.autoconfigure;
 
 import io.memberlist.spring.cluster.ReceivedClusterEvent;
+import io.memberlist.spring.event.MemberlistEvent;
+import io.memberlist.spring.event.NodeEvent;
 import io.memberlist.spring.internal.cache.FinalManagers;
 import io.memberlist.spring.internal.cache.Intercepted;
 import java.util.List;
@@ -24,8 +26,8 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Registers hints for native images. Listener conditions such as {@code !#event.local} call methods
- * of events by reflection, shared caches are proxies, and the envelope of cluster events is
- * serialized by reflection.
+ * of events by reflection, as does Jackson, shared caches are proxies, and the envelope of cluster
+ * events is serialized by reflection.
  */
 final class MemberlistRuntimeHints implements RuntimeHintsRegistrar {
 
@@ -40,8 +42,17 @@ final class MemberlistRuntimeHints implements RuntimeHintsRegistrar {
           .reflection()
           .registerType(
               TypeReference.of(String.valueOf(event.getBeanClassName())),
-              MemberCategory.INVOKE_PUBLIC_METHODS);
+              MemberCategory.INVOKE_PUBLIC_METHODS,
+              MemberCategory.INVOKE_DECLARED_METHODS);
     }
+    for (var type : List.of(MemberlistEvent.class, NodeEvent.class)) {
+      hints.reflection().registerType(type, MemberCategory.INVOKE_DECLARED_METHODS);
+    }
+    hints
+        .reflection()
+        .registerType( // by name, because it needs Spring Cloud
+            TypeReference.of("io.memberlist.spring.discovery.MemberlistServiceInstance"),
+            MemberCategory.INVOKE_DECLARED_METHODS);
     registerCaches(hints);
     new BindingReflectionHintsRegistrar()
         .registerReflectionHints(

@@ -1,5 +1,6 @@
 package io.memberlist.spring.cluster;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.memberlist.channel.Gap;
 import org.springframework.context.ApplicationEvent;
 
@@ -21,6 +22,12 @@ public final class CacheClearedEvent extends ApplicationEvent {
     super(source);
     this.cacheName = cacheName;
     this.cause = cause;
+  }
+
+  @JsonIgnore
+  @Override
+  public Object getSource() {
+    return super.getSource();
   }
 
   /** Returns the name of the cache, or of Hibernate's region. */

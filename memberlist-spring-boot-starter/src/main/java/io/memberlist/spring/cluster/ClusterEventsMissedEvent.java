@@ -1,5 +1,6 @@
 package io.memberlist.spring.cluster;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.memberlist.channel.Gap;
 import org.springframework.context.ApplicationEvent;
 
@@ -18,6 +19,12 @@ public final class ClusterEventsMissedEvent extends ApplicationEvent {
     super(source);
     this.sender = sender;
     this.cause = cause;
+  }
+
+  @JsonIgnore
+  @Override
+  public Object getSource() {
+    return super.getSource();
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.memberlist.spring.cluster;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import org.springframework.context.ApplicationEvent;
 
 /** Published when this instance becomes the application's coordinator. */
@@ -10,7 +11,14 @@ public final class CoordinatorGrantedEvent extends ApplicationEvent {
     super(source);
   }
 
+  @JsonIgnore
+  @Override
+  public Object getSource() {
+    return super.getSource();
+  }
+
   /** Returns the bean that tracks the current coordinator. */
+  @JsonIgnore
   public MemberlistCoordinator getCoordinator() {
     return (MemberlistCoordinator) getSource();
   }

@@ -1,9 +1,12 @@
 package io.memberlist.spring.cluster;
 
 import io.memberlist.Internal;
+import io.memberlist.spring.internal.json.NodeModule;
 import io.memberlist.spring.internal.spi.JsonMapping;
+import io.memberlist.spring.internal.spi.NodeJson;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import tools.jackson.core.JacksonException;
@@ -48,6 +51,7 @@ public final class JacksonClusterEventCodec extends JsonClusterEventCodec {
   private static JsonMapper standard() {
     return JsonMapper.builder()
         .findAndAddModules()
+        .addModule(new NodeModule()) // also where the thread's class loader does not find it
         .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
         .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
         .build();
@@ -64,6 +68,13 @@ public final class JacksonClusterEventCodec extends JsonClusterEventCodec {
     @Override
     public byte[] write(Object value) {
       return mapper.writeValueAsBytes(value);
+    }
+
+    @Override
+    public int countNodes(Object value) {
+      var counter = new AtomicInteger();
+      mapper.writer().withAttribute(NodeJson.COUNTER, counter).writeValueAsBytes(value);
+      return counter.get();
     }
 
     @Override

@@ -67,7 +67,8 @@ public sealed class JsonClusterEventCodec implements ClusterEventCodec
    * The event in a form that every application reads.
    *
    * @param body the event as its application is set up
-   * @return empty if that is the common form already, null if something would be lost in it
+   * @return empty if that is the common form already, null if something would be lost in it, or if
+   *     the application has its own form for a node in the event
    */
   public byte @Nullable [] common(Object event, byte[] body) {
     if (standard == null) {
@@ -77,7 +78,12 @@ public sealed class JsonClusterEventCodec implements ClusterEventCodec
       var common = standard.get().write(event);
       var back = read(standard.get(), common, event.getClass(), false);
       boolean whole = event.equals(back) || Arrays.equals(write(back), body);
-      return whole ? Arrays.equals(common, body) ? THE_SAME : common : null;
+      if (!whole || Arrays.equals(common, body)) {
+        return whole ? THE_SAME : null;
+      }
+      // An application's own form of a node stays, not least because older members read no other.
+      int nodes = standard.get().countNodes(event);
+      return nodes > 0 && mapper.get().countNodes(event) < nodes ? null : common;
     } catch (RuntimeException e) {
       return null;
     }

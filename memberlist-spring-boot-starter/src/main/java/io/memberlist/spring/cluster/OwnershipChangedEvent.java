@@ -1,9 +1,12 @@
 package io.memberlist.spring.cluster;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.memberlist.Node;
 import io.memberlist.cluster.Ownership;
 import io.memberlist.cluster.OwnershipChange;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.springframework.context.ApplicationEvent;
 
@@ -25,12 +28,20 @@ public final class OwnershipChangedEvent extends ApplicationEvent {
     this.change = change;
   }
 
+  @JsonIgnore
+  @Override
+  public Object getSource() {
+    return super.getSource();
+  }
+
   /** Returns the ownership that has changed. */
+  @JsonIgnore
   public Ownership getOwnership() {
     return (Ownership) getSource();
   }
 
   /** Returns the instances among which the keys are now divided, sorted by name. */
+  @JsonProperty
   public List<Node> getInstances() {
     return change.instances();
   }
@@ -43,5 +54,21 @@ public final class OwnershipChangedEvent extends ApplicationEvent {
   /** Returns the shards of that name that this instance has given up since the last event. */
   public Set<Integer> lost(String shards) {
     return change.lost().getOrDefault(shards, Set.of());
+  }
+
+  @JsonProperty
+  Map<String, Set<Integer>> getGained() {
+    return change.gained();
+  }
+
+  @JsonProperty
+  Map<String, Set<Integer>> getLost() {
+    return change.lost();
+  }
+
+  @Override
+  public String toString() {
+    return "OwnershipChangedEvent[instances=%s, gained=%s, lost=%s]"
+        .formatted(change.instances(), change.gained(), change.lost());
   }
 }

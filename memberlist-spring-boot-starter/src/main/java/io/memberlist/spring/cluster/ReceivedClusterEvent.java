@@ -1,5 +1,6 @@
 package io.memberlist.spring.cluster;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.time.Instant;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.ResolvableTypeProvider;
@@ -50,6 +51,7 @@ public final class ReceivedClusterEvent<T> implements ResolvableTypeProvider {
     return local;
   }
 
+  @JsonIgnore
   @Override
   public ResolvableType getResolvableType() {
     return ResolvableType.forClassWithGenerics(

@@ -1,5 +1,7 @@
 package io.memberlist.spring.discovery;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import io.memberlist.Internal;
 import io.memberlist.spring.event.MemberlistEvent;
 import io.memberlist.spring.event.MemberlistStartedEvent;
@@ -99,7 +101,7 @@ public final class Heartbeats implements ApplicationListener<MemberlistEvent>, A
     if (!current.equals(lastPublished)) {
       lastPublished = current;
       lastValue = Math.max(sequence, lastValue + 1);
-      publisher.publishEvent(new HeartbeatEvent(this, lastValue));
+      publisher.publishEvent(new Heartbeat(this, lastValue));
     }
   }
 
@@ -108,7 +110,18 @@ public final class Heartbeats implements ApplicationListener<MemberlistEvent>, A
     timer.shutdownNow();
   }
 
+  /** Keeps its source, which leads to the encryption key, out of JSON. */
+  @JsonIgnoreProperties("source")
+  private static final class Heartbeat extends HeartbeatEvent {
+    private static final long serialVersionUID = 1L;
+
+    Heartbeat(Object source, long value) {
+      super(source, value);
+    }
+  }
+
   /** Reads the configuration on demand, for the same reason as {@link NodeEvent#isLocal}. */
+  @JsonIncludeProperties("timestamp") // its source and the configuration lead to the key
   private static final class LazyRegisteredEvent<T> extends InstanceRegisteredEvent<T> {
     private static final long serialVersionUID = 1L;
 

@@ -1,5 +1,6 @@
 package io.memberlist.spring.discovery;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.NodeTags;
 import java.net.URI;
@@ -11,8 +12,8 @@ import org.springframework.cloud.client.serviceregistry.Registration;
 /** The local application's service instance, as currently announced. */
 public final class MemberlistRegistration implements Registration {
 
-  private final Memberlist memberlist;
-  private final NodeTags tags;
+  @JsonIgnore private final Memberlist memberlist; // leads to the encryption key
+  @JsonIgnore private final NodeTags tags;
 
   /**
    * Creates a registration for the local instance.

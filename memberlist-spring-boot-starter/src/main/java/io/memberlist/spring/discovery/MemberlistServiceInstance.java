@@ -1,5 +1,6 @@
 package io.memberlist.spring.discovery;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.memberlist.Node;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -23,7 +24,7 @@ public final class MemberlistServiceInstance implements ServiceInstance {
           ServiceTags.MANAGEMENT_PATH, "management.context-path");
 
   private final Node node;
-  private final UnaryOperator<Node> rttSource;
+  @JsonIgnore private final UnaryOperator<Node> rttSource; // leads to the encryption key
   private final String serviceId;
   private final URI uri;
   private final Map<String, String> metadata;

@@ -21,4 +21,9 @@ public class JoinAbandonedEvent extends MemberlistEvent {
   public int getAttempt() {
     return attempt;
   }
+
+  @Override
+  public String toString() {
+    return "JoinAbandonedEvent[attempt=" + attempt + "]";
+  }
 }

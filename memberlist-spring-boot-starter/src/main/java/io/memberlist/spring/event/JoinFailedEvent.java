@@ -1,5 +1,6 @@
 package io.memberlist.spring.event;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -36,6 +37,7 @@ public class JoinFailedEvent extends MemberlistEvent {
   }
 
   /** Returns the failure reason for each seed. */
+  @JsonProperty
   public Map<String, String> getFailures() {
     return failures;
   }
@@ -43,5 +45,11 @@ public class JoinFailedEvent extends MemberlistEvent {
   /** Returns the pause before the next attempt, null if there is none. */
   public @Nullable Duration getNextDelay() {
     return nextDelay;
+  }
+
+  @Override
+  public String toString() {
+    return "JoinFailedEvent[attempt=%s, failures=%s, nextDelay=%s]"
+        .formatted(attempt, failures, nextDelay);
   }
 }

@@ -37,4 +37,10 @@ public class JoinSucceededEvent extends MemberlistEvent {
   public boolean isRejoin() {
     return rejoin;
   }
+
+  @Override
+  public String toString() {
+    return "JoinSucceededEvent[contacted=%s, attempt=%s, rejoin=%s]"
+        .formatted(contacted, attempt, rejoin);
+  }
 }

@@ -1,5 +1,6 @@
 package io.memberlist.spring.event;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.memberlist.Memberlist;
 import java.time.Clock;
 import java.time.ZoneOffset;
@@ -7,7 +8,7 @@ import org.springframework.context.ApplicationEvent;
 
 /**
  * Base class for events about a node or its cluster. The source is the {@link Memberlist}, and the
- * timestamp is when the event occurred.
+ * timestamp is when the event occurred. Jackson writes an event's facts, and never its source.
  */
 public abstract class MemberlistEvent extends ApplicationEvent {
   private static final long serialVersionUID = 1L;
@@ -24,7 +25,17 @@ public abstract class MemberlistEvent extends ApplicationEvent {
     this.sequence = origin.sequence();
   }
 
+  // The source leads to the encryption key, so annotations hide it from every mapper of Jackson 2
+  // and 3. On a public type they must have no elements, or users without Jackson get a warning
+  // from their compiler.
+  @JsonIgnore
+  @Override
+  public Object getSource() {
+    return super.getSource();
+  }
+
   /** Returns the node that this event concerns or that observed it. */
+  @JsonIgnore
   public Memberlist getMemberlist() {
     return (Memberlist) getSource();
   }

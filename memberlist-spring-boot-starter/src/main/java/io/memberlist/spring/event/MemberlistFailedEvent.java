@@ -1,5 +1,7 @@
 package io.memberlist.spring.event;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+
 /**
  * Published when a fatal error stops the local node. The node is restarted unless {@code
  * memberlist.restart} is false.
@@ -23,5 +25,16 @@ public class MemberlistFailedEvent extends MemberlistStoppedEvent {
   /** Returns the error that stopped the node. */
   public Throwable getCause() {
     return cause;
+  }
+
+  /** JSON has the error as text, because the fields of an exception may refer to anything. */
+  @JsonProperty
+  String cause() {
+    return String.valueOf(cause);
+  }
+
+  @Override
+  public String toString() {
+    return "MemberlistFailedEvent[cause=" + cause + "]";
   }
 }

@@ -1,5 +1,6 @@
 package io.memberlist.spring.event;
 
+import io.memberlist.transport.Address;
 import java.net.InetSocketAddress;
 
 /** Published when the local node has started and other nodes can join it. */
@@ -22,5 +23,10 @@ public class MemberlistStartedEvent extends MemberlistEvent {
   /** Returns the address advertised to other members. */
   public InetSocketAddress getAddress() {
     return address;
+  }
+
+  @Override
+  public String toString() {
+    return "MemberlistStartedEvent[address=" + new Address(address, null) + "]";
   }
 }

@@ -1,5 +1,6 @@
 package io.memberlist.spring.event;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.memberlist.Node;
 
 /** Published when a node at another address claims the name of an existing node. */
@@ -21,6 +22,7 @@ public class NodeConflictEvent extends NodeEvent {
   }
 
   /** Returns the rejected node. Only its name, address, port and metadata are known. */
+  @JsonProperty
   public Node getOther() {
     return other;
   }

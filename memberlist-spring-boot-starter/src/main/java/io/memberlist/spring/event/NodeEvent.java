@@ -1,5 +1,6 @@
 package io.memberlist.spring.event;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.memberlist.Node;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
@@ -24,16 +25,22 @@ public abstract class NodeEvent extends MemberlistEvent {
   }
 
   /** Returns the node as it was right after the change. */
+  @JsonProperty // a mapper that reads only fields would skip the transient ones
   public Node getNode() {
     return node;
   }
 
   /** Returns whether this event is about the local node. */
+  @JsonProperty
   public synchronized boolean isLocal() {
     // Not in the constructor: events are created on a background thread even if nobody listens, and
     // a call from there would corrupt the stubbing of a node that a test has wrapped in a spy.
     if (unresolved) {
-      var name = getMemberlist().config().name();
+      var config = getMemberlist().config();
+      var name = config == null ? null : config.name();
+      if (name == null) {
+        return false; // the node is a test's mock
+      }
       local = node.name().equals(name) || wasRenamedTo(name);
       unresolved = false;
     }

@@ -1,5 +1,6 @@
 package io.memberlist.spring.event;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.memberlist.Node;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,7 @@ public class NodeJoinedEvent extends NodeEvent {
   }
 
   /** Returns the last snapshot published under that name, null if there is none. */
+  @JsonProperty
   public @Nullable Node getPreviousNode() {
     return previousNode;
   }

@@ -1,5 +1,6 @@
 package io.memberlist.spring.event;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
 
@@ -29,6 +30,7 @@ public class NodeLeftEvent extends NodeEvent {
   }
 
   /** Returns why the node is no longer a member. */
+  @JsonProperty
   public Reason getReason() {
     return getNode().state() == NodeState.LEFT ? Reason.LEFT : Reason.FAILED;
   }

@@ -1,5 +1,6 @@
 package io.memberlist.spring.event;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.memberlist.Node;
 import java.util.List;
 
@@ -22,6 +23,7 @@ public class NodeSuspectedEvent extends NodeEvent {
   }
 
   /** Returns the names of the nodes that could not reach it. */
+  @JsonProperty
   public List<String> getAccusers() {
     return accusers;
   }

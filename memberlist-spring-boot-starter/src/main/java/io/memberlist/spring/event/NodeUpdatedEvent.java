@@ -1,5 +1,6 @@
 package io.memberlist.spring.event;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.memberlist.Node;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ public class NodeUpdatedEvent extends NodeEvent {
   }
 
   /** Returns the last snapshot published under that name, null if there is none. */
+  @JsonProperty
   public @Nullable Node getPreviousNode() {
     return previousNode;
   }

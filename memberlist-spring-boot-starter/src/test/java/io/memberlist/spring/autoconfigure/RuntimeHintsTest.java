@@ -28,7 +28,7 @@ class RuntimeHintsTest {
   @TempDir private Path folder;
 
   @Test
-  void conditionsOfListenersMayCallEveryEvent() throws ClassNotFoundException {
+  void conditionsOfListenersAndJacksonMayCallEveryEvent() throws ClassNotFoundException {
     var hints = new RuntimeHints();
     new MemberlistRuntimeHints().registerHints(hints, getClass().getClassLoader());
     var scanner = new ClassPathScanningCandidateComponentProvider(false);
@@ -43,7 +43,8 @@ class RuntimeHintsTest {
       assertThat(
               RuntimeHintsPredicates.reflection()
                   .onType(type)
-                  .withMemberCategory(MemberCategory.INVOKE_PUBLIC_METHODS))
+                  .withMemberCategories(
+                      MemberCategory.INVOKE_PUBLIC_METHODS, MemberCategory.INVOKE_DECLARED_METHODS))
           .as(type.getName())
           .accepts(hints);
     }

@@ -2,10 +2,12 @@ package io.memberlist.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.memberlist.Node;
 import io.memberlist.manual.Pages.Block;
 import io.memberlist.spring.autoconfigure.actuate.MemberlistDescriptor;
 import io.memberlist.spring.autoconfigure.actuate.OperationDescriptors;
 import io.memberlist.spring.cluster.RunOnCoordinator;
+import io.memberlist.spring.internal.json.NodeModule;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -39,7 +41,10 @@ class SnippetsTest {
   private static final int SHUTDOWN_SECONDS = 60;
 
   private static final JsonMapper JSON =
-      JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
+      JsonMapper.builder()
+          .addModule(new NodeModule())
+          .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+          .build();
 
   /** What snippets may name without saying where it comes from. */
   private static final String IMPORTS =
@@ -302,10 +307,10 @@ class SnippetsTest {
 
   /** What the endpoint would write, in the same order. */
   @Test
-  void examplesOfJsonAreWhatTheEndpointWrites() {
+  void examplesOfJsonAreWhatIsWritten() {
     var examples =
         Pages.blocks("json").stream().filter(block -> !block.page().equals("cli.md")).toList();
-    assertThat(examples).hasSize(3);
+    assertThat(examples).hasSize(4);
 
     for (var block : examples) {
       var tree = JSON.readTree(block.text());
@@ -313,6 +318,9 @@ class SnippetsTest {
           tree.has("status") ? MemberlistDescriptor.class : OperationDescriptors.Keys.class;
       if (tree.has("changed")) {
         type = OperationDescriptors.KeyChange.class;
+      }
+      if (tree.has("since")) {
+        type = Node.class;
       }
       var written = JSON.writeValueAsString(JSON.readValue(block.text(), type));
       assertThat(written).isEqualTo(tree.toString());

@@ -7,13 +7,16 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.memberlist.spring.internal.spi.JsonMapping;
+import io.memberlist.spring.internal.spi.NodeJson;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Month;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
@@ -32,6 +35,7 @@ public final class Jackson2Mapping implements JsonMapping {
     return new Jackson2Mapping(
         JsonMapper.builder()
             .findAndAddModules()
+            .addModule(new Jackson2NodeModule())
             .addModule(new SimpleModule().addDeserializer(Month.class, new MonthReader()))
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
@@ -53,8 +57,19 @@ public final class Jackson2Mapping implements JsonMapping {
 
   @Override
   public byte[] write(Object value) {
+    return write(mapper.writer(), value);
+  }
+
+  @Override
+  public int countNodes(Object value) {
+    var counter = new AtomicInteger();
+    write(mapper.writer().withAttribute(NodeJson.COUNTER, counter), value);
+    return counter.get();
+  }
+
+  private static byte[] write(ObjectWriter writer, Object value) {
     try {
-      return mapper.writeValueAsBytes(value);
+      return writer.writeValueAsBytes(value);
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }

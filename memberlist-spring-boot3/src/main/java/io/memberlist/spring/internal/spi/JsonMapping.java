@@ -13,6 +13,13 @@ public interface JsonMapping {
   byte[] write(Object value);
 
   /**
+   * Returns how many nodes of the value this mapper writes as {@link NodeJson}.
+   *
+   * @throws RuntimeException if the mapper cannot write the value
+   */
+  int countNodes(Object value);
+
+  /**
    * Reads a value, which is null if the JSON is {@code null}.
    *
    * @param allFields whether to refuse a field that the type lacks

@@ -1,0 +1,43 @@
+package io.memberlist.spring.autoconfigure.json;
+
+import io.memberlist.spring.autoconfigure.ConditionalOnSwitch;
+import io.memberlist.spring.internal.boot3.Jackson2Converters;
+import io.memberlist.spring.internal.boot3.Jackson2MapperPostProcessor;
+import io.memberlist.spring.internal.json.MapperPostProcessor;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+
+/**
+ * Auto-configuration that lets the application's mappers of Jackson 2 and 3 write and read a {@link
+ * io.memberlist.Node}. It needs no running node, so it also serves a test of a controller.
+ */
+@AutoConfiguration
+@ConditionalOnSwitch(value = "memberlist.enabled", byDefault = true)
+public final class MemberlistJsonAutoConfiguration {
+
+  private static final String JACKSON_2 = "com.fasterxml.jackson.databind.ObjectMapper";
+
+  MemberlistJsonAutoConfiguration() {}
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(name = "tools.jackson.databind.json.JsonMapper")
+  @Import(MapperPostProcessor.class)
+  static class Jackson3 {}
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(name = JACKSON_2)
+  @Import(Jackson2MapperPostProcessor.class)
+  static class Jackson2 {}
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(
+      name = {
+        JACKSON_2,
+        "org.springframework.web.servlet.config.annotation.WebMvcConfigurer",
+        "org.springframework.boot.BootstrapRegistry" // moved in Spring Boot 4
+      })
+  @Import(Jackson2Converters.class)
+  static class Boot3Mvc {}
+}

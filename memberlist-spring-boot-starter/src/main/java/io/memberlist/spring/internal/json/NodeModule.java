@@ -1,0 +1,140 @@
+package io.memberlist.spring.internal.json;
+
+import io.memberlist.Node;
+import io.memberlist.spring.internal.spi.NodeJson;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.SerializationConfig;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.deser.ValueDeserializerModifier;
+import tools.jackson.databind.deser.bean.BeanDeserializer;
+import tools.jackson.databind.deser.std.DelegatingDeserializer;
+import tools.jackson.databind.jsontype.TypeSerializer;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.ser.ValueSerializerModifier;
+import tools.jackson.databind.ser.impl.UnknownSerializer;
+
+/**
+ * Lets Jackson 3 write and read a {@link Node} as {@link NodeJson}. Annotations on that class would
+ * override the mix-ins of applications, so this changes only what Jackson has found, whatever the
+ * order of modules. {@code Jackson2NodeModule} is its twin.
+ */
+public final class NodeModule extends SimpleModule {
+  private static final long serialVersionUID = 1L;
+
+  /** Creates the module. Jackson's {@code findAndAddModules} calls this too. */
+  public NodeModule() {
+    super(NodeModule.class.getName());
+    setSerializerModifier(new WhereUnknown());
+    setDeserializerModifier(new BeforeConstructor());
+  }
+
+  /** A mapper that finds anything to write, be it by a serializer or a mix-in, keeps its form. */
+  private static final class WhereUnknown extends ValueSerializerModifier {
+    private static final long serialVersionUID = 1L;
+
+    @Override
+    public ValueSerializer<?> modifySerializer(
+        SerializationConfig config, BeanDescription.Supplier bean, ValueSerializer<?> found) {
+      return bean.getBeanClass() == Node.class && found instanceof UnknownSerializer
+          ? new NodeSerializer()
+          : found;
+    }
+  }
+
+  private static final class BeforeConstructor extends ValueDeserializerModifier {
+    private static final long serialVersionUID = 1L;
+
+    @Override
+    public ValueDeserializer<?> modifyDeserializer(
+        DeserializationConfig config, BeanDescription.Supplier bean, ValueDeserializer<?> found) {
+      return bean.getBeanClass() == Node.class
+              && found instanceof BeanDeserializer
+              && config.findMixInClassFor(Node.class) == null
+          ? new NodeDeserializer(found)
+          : found;
+    }
+  }
+
+  private static final class NodeSerializer extends ValueSerializer<Node> {
+
+    @Override
+    public void serialize(Node node, JsonGenerator json, SerializationContext context) {
+      json.writeStartObject(node);
+      writeFields(node, json, context);
+      json.writeEndObject();
+    }
+
+    @Override
+    public void serializeWithType(
+        Node node, JsonGenerator json, SerializationContext context, TypeSerializer types) {
+      var id = types.writeTypePrefix(json, context, types.typeId(node, JsonToken.START_OBJECT));
+      writeFields(node, json, context);
+      types.writeTypeSuffix(json, context, id);
+    }
+
+    private static void writeFields(Node node, JsonGenerator json, SerializationContext context) {
+      if (context.getAttribute(NodeJson.COUNTER) instanceof AtomicInteger counter) {
+        counter.incrementAndGet();
+      }
+      write(NodeJson.fields(node), json);
+    }
+
+    private static void write(Map<?, ?> fields, JsonGenerator json) {
+      for (var field : fields.entrySet()) {
+        json.writeName(field.getKey().toString());
+        if (field.getValue() instanceof Map<?, ?> inner) {
+          json.writeStartObject();
+          write(inner, json);
+          json.writeEndObject();
+        } else if (field.getValue() instanceof Number number) {
+          json.writeNumber(number.longValue());
+        } else if (field.getValue() instanceof Boolean flag) {
+          json.writeBoolean(flag);
+        } else {
+          json.writeString(field.getValue().toString());
+        }
+      }
+    }
+  }
+
+  /** Leaves other forms to the constructor, which reads what a mapper has taken from the fields. */
+  private static final class NodeDeserializer extends DelegatingDeserializer {
+
+    NodeDeserializer(ValueDeserializer<?> byConstructor) {
+      super(byConstructor);
+    }
+
+    @Override
+    protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> byConstructor) {
+      return new NodeDeserializer(byConstructor);
+    }
+
+    @Override
+    public Object deserialize(JsonParser json, DeserializationContext context) {
+      var tokens = context.bufferForInputBuffering(json).deserialize(json, context);
+      var tree = context.readTree(tokens.asParserOnFirstToken(context));
+      if (!tree.has("since")) {
+        return super.deserialize(tokens.asParserOnFirstToken(context), context);
+      }
+      try {
+        var tags = new HashMap<String, String>();
+        tree.path("tags")
+            .properties()
+            .forEach(tag -> tags.put(tag.getKey(), tag.getValue().asString()));
+        return NodeJson.read(at -> tree.at(at).asString(null), tags);
+      } catch (RuntimeException e) {
+        return context.reportInputMismatch(Node.class, "not the JSON of a node: %s", e);
+      }
+    }
+  }
+}
