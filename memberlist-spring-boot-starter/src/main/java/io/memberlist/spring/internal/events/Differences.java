@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanUtils;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ObjectUtils;
 import org.springframework.util.ReflectionUtils;
@@ -23,6 +23,9 @@ import org.springframework.util.ReflectionUtils;
 /**
  * The fields of an event that arrive empty, or with a value of another class. Other differences are
  * normal, such as a time zone's.
+ *
+ * <p>Looking must have no effect on the event. So hidden fields are not read, and objects of the
+ * application's classes are neither hashed nor compared.
  */
 final class Differences {
 
@@ -44,6 +47,7 @@ final class Differences {
   final Set<String> changed = new TreeSet<>();
   private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
   private final Map<Class<?>, Boolean> omitting = new HashMap<>();
+  private final Map<Class<?>, HiddenFields> hiding = new HashMap<>();
 
   void find(Object event, Object copy) {
     compare(event, copy, new Place("the event", ResolvableType.NONE, 0, false));
@@ -56,9 +60,10 @@ final class Differences {
     if (sent instanceof Map<?, ?> map && copy instanceof Map<?, ?> copied) {
       var types = at.declared.asMap();
       compareAll(map.keySet(), copied.keySet(), at.inside(types.getGeneric(0)));
-      var values = new HashMap<>(copied); // a sorted map refuses keys of another class
+      var values = new HashMap<Object, Object>();
+      copied.forEach((key, value) -> values.put(identity(key), value));
       var inside = at.inside(types.getGeneric(1));
-      map.forEach((key, value) -> compare(value, values.get(key), inside));
+      map.forEach((key, value) -> compare(value, isSimple(key) ? values.get(key) : null, inside));
     } else if (sent instanceof Collection<?> all && copy instanceof Collection<?> copied) {
       if (all instanceof Set && !(copy instanceof Set) && at.declared.toClass() == Object.class) {
         changed.add("a List instead of a Set in " + at.field);
@@ -83,18 +88,36 @@ final class Differences {
       return;
     }
     // The elements of a set cannot be paired, but one whose class is gone has changed.
-    var originals = new HashSet<>(sent);
+    var originals = new HashMap<Object, Object>();
+    sent.forEach(each -> originals.put(identity(each), each));
     var strangers = new HashMap<Class<?>, Object>();
     for (var each : copy) {
-      if (!originals.remove(each) && each != null) {
+      if (originals.remove(identity(each)) == null && each != null) {
         strangers.put(each.getClass(), each);
       }
     }
-    for (var each : originals) {
+    for (var each : originals.values()) {
       if (each != null && !strangers.isEmpty() && !strangers.containsKey(each.getClass())) {
         compareClasses(each, strangers.values().iterator().next(), at);
       }
     }
+  }
+
+  /** Returns what stands for a value in a hash table: itself if it is simple, or else its kind. */
+  private static @Nullable Object identity(@Nullable Object value) {
+    if (value == null || isSimple(value)) {
+      return value;
+    }
+    return value instanceof Map
+        ? Map.class
+        : value instanceof Iterable ? Iterable.class : value.getClass();
+  }
+
+  /** Returns whether hashing the value runs no code of the application. */
+  private static boolean isSimple(@Nullable Object value) {
+    return value == null
+        || value instanceof Enum
+        || (isOfPlatform(value.getClass()) && BeanUtils.isSimpleValueType(value.getClass()));
   }
 
   /** A {@code Timestamp} may arrive as an equal {@code Date}, and a JSON tree as another node. */
@@ -114,20 +137,31 @@ final class Differences {
   private void compareFields(Object sent, Object copy, Place at) {
     boolean mayOmit =
         at.mayOmit || omitting.computeIfAbsent(sent.getClass(), Differences::omitsOnPurpose);
+    var hidden = hiding.computeIfAbsent(sent.getClass(), HiddenFields::new);
     ReflectionUtils.doWithFields(
         sent.getClass(),
         field -> {
           var name = field.getDeclaringClass().getSimpleName() + "." + field.getName();
           var value = field.get(sent);
           var arrived = field.get(copy);
-          if (isEmpty(value) || !isEmpty(arrived)) {
+          if (isEmpty(arrived) && mayBeLazy(value)) {
+            return;
+          }
+          if (!isEmpty(arrived) || isEmpty(value)) {
             var declared = ResolvableType.forField(field, sent.getClass());
             compare(value, arrived, new Place(name, declared, at.depth + 1, mayOmit));
           } else if (!mayOmit) {
             lost.add(name);
           }
         },
-        Differences::holdsData);
+        field -> holdsData(field) && !hidden.contains(field));
+  }
+
+  /**
+   * What has not arrived may also be hidden by means that a class does not show, as by a mix-in.
+   */
+  private static boolean mayBeLazy(@Nullable Object value) {
+    return (value instanceof Collection || value instanceof Map) && !isOfPlatform(value.getClass());
   }
 
   /** A name with a dollar sign is generated, for example for a lazy property in Kotlin. */

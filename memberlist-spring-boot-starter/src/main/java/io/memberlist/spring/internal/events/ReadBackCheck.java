@@ -55,11 +55,13 @@ final class ReadBackCheck {
       copy = common == null ? codec.read(body, type) : codec.readCommon(common, body, type);
     } catch (RuntimeException e) {
       return "Jackson fails with " + e.getMessage() + ". " + REMEDY;
+    } catch (Error e) {
+      return "Jackson fails with " + e + ". " + REMEDY;
     }
     var differences = new Differences();
     try {
       differences.find(event, copy);
-    } catch (RuntimeException | LinkageError e) {
+    } catch (Throwable e) {
       return null; // A class that cannot be inspected may still travel well.
     }
     var problems = new ArrayList<String>();

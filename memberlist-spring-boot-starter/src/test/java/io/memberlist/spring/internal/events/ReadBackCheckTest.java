@@ -160,7 +160,7 @@ class ReadBackCheckTest {
     assertThat(warnings(output)).isEmpty();
   }
 
-  private static void publish(Object... events) {
+  static void publish(Object... events) {
     new ApplicationContextRunner()
         .withConfiguration(
             AutoConfigurations.of(
@@ -171,7 +171,7 @@ class ReadBackCheckTest {
                 Stream.of(events).forEach(context.getBean(ClusterEventPublisher.class)::publish));
   }
 
-  private static List<String> warnings(CapturedOutput output) {
+  static List<String> warnings(CapturedOutput output) {
     return output
         .getOut()
         .lines()
