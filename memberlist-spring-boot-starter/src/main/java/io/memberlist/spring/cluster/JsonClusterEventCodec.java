@@ -76,9 +76,10 @@ public sealed class JsonClusterEventCodec implements ClusterEventCodec
     try {
       var common = standard.get().write(event);
       var back = read(standard.get(), common, event.getClass(), false);
-      boolean whole = event.equals(back) || Arrays.equals(write(back), body);
+      // An entity's equals comes last, because it may load a lazy field, or follow a cycle.
+      boolean whole = Arrays.equals(write(back), body) || event.equals(back);
       return whole ? Arrays.equals(common, body) ? THE_SAME : common : null;
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | StackOverflowError e) {
       return null;
     }
   }
