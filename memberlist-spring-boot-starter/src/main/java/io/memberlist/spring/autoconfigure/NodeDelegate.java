@@ -46,15 +46,14 @@ final class NodeDelegate implements Delegate {
     if (target.obtain() instanceof ApplicationDelegate bean) {
       var meta = bean.nodeMeta(limit);
       if (meta.length > 0) {
-        replaceTags(bean.beanName(), meta, limit);
-        return meta;
+        return tags.acceptOrUndo(() -> replaceTags(bean.beanName(), meta, limit));
       }
     }
     tags.replacedByDelegate(false);
-    return tags.encode(limit);
+    return tags.acceptOrUndo(() -> tags.encode(limit));
   }
 
-  private void replaceTags(String bean, byte[] meta, int limit) {
+  private byte[] replaceTags(String bean, byte[] meta, int limit) {
     if (!tags.application().isEmpty()) {
       throw new NodeMetadataException(
           "Both 'memberlist.tags' and Delegate bean '%s' supply node metadata.".formatted(bean),
@@ -70,6 +69,7 @@ final class NodeDelegate implements Delegate {
           bean);
     }
     tags.replacedByDelegate(true);
+    return meta;
   }
 
   @Override

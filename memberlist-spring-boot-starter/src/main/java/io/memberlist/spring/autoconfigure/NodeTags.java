@@ -11,13 +11,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
  * The tags this node announces: application tags, which may change while the node runs, and those
- * the starter adds. A change is announced by {@link io.memberlist.Memberlist#updateNode}.
+ * the starter adds. A change is announced by {@link io.memberlist.Memberlist#updateNode}. If that
+ * refuses the tags, it undoes all changes to the application tags since the last announcement.
  *
  * <p>Thread-safe.
  */
@@ -35,6 +37,7 @@ public final class NodeTags {
   private final Map<String, String> optional = new LinkedHashMap<>();
   private final Set<String> omitted = new HashSet<>();
   private Map<String, String> configured;
+  private @Nullable Map<String, String> accepted;
   private final List<Runnable> callbacks = new CopyOnWriteArrayList<>();
   private volatile boolean replaced;
 
@@ -64,8 +67,11 @@ public final class NodeTags {
    *
    * @return the previous value, or null if there was none
    * @throws NodeMetadataException if the name is reserved
+   * @throws NullPointerException if the value is null
    */
   public synchronized @Nullable String put(String name, String value) {
+    Objects.requireNonNull(
+        value, () -> "Tag '" + name + "' needs a value; call remove to drop it.");
     requireNotReserved(name);
     return application.put(name, value);
   }
@@ -166,6 +172,24 @@ public final class NodeTags {
   /** Runs the callbacks that bring the starter's tags up to date. */
   void refresh() {
     callbacks.forEach(Runnable::run);
+  }
+
+  /**
+   * Returns the metadata for an announcement. If they are refused, the application's tags return to
+   * those of the last one, so that they do not block the next, which may say that it is unready.
+   */
+  synchronized byte[] acceptOrUndo(Supplier<byte[]> metadata) {
+    try {
+      var meta = metadata.get();
+      accepted = application();
+      return meta;
+    } catch (NodeMetadataException e) {
+      if (accepted != null) {
+        application.clear();
+        application.putAll(accepted);
+      }
+      throw e;
+    }
   }
 
   /** Returns whether a Delegate bean supplies the node's metadata, so no tags are announced. */

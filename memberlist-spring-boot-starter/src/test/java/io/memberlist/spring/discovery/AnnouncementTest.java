@@ -1,10 +1,12 @@
 package io.memberlist.spring.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.memberlist.Config;
 import io.memberlist.Memberlist;
+import io.memberlist.NodeMetadataException;
 import io.memberlist.Tags;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.NodeTags;
@@ -16,6 +18,7 @@ import io.memberlist.spring.discovery.OtherRegistriesTest.OtherRegistration;
 import io.memberlist.spring.test.Peers;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
@@ -152,6 +156,51 @@ class AnnouncementTest {
         });
 
     assertThat(log.getAll()).containsOnlyOnce("Tag 'boot.mgmt.scheme' is not announced");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aTagThatIsTooLongHidesNoLaterChangeOfReadiness(boolean updates, CapturedOutput log) {
+    runner
+        .withPropertyValues("memberlist.tags.tenants=few")
+        .run(
+            context -> {
+              ready(context);
+              await().until(() -> !tags(context).containsKey("boot.up"));
+              var node = context.getBean(Memberlist.class);
+              context.getBean(NodeTags.class).put("tenants", "x".repeat(600));
+              if (updates) {
+                assertThatThrownBy(() -> node.updateNode(Duration.ZERO))
+                    .isInstanceOf(NodeMetadataException.class);
+              }
+
+              AvailabilityChangeEvent.publish(
+                  context.getSourceApplicationContext(), ReadinessState.REFUSING_TRAFFIC);
+
+              await().until(() -> tags(context).containsKey("boot.up"));
+              assertThat(tags(context)).containsEntry("tenants", "few");
+            });
+
+    assertThat(log.getAll().lines().filter(line -> line.contains("tags are undone")))
+        .hasSize(updates ? 0 : 1);
+  }
+
+  @Test
+  void aTagWithoutValueIsRefusedAtOnceButOneThatIsTooLongMayStillGetRoom() {
+    runner
+        .withPropertyValues("memberlist.tags.old=" + "x".repeat(300))
+        .run(
+            context -> {
+              var tags = context.getBean(NodeTags.class);
+              assertThatThrownBy(() -> tags.put("tenants", null))
+                  .hasMessageContainingAll("'tenants'", "remove");
+
+              tags.put("new", "y".repeat(300));
+              tags.remove("old");
+              context.getBean(Memberlist.class).updateNode(Duration.ZERO);
+
+              assertThat(tags(context)).containsKey("new").doesNotContainKeys("old", "tenants");
+            });
   }
 
   @Test

@@ -305,14 +305,26 @@ public final class ServiceAnnouncement
     if (node.status() != Memberlist.Status.RUNNING) {
       return;
     }
+    var refusal = tryBroadcast(node);
+    if (refusal != null) { // It has undone the application's changes, so the rest may fit now.
+      log.warn(
+          tryBroadcast(node) == null
+              ? "The latest changes to this application's tags are undone: {}"
+              : "This application could not be announced: {}",
+          refusal.getMessage());
+    }
+  }
+
+  private static @Nullable NodeMetadataException tryBroadcast(Memberlist node) {
     try {
       node.updateNode(NO_WAIT);
     } catch (OperationTimeoutException e) {
       log.debug("Announced this application's tags");
     } catch (NodeMetadataException e) {
-      log.warn("This application could not be announced: {}", e.getMessage());
+      return e;
     } catch (MemberlistException | IllegalStateException e) {
       log.debug("This application could not be announced: {}", e.getMessage());
     }
+    return null;
   }
 }
