@@ -303,7 +303,7 @@ public final class Config {
     return get(Setting.DNS_CONFIG_PATH);
   }
 
-  /** How many received messages may wait in each queue, at least 1. */
+  /** How many messages from packets may wait in each queue, at least 1. */
   public int handoffQueueDepth() {
     return get(Setting.HANDOFF_QUEUE_DEPTH);
   }

@@ -202,7 +202,8 @@ public interface Memberlist extends AutoCloseable {
 
   /**
    * Sends an application message over a stream. This returns once the operating system has the
-   * whole message; the receiver does not acknowledge it.
+   * whole message; the receiver does not acknowledge it. Messages have no order, and are lost if
+   * the receiver stops or its queue stays full.
    */
   void sendReliable(Node to, byte[] message);
 

@@ -7,18 +7,30 @@ import java.util.concurrent.locks.Condition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delivers user messages to {@link Delegate#notifyMsg}, one at a time. The queue is bounded in both
- * messages and bytes. When it is full, a packet's message is dropped and a stream waits.
+ * Delivers user messages to {@link Delegate#notifyMsg}, one at a time. The queue is bounded in
+ * bytes, and in the number of messages from packets. Those from streams have no such number,
+ * because their senders take them for delivered. When the queue is full, a packet's message is
+ * dropped and a stream waits.
  */
 final class MessageQueue extends DeliveryQueue {
+
+  /** The memory that a message takes beside its bytes, which bounds the number of tiny ones. */
+  private static final int ALLOWANCE_BYTES = 64;
+
+  private record Entry(byte[] message, boolean fromPacket) {
+    int bytes() {
+      return message.length + (fromPacket ? 0 : ALLOWANCE_BYTES);
+    }
+  }
 
   private final Delegate delegate;
   private final int capacity;
   private final long capacityBytes;
   private final Measurements measurements;
   private final Condition notFull = lock.newCondition();
-  private final ArrayDeque<byte[]> queue = new ArrayDeque<>();
+  private final ArrayDeque<Entry> queue = new ArrayDeque<>();
   private long bytes;
+  private int packets;
 
   MessageQueue(
       NodeRuntime runtime,
@@ -35,13 +47,15 @@ final class MessageQueue extends DeliveryQueue {
 
   /** Queues a packet's message, or drops it and returns false if the queue is full. */
   boolean offer(byte[] message) {
+    var entry = new Entry(message, true);
     lock.lock();
     try {
-      if (!hasRoom(message.length)) {
+      if (packets >= capacity || !hasRoom(entry)) {
         measurements.count(Metric.PACKETS_DROPPED_QUEUE_FULL);
         return false;
       }
-      enqueue(message);
+      packets++;
+      enqueue(entry);
       return true;
     } finally {
       lock.unlock();
@@ -50,16 +64,17 @@ final class MessageQueue extends DeliveryQueue {
 
   /** Queues a stream's message, or returns false if no room appears within the timeout. */
   boolean offer(byte[] message, long timeoutNanos) throws InterruptedException {
+    var entry = new Entry(message, false);
     lock.lockInterruptibly();
     try {
       long remaining = timeoutNanos;
-      while (!hasRoom(message.length)) {
+      while (!hasRoom(entry)) {
         if (remaining <= 0 || isClosed()) {
           return false;
         }
         remaining = notFull.awaitNanos(remaining);
       }
-      enqueue(message);
+      enqueue(entry);
       return true;
     } finally {
       lock.unlock();
@@ -70,19 +85,19 @@ final class MessageQueue extends DeliveryQueue {
   double fillRatio() {
     lock.lock();
     try {
-      return Math.max((double) queue.size() / capacity, (double) bytes / capacityBytes);
+      return Math.max((double) packets / capacity, (double) bytes / capacityBytes);
     } finally {
       lock.unlock();
     }
   }
 
-  private boolean hasRoom(int size) {
-    return queue.size() < capacity && bytes + size <= capacityBytes && !isClosed();
+  private boolean hasRoom(Entry entry) {
+    return bytes + entry.bytes() <= capacityBytes && !isClosed();
   }
 
-  private void enqueue(byte[] message) {
-    queue.add(message);
-    bytes += message.length;
+  private void enqueue(Entry entry) {
+    queue.add(entry);
+    bytes += entry.bytes();
     signalQueued();
   }
 
@@ -106,16 +121,18 @@ final class MessageQueue extends DeliveryQueue {
   void clear() {
     queue.clear();
     bytes = 0;
+    packets = 0;
   }
 
   @Override
   @Nullable Runnable poll() {
-    var message = queue.poll();
-    if (message == null) {
+    var entry = queue.poll();
+    if (entry == null) {
       return null;
     }
-    bytes -= message.length;
+    bytes -= entry.bytes();
+    packets -= entry.fromPacket ? 1 : 0;
     notFull.signalAll();
-    return () -> delegate.notifyMsg(message);
+    return () -> delegate.notifyMsg(entry.message);
   }
 }

@@ -16,7 +16,7 @@ class MessageQueueTest {
   private final List<Integer> received = new ArrayList<>();
   private final Measurements measurements = new Measurements(null);
   private final MessageQueue lane =
-      new MessageQueue(new TestRuntime(), new Recorder(), 2, 100, measurements);
+      new MessageQueue(new TestRuntime(), new Recorder(), 2, 1000, measurements);
 
   @Test
   void messagesArriveInTheirOrder() {
@@ -42,15 +42,40 @@ class MessageQueueTest {
 
   @Test
   void theLaneIsBoundInBytesAsWell() {
-    lane.offer(new byte[90]);
+    lane.offer(new byte[990]);
 
     assertThat(lane.offer(new byte[11])).isFalse();
     assertThat(lane.offer(new byte[10])).isTrue();
   }
 
   @Test
+  void messagesOfStreamsAreBoundOnlyInBytesAndLeavePacketsTheirPlaces() throws Exception {
+    for (int i = 0; i < 5; i++) {
+      assertThat(lane.offer(new byte[1], 0)).isTrue();
+    }
+
+    assertThat(lane.fillRatio()).isLessThan(0.5);
+    assertThat(List.of(lane.offer(new byte[2]), lane.offer(new byte[3]), lane.offer(new byte[4])))
+        .containsExactly(true, true, false);
+    assertThat(lane.offer(new byte[5], 0)).isTrue();
+    lane.close();
+    lane.run();
+    assertThat(received).containsExactly(1, 1, 1, 1, 1, 2, 3, 5);
+    assertThat(lane.fillRatio()).isZero();
+  }
+
+  @Test
+  void tinyMessagesOfStreamsCountWithTheMemoryThatTheyTake() throws Exception {
+    for (int i = 0; i < 100; i++) {
+      lane.offer(new byte[1], 0);
+    }
+
+    assertThat(lane.size()).isEqualTo(15);
+  }
+
+  @Test
   void aMessageOfAStreamWaitsForRoom() throws Exception {
-    lane.offer(new byte[100]);
+    lane.offer(new byte[1000]);
     var waiting =
         CompletableFuture.supplyAsync(this::offerPatiently, body -> new Thread(body).start());
     var thread = new Thread(lane);
@@ -61,7 +86,7 @@ class MessageQueueTest {
     assertThat(waiting.get()).isTrue();
     lane.close();
     thread.join(60_000);
-    assertThat(received).containsExactly(100, 50);
+    assertThat(received).containsExactly(1000, 50);
   }
 
   @Test
@@ -87,7 +112,7 @@ class MessageQueueTest {
 
   @Test
   void aMessageOfAStreamIsGivenUpAtItsDeadline() throws Exception {
-    lane.offer(new byte[100]);
+    lane.offer(new byte[1000]);
 
     assertThat(lane.offer(new byte[1], 1)).isFalse();
   }

@@ -189,7 +189,7 @@ public abstract class MemberlistConfigProperties {
   /** Resolver file with the name servers and the search list for seeds. */
   private String dnsConfigPath = "/etc/resolv.conf";
 
-  /** How many received messages may wait in each queue before more are dropped. */
+  /** How many messages from UDP packets may wait in each queue before more are dropped. */
   private int handoffQueueDepth = 1024;
 
   /** Largest packet to send, 512B to 65507B. */
