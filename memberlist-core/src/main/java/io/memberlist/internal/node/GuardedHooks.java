@@ -33,6 +33,9 @@ final class GuardedHooks implements Hooks {
 
   private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
+  /** A compound message begins with its type and the number of its parts. */
+  private static final int COMPOUND_HEADER_BYTES = 2;
+
   private final LocalNode localNode;
   private final NodeRuntime runtime;
   private final Logs logs;
@@ -42,6 +45,7 @@ final class GuardedHooks implements Hooks {
   private final @Nullable PingDelegate ping;
   private final AllowList allowed;
   private final AtomicLong reportedDrops = new AtomicLong();
+  private boolean warnedOfSize;
 
   GuardedHooks(LocalNode localNode) {
     this.localNode = localNode;
@@ -119,7 +123,28 @@ final class GuardedHooks implements Hooks {
               logs.gossip().log(Level.ERROR, "Delegate.getBroadcasts failed: " + e);
               return List.of();
             });
-    return broadcasts == null ? List.of() : broadcasts;
+    if (broadcasts != null && !broadcasts.isEmpty()) {
+      return broadcasts;
+    }
+    if (queue != null && !warnedOfSize) {
+      warnIfTooLarge(queue, overhead);
+    }
+    return List.of();
+  }
+
+  /** Once the other broadcasts have been sent, the average size shows those that never will be. */
+  private void warnIfTooLarge(TransmitLimitedQueue stuck, int overhead) {
+    int most =
+        localNode.config().udpBufferSize() - layerOverhead(true) - COMPOUND_HEADER_BYTES - overhead;
+    long bytes = stuck.queuedBytes();
+    int count = stuck.numQueued();
+    if (count > 0 && bytes > (long) count * most) {
+      warnedOfSize = true;
+      var text =
+          "A broadcast of more than %s bytes fits into no packet (udpBufferSize), so it stays queued and is never sent; use a channel or sendReliable"
+              .formatted(most);
+      logs.gossip().log(Level.WARN, text);
+    }
   }
 
   @Override

@@ -1,0 +1,94 @@
+package io.memberlist.internal.node;
+
+import static java.time.Duration.ofMinutes;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.memberlist.Config;
+import io.memberlist.Delegate;
+import io.memberlist.broadcast.Broadcast;
+import io.memberlist.broadcast.TransmitLimitedQueue;
+import io.memberlist.broadcast.UniqueBroadcast;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+/** What the node says about a delegate that runs on the protocol thread. */
+class HookWarningsTest {
+
+  private final Logger log = (Logger) LoggerFactory.getLogger("io.memberlist");
+  private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
+  private final TestRuntime runtime = new TestRuntime();
+  private final TransmitLimitedQueue queue = new TransmitLimitedQueue(1, () -> 2);
+
+  private final Delegate delegate =
+      new Delegate() {
+        @Override
+        public TransmitLimitedQueue broadcastQueue() {
+          return queue;
+        }
+      };
+
+  private final GuardedHooks hooks =
+      new LocalNode(
+              runtime,
+              Config.lan().name("a").delegate(delegate).build(),
+              null,
+              new Measurements(null))
+          .hooks;
+
+  private record Message(byte[] message) implements UniqueBroadcast {
+    @Override
+    public boolean invalidates(Broadcast other) {
+      return false;
+    }
+
+    @Override
+    public void finished() {}
+  }
+
+  @BeforeEach
+  void listen() {
+    lines.start();
+    log.addAppender(lines);
+  }
+
+  @AfterEach
+  void end() {
+    log.detachAppender(lines);
+  }
+
+  private void pass(Duration time) {
+    runtime.now.addAndGet(time.toNanos());
+  }
+
+  private List<String> warnings() {
+    return lines.list.stream()
+        .filter(line -> line.getLevel() == Level.WARN)
+        .filter(line -> line.getThreadName().equals(Thread.currentThread().getName()))
+        .map(ILoggingEvent::getFormattedMessage)
+        .toList();
+  }
+
+  @Test
+  void aBroadcastThatFitsIntoNoPacketIsWarnedOfOnce() {
+    queue.queueBroadcast(new Message(new byte[1390]));
+    assertThat(hooks.userBroadcasts(3, 300)).as("a packet that is nearly full").isEmpty();
+    assertThat(hooks.userBroadcasts(3, 1393)).hasSize(1);
+    assertThat(warnings()).isEmpty();
+
+    queue.queueBroadcast(new Message(new byte[1391]));
+    for (int i = 0; i < 3; i++) {
+      assertThat(hooks.userBroadcasts(3, 1393)).isEmpty();
+      pass(ofMinutes(2));
+    }
+
+    assertThat(warnings()).singleElement().asString().contains("1390 bytes", "udpBufferSize");
+  }
+}
