@@ -20,6 +20,7 @@ import io.memberlist.spring.internal.events.EventReader;
 import io.memberlist.spring.internal.events.EventSettings;
 import io.memberlist.spring.internal.events.EventWriter;
 import io.memberlist.spring.internal.events.LocalOnlyWarning;
+import io.memberlist.spring.internal.events.SourceWarning;
 import io.memberlist.spring.internal.events.TransactionalListeners;
 import io.memberlist.spring.internal.events.legacy.Envelope;
 import io.memberlist.spring.internal.events.legacy.OldMembers;
@@ -71,6 +72,7 @@ public final class ClusterEvents
   private final Traces traces;
   private final TransmitLimitedQueue broadcasts;
   private final EventWriter writer;
+  private final SourceWarning sourceWarning;
   private final EventChannel.Parts parts;
   private final EventConnection connection;
   private volatile @Nullable String beanName;
@@ -122,6 +124,7 @@ public final class ClusterEvents
     this.transactions = new Transactions(settings.reactorHooks());
     var old = new OldMembers(options, settings.sendToOldMembers(), reader, counts);
     this.writer = new EventWriter(this.types, this.codecs, options.maxBytes());
+    this.sourceWarning = new SourceWarning(publisher);
     this.parts =
         new EventChannel.Parts(
             reader,
@@ -272,6 +275,7 @@ public final class ClusterEvents
     var message = traced(writer.write(event, target), parent);
     var open = connection.channel();
     var bytes = writer.encode(message, open.node().config().channelBacklogBytes());
+    sourceWarning.check(event, bytes);
     // The node is running before its start is no longer expected, so this order leaves no gap.
     if (!parts.start().get().isStartExpected()
         && open.node().status() == Memberlist.Status.STOPPED) {
