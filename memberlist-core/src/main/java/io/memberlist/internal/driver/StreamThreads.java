@@ -48,17 +48,7 @@ final class StreamThreads implements Executor {
    * may create one, and would pass its own class loader on to the application's handlers.
    */
   private Thread newThread(ThreadFactory factory, Runnable body) {
-    var caller = Thread.currentThread();
-    var own = caller.getContextClassLoader();
-    if (own == loader) {
-      return factory.newThread(body);
-    }
-    caller.setContextClassLoader(loader);
-    try {
-      return factory.newThread(body);
-    } finally {
-      caller.setContextClassLoader(own);
-    }
+    return Guard.withClassLoader(loader, () -> factory.newThread(body));
   }
 
   /**

@@ -6,6 +6,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the library's threads alive whatever is thrown, be it a delegate's {@code Error} or an
@@ -152,6 +154,21 @@ public final class Guard {
       }
     } catch (Throwable e) {
       // the caller retries without a pause
+    }
+  }
+
+  /** Calls the action with a context class loader, which the threads that it creates inherit. */
+  public static <T> T withClassLoader(@Nullable ClassLoader loader, Supplier<T> action) {
+    var caller = Thread.currentThread();
+    var own = caller.getContextClassLoader();
+    if (own == loader) {
+      return action.get();
+    }
+    caller.setContextClassLoader(loader);
+    try {
+      return action.get();
+    } finally {
+      caller.setContextClassLoader(own);
     }
   }
 

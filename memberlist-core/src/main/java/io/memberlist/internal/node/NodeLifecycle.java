@@ -33,6 +33,9 @@ final class NodeLifecycle {
   /** How long a shutdown waits for a start that has not bound its ports yet. */
   private static final Duration BIND_TIMEOUT = Duration.ofSeconds(5);
 
+  /** A start may come from a web request, whose loader must not outlive it in our threads. */
+  private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
+
   private final Session.Factory sessionFactory;
   private final Measurements measurements;
   private final ReentrantLock lock = new ReentrantLock();
@@ -63,13 +66,18 @@ final class NodeLifecycle {
       if (delegate != null) {
         delegate.beforeStart();
       }
-      var session = sessionFactory.open(config, measurements, this::onSessionFailed);
-      channels.attach(session.localNode().channels);
-      current = session;
-      startSession(session);
+      Guard.withClassLoader(loader, this::openAndStartSession);
     } finally {
       lock.unlock();
     }
+  }
+
+  private Session openAndStartSession() {
+    var session = sessionFactory.open(config, measurements, this::onSessionFailed);
+    channels.attach(session.localNode().channels);
+    current = session;
+    startSession(session);
+    return session;
   }
 
   private void startSession(Session session) {
