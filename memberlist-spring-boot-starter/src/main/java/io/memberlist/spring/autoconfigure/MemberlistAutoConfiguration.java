@@ -3,6 +3,7 @@ package io.memberlist.spring.autoconfigure;
 import io.memberlist.Config;
 import io.memberlist.Keyring;
 import io.memberlist.Memberlist;
+import io.memberlist.internal.guard.Guard;
 import io.memberlist.spring.autoconfigure.ConditionalOnFile.OnFile;
 import io.memberlist.spring.autoconfigure.announce.ServiceAnnouncement;
 import io.memberlist.spring.internal.config.CompositeConnectionDetails;
@@ -192,15 +193,17 @@ public final class MemberlistAutoConfiguration implements SmartInitializingSingl
         EventQueue queue,
         ObjectProvider<MemberlistEventPublisher> publisher,
         ObjectProvider<MemberlistLifecycle> lifecycle,
-        ObjectProvider<NodeDecorator> decorators) {
+        ObjectProvider<NodeDecorator> decorators,
+        ApplicationContext context) {
       board.expectStart(properties.isAutoStartup()); // A @PostConstruct method may publish.
-      var node =
-          Memberlist.of(
-              DelegateBeans.withStarterDelegates(
-                  config,
-                  publisher.getIfAvailable(),
-                  MemberlistLifecycle.restartOnFailure(lifecycle),
-                  queue::hasEnded));
+      var complete =
+          DelegateBeans.withStarterDelegates(
+              config,
+              publisher.getIfAvailable(),
+              MemberlistLifecycle.restartOnFailure(lifecycle),
+              queue::hasEnded);
+      // The node's threads keep this loader. The caller has Tomcat's if a filter injects the node.
+      var node = Guard.withClassLoader(context.getClassLoader(), () -> Memberlist.of(complete));
       for (var decorator : decorators.orderedStream().toList()) {
         node = decorator.apply(node);
       }
