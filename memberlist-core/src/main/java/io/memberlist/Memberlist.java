@@ -150,7 +150,11 @@ public interface Memberlist extends AutoCloseable {
   /** Returns the node with the given name, if it is known. */
   Optional<Node> node(String name);
 
-  /** Returns the local node. */
+  /**
+   * Returns the local node.
+   *
+   * @throws IllegalStateException if the node is not running, as in the constructor of a bean
+   */
   Node localNode();
 
   /** Returns the address that this node announces, and why. */

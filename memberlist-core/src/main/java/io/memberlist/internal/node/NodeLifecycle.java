@@ -212,7 +212,14 @@ final class NodeLifecycle {
   }
 
   IllegalStateException notRunning() {
-    return new IllegalStateException("node \"" + config.name() + "\" is not running");
+    var text = "node \"" + config.name() + "\" is not running";
+    return new IllegalStateException(
+        starts.get() > 0
+            ? text
+            : text
+                + " yet. It runs after start(), which Spring Boot calls once all beans have been"
+                + " created. Use config().name() for its name until then, or move this call, in"
+                + " Spring to a listener of MemberlistStartedEvent");
   }
 
   /** Each session counts its changes from 0, so the upper bits hold the number of the session. */
