@@ -20,11 +20,13 @@ import io.memberlist.cluster.Ownership;
 import io.memberlist.cluster.OwnershipChange;
 import io.memberlist.cluster.Shards;
 import io.memberlist.test.VirtualCluster;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -137,6 +139,38 @@ class OwnershipTest {
     assertThat(Tenants.KEYS).allMatch(all.get(2)::isMine);
     node(3).leave(ofSeconds(5));
     assertThat(Tenants.KEYS).noneMatch(all.get(2)::isMine);
+  }
+
+  /** Another thread can close it at any moment. Here, its look at the members does. */
+  @Test
+  void closingInTheMiddleOfADecisionIsNotTakenForAPause() {
+    var toClose = new AtomicReference<ManagedOwnership>();
+    var node =
+        (Memberlist)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {Memberlist.class},
+                (proxy, method, arguments) -> {
+                  if (method.getName().equals("members") && toClose.get() != null) {
+                    toClose.getAndSet(null).close();
+                  }
+                  return method.invoke(node(1), arguments);
+                });
+    var ownership = Ownership.builder(node, "shop").build();
+    ownership.setReady(true);
+    settle();
+    assertThat(ownership.status()).isEqualTo(Status.OWNING);
+
+    toClose.set(ownership);
+    var warnings =
+        warningsDuring(
+            () -> {
+              node(3).leave(ofSeconds(5));
+              settle();
+            });
+
+    assertThat(toClose).hasNullValue();
+    assertThat(warnings).isEmpty();
   }
 
   @Test

@@ -253,7 +253,8 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
   }
 
   private Status statusWith(Share share, boolean willing) {
-    if (!willing) {
+    // After a close on another thread, the quorum looks as it does after a pause.
+    if (!willing || !channel.isRunning()) {
       return Status.NOT_READY;
     }
     if (!quorum.hasMajority()) {
