@@ -18,6 +18,8 @@ import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.metrics.Metric;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -27,11 +29,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Calls the delegates that have to answer on the protocol thread. An exception counts as a refusal,
  * or as nothing to send. A call that takes more than 10 ms is counted and logged, because it delays
- * acks.
+ * acks. Just after the start, a delegate's first slow call is no warning unless it is very slow.
  */
 final class GuardedHooks implements Hooks {
 
   private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+  /** For this long after the start, a call may have to load classes, or wait for the CPU. */
+  private static final long START_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+  private static final long BLOCKING_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   /** A compound message begins with its type and the number of its parts. */
   private static final int COMPOUND_HEADER_BYTES = 2;
@@ -44,6 +51,8 @@ final class GuardedHooks implements Hooks {
   private final @Nullable TransmitLimitedQueue queue;
   private final @Nullable PingDelegate ping;
   private final AllowList allowed;
+  private final long startedAt;
+  private final Set<String> excusedHooks = ConcurrentHashMap.newKeySet();
   private final AtomicLong reportedDrops = new AtomicLong();
   private boolean warnedOfSize;
 
@@ -51,6 +60,7 @@ final class GuardedHooks implements Hooks {
     this.localNode = localNode;
     runtime = localNode.runtime;
     logs = runtime.logs();
+    startedAt = runtime.nanoTime();
     var config = localNode.config();
     alive = config.alive();
     delegate = config.delegate();
@@ -70,10 +80,18 @@ final class GuardedHooks implements Hooks {
       return fallback.apply(e);
     } finally {
       Guard.restoreInterrupt(false);
-      if (runtime.nanoTime() - start > SLOW_NANOS) {
+      long took = runtime.nanoTime() - start;
+      if (took > SLOW_NANOS) {
         localNode.measurements.count(Metric.HOOKS_SLOW);
         var text = hookName + " took more than 10 ms on the protocol thread, which delays acks";
-        logs.state().log(Level.WARN, text);
+        if (start - startedAt < START_NANOS
+            && took < BLOCKING_NANOS
+            && excusedHooks.add(hookName)) {
+          // Another text, so that a warning is not suppressed as a repeat of this line.
+          logs.state().log(Level.DEBUG, text + ", once at the start");
+        } else {
+          logs.state().log(Level.WARN, text);
+        }
       }
     }
   }

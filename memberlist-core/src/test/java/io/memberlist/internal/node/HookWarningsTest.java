@@ -1,6 +1,8 @@
 package io.memberlist.internal.node;
 
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -26,11 +28,13 @@ class HookWarningsTest {
   private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
   private final TestRuntime runtime = new TestRuntime();
   private final TransmitLimitedQueue queue = new TransmitLimitedQueue(1, () -> 2);
+  private Duration callTime = Duration.ZERO;
 
   private final Delegate delegate =
       new Delegate() {
         @Override
         public TransmitLimitedQueue broadcastQueue() {
+          pass(callTime);
           return queue;
         }
       };
@@ -90,5 +94,34 @@ class HookWarningsTest {
     }
 
     assertThat(warnings()).singleElement().asString().contains("1390 bytes", "udpBufferSize");
+  }
+
+  private void call(Duration time) {
+    callTime = time;
+    hooks.userBroadcasts(3, 100);
+  }
+
+  @Test
+  void oneSlowCallJustAfterTheStartIsNoWarningButASecondIs() {
+    call(ofMillis(80));
+    assertThat(warnings()).isEmpty();
+
+    call(ofMillis(11));
+    assertThat(warnings()).singleElement().asString().contains("took more than 10 ms");
+  }
+
+  @Test
+  void aCallThatBlocksIsAWarningEvenAtTheStart() {
+    call(ofSeconds(1));
+
+    assertThat(warnings()).hasSize(1);
+  }
+
+  @Test
+  void laterTheFirstSlowCallIsAWarning() {
+    pass(ofSeconds(31));
+    call(ofMillis(11));
+
+    assertThat(warnings()).hasSize(1);
   }
 }
