@@ -41,9 +41,6 @@ final class Loopback {
   private static final String SEEDS = "memberlist.join.seeds";
   private static final String MARKER = Loopback.class.getName();
 
-  /** A test sets this property to use the application's addresses, port and seeds. */
-  private static final String NETWORK = "memberlist.test.network";
-
   private static final Map<String, Object> LOOPBACK =
       Map.of("memberlist.bind-addr", "127.0.0.1", "memberlist.bind-port", 0);
 
@@ -89,7 +86,7 @@ final class Loopback {
     }
     skip(context);
     var defaults = new HashMap<String, Object>(Map.of(TestMode.ENABLED, true));
-    if (!environment.getProperty(NETWORK, Boolean.class, false)) {
+    if (!environment.getProperty(TestMode.NETWORK, Boolean.class, false)) {
       override(environment, profiles, given);
       defaults.putAll(LOOPBACK);
       var binder = new Binder(ConfigurationPropertySources.from(environment.getPropertySources()));
@@ -123,7 +120,7 @@ final class Loopback {
       log.info(
           "The test starter is on the class path, so {} is ignored. Set {}=true to use it",
           SEEDS,
-          NETWORK);
+          TestMode.NETWORK);
     }
     if (!overrides.isEmpty()) {
       sources.addBefore(

@@ -18,7 +18,7 @@ import org.springframework.test.context.TestContextAnnotationUtils;
  */
 final class TestProperties implements ContextCustomizerFactory {
 
-  static final String PEERS = "memberlist.test.peers";
+  static final String PEERS = TestMode.PEERS;
 
   private static final String SOURCE = "memberlistTest";
 

@@ -1,12 +1,19 @@
 package io.memberlist.spring.autoconfigure;
 
 import io.memberlist.Internal;
+import io.memberlist.UntrustedText;
+import io.memberlist.internal.net.FormerMember;
+import io.memberlist.internal.net.Seed;
+import io.memberlist.spring.internal.config.TestMode;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.EnvironmentAware;
+import org.springframework.core.env.Environment;
 
 /**
  * Supplies the members to join. Each call queries the connection details, then every {@link
@@ -15,7 +22,7 @@ import org.springframework.beans.factory.ObjectProvider;
  * @hidden
  */
 @Internal
-public final class Seeds {
+public final class Seeds implements EnvironmentAware {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.join");
 
@@ -23,6 +30,7 @@ public final class Seeds {
   private final ObjectProvider<SeedProvider> providers;
   private final ObjectProvider<PeersFile> peersFile;
   private final boolean standalone;
+  private final AtomicBoolean mustWarnOfNetwork = new AtomicBoolean();
 
   Seeds(
       MemberlistConnectionDetails details,
@@ -33,6 +41,11 @@ public final class Seeds {
     this.providers = providers;
     this.peersFile = peersFile;
     this.standalone = standalone;
+  }
+
+  @Override
+  public void setEnvironment(Environment environment) {
+    mustWarnOfNetwork.set(TestMode.expectsLoopback(environment));
   }
 
   /** Returns only the seeds from the connection details, without querying any provider. */
@@ -78,12 +91,26 @@ public final class Seeds {
         .forEach(
             provider -> {
               try {
-                all.addAll(provider.seeds());
+                var provided = provider.seeds();
+                all.addAll(provided);
+                provided.forEach(this::warnIfTestLeavesLoopback);
               } catch (RuntimeException e) {
                 log.warn(
                     "Seed provider {} failed and was skipped", provider.getClass().getName(), e);
               }
             });
     return all;
+  }
+
+  /** The seed is still used, because a test may rely on it. */
+  private void warnIfTestLeavesLoopback(String marked) {
+    var seed = FormerMember.unmark(marked);
+    if (mustWarnOfNetwork.get() && !Seed.isLoopback(seed) && mustWarnOfNetwork.getAndSet(false)) {
+      log.warn(
+          "This test may join real instances: the seed table or a SeedProvider names {}. Set"
+              + " memberlist.standalone=true to ignore all seeds, or {}=true if that is meant",
+          UntrustedText.escape(seed),
+          TestMode.NETWORK);
+    }
   }
 }

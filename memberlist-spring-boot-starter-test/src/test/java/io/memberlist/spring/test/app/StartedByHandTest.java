@@ -5,14 +5,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.InvalidMemberlistKeyException;
+import io.memberlist.spring.autoconfigure.SeedProvider;
 import io.memberlist.spring.autoconfigure.Seeds;
 import io.memberlist.spring.internal.config.TestMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** The test starter also acts on an application that a test starts by hand. No node is started. */
 class StartedByHandTest {
@@ -56,6 +63,35 @@ class StartedByHandTest {
     try (var context = application().run("--memberlist.test.network=true")) {
       assertThat(context.getBean(Seeds.class).get()).containsExactly("orders.invalid");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "orders.invalid,            unrelated=1,                  1",
+    "a/former+192.0.2.1:7946,   unrelated=1,                  1",
+    "a/former+127.0.0.1:7946,   unrelated=1,                  0",
+    "localhost:7946,            unrelated=1,                  0",
+    "orders.invalid,            memberlist.test.network=true, 0",
+    "orders.invalid,            memberlist.test.peers=2,      0",
+    "orders.invalid,            memberlist.standalone=true,   0"
+  })
+  @ExtendWith(OutputCaptureExtension.class)
+  void providedSeedsBeyondLoopbackAreWarnedOfOnce(
+      String seed, String property, int warnings, CapturedOutput output) throws IOException {
+    SeedProvider provider = () -> List.of(seed);
+    try (var context =
+        application()
+            .initializers(each -> each.getBeanFactory().registerSingleton("provider", provider))
+            .run("--" + property)) {
+      var seeds = context.getBean(Seeds.class);
+
+      assertThat(seeds.forJoin().contains(seed)).isEqualTo(!property.contains("standalone"));
+      assertThat(seeds.get()).isEqualTo(seeds.forJoin());
+    }
+
+    assertThat(output.getAll().lines().filter(line -> line.contains("join real instances")))
+        .hasSize(warnings)
+        .allMatch(line -> line.contains("memberlist.standalone=true"));
   }
 
   @Test

@@ -12,6 +12,12 @@ public final class TestMode {
   /** The test starter sets this to true for an instance that joins no other instance. */
   public static final String ALONE = "memberlist.test.alone";
 
+  /** A test sets this to use the application's addresses, port and seeds. */
+  public static final String NETWORK = "memberlist.test.network";
+
+  /** The test starter sets this for a cluster in memory, to the number of simulated members. */
+  public static final String PEERS = "memberlist.test.peers";
+
   private static final String STANDALONE = "memberlist.standalone";
 
   private TestMode() {}
@@ -24,6 +30,13 @@ public final class TestMode {
   /** Returns whether the instance need not wait for others at its start. They may join it later. */
   public static boolean startsAlone(Environment environment) {
     return isSet(environment, STANDALONE) || isSet(environment, ALONE);
+  }
+
+  /** Returns whether a test has real sockets, but has not asked for the network. */
+  public static boolean expectsLoopback(Environment environment) {
+    return isSet(environment, ENABLED)
+        && !isSet(environment, NETWORK)
+        && !environment.containsProperty(PEERS);
   }
 
   private static boolean isSet(Environment environment, String property) {
