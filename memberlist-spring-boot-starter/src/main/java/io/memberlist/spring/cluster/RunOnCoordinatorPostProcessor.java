@@ -71,6 +71,7 @@ public final class RunOnCoordinatorPostProcessor
   /** Guarded methods that have already been reported, since a bean may be created many times. */
   private final Set<Method> reported = ConcurrentHashMap.newKeySet();
 
+  private final Set<String> reportedNames = ConcurrentHashMap.newKeySet();
   private final Set<String> guardedNames = ConcurrentHashMap.newKeySet();
   private volatile @Nullable ScheduledJobs jobs;
   private volatile @Nullable EarlyProxies early;
@@ -152,6 +153,7 @@ public final class RunOnCoordinatorPostProcessor
     var shapes = new JobShapes(typeOf(bean));
     warnOfClusterListeners(shapes);
     warnOfCallbacks(beanName, shapes);
+    warnOfPlaceholders(beanName, shapes);
     // Spring schedules the target of a scoped proxy, which is a bean of its own.
     if (!(bean instanceof AopInfrastructureBean) && isSchedulingEnabled()) {
       jobs().add(beanName, proxy, shapes, this::resolve);
@@ -187,6 +189,20 @@ public final class RunOnCoordinatorPostProcessor
                   + " repeat and call it from a separate init or destroy method",
               name(method));
         }
+      }
+    }
+  }
+
+  /** The name stays as it is, because instances with another one would have another job. */
+  private void warnOfPlaceholders(String beanName, JobShapes shapes) {
+    for (var name : shapes.unresolvedNames()) {
+      if (reportedNames.add(name)) {
+        log.warn(
+            "The name in @RunOnCoordinator of bean '{}' is not resolved, so the job is called '{}'."
+                + " Use a constant. The renamed job is a new one, which runs beside the old one"
+                + " during that rollout",
+            beanName,
+            name);
       }
     }
   }

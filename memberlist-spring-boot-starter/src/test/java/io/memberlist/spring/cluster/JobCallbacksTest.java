@@ -93,6 +93,29 @@ class JobCallbacksTest {
         .containsExactlyInAnyOrder("load", "flush", "afterPropertiesSet", "destroy", "open");
   }
 
+  static class Named {
+    @Scheduled(cron = YEARLY)
+    @RunOnCoordinator(name = "${jobs.name}")
+    public void variable() {}
+
+    @Scheduled(cron = YEARLY)
+    @RunOnCoordinator(name = "billing")
+    public void constant() {}
+  }
+
+  @Test
+  void aPlaceholderInAJobsNameIsWarnedOfOnce(CapturedOutput output) {
+    runner
+        .withPropertyValues("jobs.name=export")
+        .withBean("exports", Named.class)
+        .run(context -> assertThat(context).hasNotFailed());
+
+    assertThat(output.toString().lines().filter(line -> line.contains("is not resolved")))
+        .singleElement()
+        .asString()
+        .contains("WARN", "'exports'", "${jobs.name}");
+  }
+
   static class Plain {
     @Scheduled(cron = YEARLY)
     public void cron() {}

@@ -114,6 +114,16 @@ public final class JobShapes {
         .toList();
   }
 
+  /** Returns the jobs' names that have a placeholder or an expression. */
+  public List<String> unresolvedNames() {
+    return methods.stream()
+        .map(method -> AnnotatedElementUtils.findMergedAnnotation(method, RunOnCoordinator.class))
+        .filter(Objects::nonNull)
+        .map(RunOnCoordinator::name)
+        .filter(name -> name.contains("${") || name.contains("#{"))
+        .toList();
+  }
+
   /** Returns the names of the guarded methods. */
   public List<String> guardedNames() {
     return methods.stream().filter(JobShapes::isGuarded).map(Method::getName).toList();
