@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -194,7 +195,7 @@ public final class MemberlistAutoConfiguration implements SmartInitializingSingl
         ObjectProvider<MemberlistEventPublisher> publisher,
         ObjectProvider<MemberlistLifecycle> lifecycle,
         ObjectProvider<NodeDecorator> decorators,
-        ApplicationContext context) {
+        ConfigurableBeanFactory beans) {
       board.expectStart(properties.isAutoStartup()); // A @PostConstruct method may publish.
       var complete =
           DelegateBeans.withStarterDelegates(
@@ -203,7 +204,7 @@ public final class MemberlistAutoConfiguration implements SmartInitializingSingl
               MemberlistLifecycle.restartOnFailure(lifecycle),
               queue::hasEnded);
       // The node's threads keep this loader. The caller has Tomcat's if a filter injects the node.
-      var node = Guard.withClassLoader(context.getClassLoader(), () -> Memberlist.of(complete));
+      var node = Guard.withClassLoader(beans.getBeanClassLoader(), () -> Memberlist.of(complete));
       for (var decorator : decorators.orderedStream().toList()) {
         node = decorator.apply(node);
       }
