@@ -24,7 +24,7 @@ class GuardedHooksTest {
         }
       };
 
-  private record Message(byte[] message) implements UniqueBroadcast {
+  record Message(byte[] message) implements UniqueBroadcast {
     @Override
     public boolean invalidates(Broadcast other) {
       return false;

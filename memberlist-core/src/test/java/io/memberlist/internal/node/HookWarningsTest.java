@@ -11,9 +11,8 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.memberlist.Config;
 import io.memberlist.Delegate;
-import io.memberlist.broadcast.Broadcast;
 import io.memberlist.broadcast.TransmitLimitedQueue;
-import io.memberlist.broadcast.UniqueBroadcast;
+import io.memberlist.internal.node.GuardedHooksTest.Message;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -46,16 +45,6 @@ class HookWarningsTest {
               null,
               new Measurements(null))
           .hooks;
-
-  private record Message(byte[] message) implements UniqueBroadcast {
-    @Override
-    public boolean invalidates(Broadcast other) {
-      return false;
-    }
-
-    @Override
-    public void finished() {}
-  }
 
   @BeforeEach
   void listen() {
