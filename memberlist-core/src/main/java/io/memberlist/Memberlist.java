@@ -150,7 +150,11 @@ public interface Memberlist extends AutoCloseable {
   /** Returns the node with the given name, if it is known. */
   Optional<Node> node(String name);
 
-  /** Returns the local node. */
+  /**
+   * Returns the local node.
+   *
+   * @throws IllegalStateException if the node is not running, as in the constructor of a bean
+   */
   Node localNode();
 
   /** Returns the address that this node announces, and why. */
@@ -202,7 +206,8 @@ public interface Memberlist extends AutoCloseable {
 
   /**
    * Sends an application message over a stream. This returns once the operating system has the
-   * whole message; the receiver does not acknowledge it.
+   * whole message; the receiver does not acknowledge it. Messages have no order, and are lost if
+   * the receiver stops or its queue stays full.
    */
   void sendReliable(Node to, byte[] message);
 

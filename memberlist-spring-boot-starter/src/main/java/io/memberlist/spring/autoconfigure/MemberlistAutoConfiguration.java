@@ -3,6 +3,7 @@ package io.memberlist.spring.autoconfigure;
 import io.memberlist.Config;
 import io.memberlist.Keyring;
 import io.memberlist.Memberlist;
+import io.memberlist.internal.guard.Guard;
 import io.memberlist.spring.autoconfigure.ConditionalOnFile.OnFile;
 import io.memberlist.spring.autoconfigure.announce.ServiceAnnouncement;
 import io.memberlist.spring.internal.config.CompositeConnectionDetails;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -193,15 +195,17 @@ public final class MemberlistAutoConfiguration implements SmartInitializingSingl
         EventQueue queue,
         ObjectProvider<MemberlistEventPublisher> publisher,
         ObjectProvider<MemberlistLifecycle> lifecycle,
-        ObjectProvider<NodeDecorator> decorators) {
+        ObjectProvider<NodeDecorator> decorators,
+        ConfigurableBeanFactory beans) {
       board.expectStart(properties.isAutoStartup()); // A @PostConstruct method may publish.
-      var node =
-          Memberlist.of(
-              DelegateBeans.withStarterDelegates(
-                  config,
-                  publisher.getIfAvailable(),
-                  MemberlistLifecycle.restartOnFailure(lifecycle),
-                  queue::hasEnded));
+      var complete =
+          DelegateBeans.withStarterDelegates(
+              config,
+              publisher.getIfAvailable(),
+              MemberlistLifecycle.restartOnFailure(lifecycle),
+              queue::hasEnded);
+      // The node's threads keep this loader. The caller has Tomcat's if a filter injects the node.
+      var node = Guard.withClassLoader(beans.getBeanClassLoader(), () -> Memberlist.of(complete));
       for (var decorator : decorators.orderedStream().toList()) {
         node = decorator.apply(node);
       }

@@ -77,14 +77,15 @@ public sealed class JsonClusterEventCodec implements ClusterEventCodec
     try {
       var common = standard.get().write(event);
       var back = read(standard.get(), common, event.getClass(), false);
-      boolean whole = event.equals(back) || Arrays.equals(write(back), body);
+      // An entity's equals comes last, because it may load a lazy field, or follow a cycle.
+      boolean whole = Arrays.equals(write(back), body) || event.equals(back);
       if (!whole || Arrays.equals(common, body)) {
         return whole ? THE_SAME : null;
       }
       // An application's own form of a node stays, not least because older members read no other.
       int nodes = standard.get().countNodes(event);
       return nodes > 0 && mapper.get().countNodes(event) < nodes ? null : common;
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | StackOverflowError e) {
       return null;
     }
   }
