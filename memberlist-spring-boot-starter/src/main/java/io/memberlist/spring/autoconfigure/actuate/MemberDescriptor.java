@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
  * Description of a node. The last three components appear only when a single node is requested.
@@ -49,7 +50,8 @@ public record MemberDescriptor(
     Versions delegateProtocol,
     @Nullable Bind bind,
     @Nullable Probe probe,
-    @Nullable Suspicion suspicion) {
+    @Nullable Suspicion suspicion)
+    implements OperationResponseBody {
 
   /**
    * Metadata.

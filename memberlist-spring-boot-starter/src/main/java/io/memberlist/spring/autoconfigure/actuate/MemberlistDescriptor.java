@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
  * The response of {@code GET /actuator/memberlist}. Absent values are omitted; times and durations
@@ -42,7 +43,8 @@ public record MemberlistDescriptor(
     List<MemberDescriptor> members,
     @Nullable List<MemberDescriptor> missing,
     @Nullable List<Trouble> problems,
-    @Nullable OwnershipDescriptor ownership) {
+    @Nullable OwnershipDescriptor ownership)
+    implements OperationResponseBody {
 
   /** Creates a descriptor of an application that does not use ownership. */
   public MemberlistDescriptor(

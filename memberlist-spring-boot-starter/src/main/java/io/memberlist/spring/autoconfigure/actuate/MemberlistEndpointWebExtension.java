@@ -4,8 +4,13 @@ import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.JoinBoard;
 import io.memberlist.spring.autoconfigure.Seeds;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
@@ -178,10 +183,27 @@ public class MemberlistEndpointWebExtension {
   private static WebEndpointResponse<Object> success(@Nullable Object body) {
     return body == null
         ? new WebEndpointResponse<>(WebEndpointResponse.STATUS_NO_CONTENT)
-        : new WebEndpointResponse<>(body);
+        : new WebEndpointResponse<>(forActuatorMapper(body));
+  }
+
+  /** Marks maps and lists as the records are marked, which keeps the application's mapper away. */
+  private static Object forActuatorMapper(Object body) {
+    if (body instanceof Map<?, ?> map) {
+      return Objects.requireNonNull(OperationResponseBody.of(map));
+    }
+    return body instanceof List<?> list ? new ListBody(list) : body;
   }
 
   private static WebEndpointResponse<Object> error(EndpointException e) {
     return new WebEndpointResponse<>(e.body(), e.status());
+  }
+
+  private static final class ListBody extends ArrayList<Object> implements OperationResponseBody {
+
+    private static final long serialVersionUID = 1L;
+
+    ListBody(List<?> elements) {
+      super(elements);
+    }
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /** Records for the endpoint's smaller responses. */
 public final class OperationDescriptors {
@@ -11,13 +12,13 @@ public final class OperationDescriptors {
   private OperationDescriptors() {}
 
   /** The members, local node first. */
-  public record Members(List<MemberDescriptor> members) {}
+  public record Members(List<MemberDescriptor> members) implements OperationResponseBody {}
 
   /** The most recent events, newest first. */
-  public record Events(List<EventDescriptor> events) {}
+  public record Events(List<EventDescriptor> events) implements OperationResponseBody {}
 
   /** The keyring, primary key first. */
-  public record Keys(boolean enabled, List<Key> keys) {}
+  public record Keys(boolean enabled, List<Key> keys) implements OperationResponseBody {}
 
   /**
    * Description of a key, without its value.
@@ -43,17 +44,19 @@ public final class OperationDescriptors {
       List<String> keys,
       boolean changed,
       List<String> outdated,
-      @Nullable String warning) {}
+      @Nullable String warning)
+      implements OperationResponseBody {}
 
   /**
    * The reason a change of keys on all members was refused.
    *
    * @param members the obstacle and its remedy, by the name of the member
    */
-  public record Obstacles(String error, Map<String, String> members) {}
+  public record Obstacles(String error, Map<String, String> members)
+      implements OperationResponseBody {}
 
   /** The effective configuration, keyed by property name. */
-  public record Configuration(Map<String, Object> config) {}
+  public record Configuration(Map<String, Object> config) implements OperationResponseBody {}
 
   /**
    * A setting.
@@ -74,16 +77,17 @@ public final class OperationDescriptors {
    * @param failures reason by seed, if none answered
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  public record Joined(int contacted, @Nullable Map<String, String> failures) {}
+  public record Joined(int contacted, @Nullable Map<String, String> failures)
+      implements OperationResponseBody {}
 
   /** Whether the node has left. */
-  public record Left(boolean left) {}
+  public record Left(boolean left) implements OperationResponseBody {}
 
   /** State of the node. */
-  public record Status(String status) {}
+  public record Status(String status) implements OperationResponseBody {}
 
   /** The application tags of the local node. */
-  public record OwnTags(Map<String, String> tags) {}
+  public record OwnTags(Map<String, String> tags) implements OperationResponseBody {}
 
   /**
    * The reason a request was rejected.
@@ -92,5 +96,5 @@ public final class OperationDescriptors {
    * @param property the request field that caused the error
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  public record Failure(String error, @Nullable String property) {}
+  public record Failure(String error, @Nullable String property) implements OperationResponseBody {}
 }

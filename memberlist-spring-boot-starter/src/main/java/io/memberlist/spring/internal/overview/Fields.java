@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Builds a JSON object as a map, which neither Jackson's settings nor its absence can change. */
+/** Builds a JSON object as a map, which the live page can write without Jackson. */
 final class Fields {
 
   private static final DateTimeFormatter MILLIS =

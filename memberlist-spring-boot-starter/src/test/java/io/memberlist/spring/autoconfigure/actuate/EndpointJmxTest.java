@@ -6,6 +6,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 
 import io.memberlist.spring.test.TestApplication;
 import java.util.Arrays;
+import java.util.List;
 import javax.management.JMException;
 import javax.management.MBeanOperationInfo;
 import javax.management.MBeanParameterInfo;
@@ -71,6 +72,12 @@ class EndpointJmxTest {
 
     call("remove", "tags", new String[] {"edge/colour"}); // a list of one is taken as well
     assertThat(application.memberlist().localNode().tags()).doesNotContainKey("edge/colour");
+  }
+
+  @Test
+  void mapsAndListsKeepTheirForm() throws JMException {
+    assertThat(call("section", "advice", null)).asInstanceOf(MAP).containsKey("advice");
+    assertThat(call("section", "prometheus", null)).isInstanceOf(List.class);
   }
 
   @Test
