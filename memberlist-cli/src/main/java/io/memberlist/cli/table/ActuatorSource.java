@@ -28,6 +28,10 @@ final class ActuatorSource implements Source {
 
   private static final String ACTUATOR = "/actuator";
   private static final String ENDPOINT = "/memberlist";
+  private static final String OTHER_JSON =
+      "the response is not in the format of the memberlist endpoint; if the application's JSON"
+          + " settings have changed it, upgrade the library there, and leave Spring Boot's"
+          + " isolated mapper on (management.endpoints.jackson.*)";
 
   private final URI base;
   private final boolean signedIn;
@@ -79,21 +83,14 @@ final class ActuatorSource implements Source {
   /**
    * Reads a part of the endpoint that released versions lack.
    *
-   * @param field one that every such answer has
+   * @param reader throws {@link IllegalArgumentException} for an answer that it cannot read
    */
-  Map<String, @Nullable Object> section(String path, String field) throws IOException {
+  <T> T section(String path, Function<Map<String, @Nullable Object>, T> reader) throws IOException {
     var answer = find("/" + path);
     if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND && isJson(find(""))) {
       throw unreadable(answer.from(), "this instance is too old for that; ask a newer one", null);
     }
-    return parse(
-        answer,
-        body -> {
-          if (!body.containsKey(field)) {
-            throw new IllegalArgumentException("no " + field);
-          }
-          return body;
-        });
+    return parse(answer, reader);
   }
 
   private Answer find(String below) throws IOException {
@@ -149,6 +146,10 @@ final class ActuatorSource implements Source {
     try {
       return reader.apply(Json.parse(answer.body()));
     } catch (IllegalArgumentException e) {
+      var body = answer.body().strip();
+      if (body.startsWith("{") || body.startsWith("[")) {
+        throw unreadable(answer.from(), OTHER_JSON, e);
+      }
       var hint = signedIn ? "" : "; do you need to sign in (--user, --token)?";
       throw unreadable(answer.from(), "the response is not from the memberlist endpoint" + hint, e);
     }
@@ -221,7 +222,7 @@ final class ActuatorSource implements Source {
         (int) number(delegate, "current"));
   }
 
-  private static Map<?, ?> fields(@Nullable Object value) {
+  static Map<?, ?> fields(@Nullable Object value) {
     if (value instanceof Map<?, ?> fields) {
       return fields;
     }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -68,18 +69,17 @@ public final class InstancesCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    var answer =
-        key == null
-            ? source().section("instances", "instances")
-            : source().section("owners/" + asPath(key), "key");
-    if (json) {
-      var line = Json.object();
-      answer.forEach(line::put);
-      stdio.println(line.toString());
-    } else {
-      stdio.println(key == null ? InstancesText.of(answer) : InstancesText.owner(answer));
-    }
+    var path = key == null ? "instances" : "owners/" + asPath(key);
+    stdio.println(source().section(path, this::format));
     return 0;
+  }
+
+  /** The text is made for {@code --json} too, so that no script gets an unreadable answer. */
+  private String format(Map<String, @Nullable Object> answer) {
+    var text = key == null ? InstancesText.of(answer) : InstancesText.owner(answer);
+    var line = Json.object();
+    answer.forEach(line::put);
+    return json ? line.toString() : text;
   }
 
   private ActuatorSource source() throws IOException {

@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The view of all instances as text. A field that is absent is shown as a dash. */
+/**
+ * The view of all instances as text. A field that is absent is shown as a dash. One of another type
+ * causes an {@link IllegalArgumentException}, because skipping it could hide a problem.
+ */
 final class InstancesText {
 
   private static final String ABSENT = "-";
@@ -18,6 +21,10 @@ final class InstancesText {
   private InstancesText() {}
 
   static String of(Map<?, ?> view) {
+    require(view, "instances");
+    if (!view.containsKey("problems")) {
+      require(view, "local"); // An older instance omits the empty list if Jackson has non_empty.
+    }
     var text = new InstancesText();
     text.summary(view);
     text.table(
@@ -60,6 +67,7 @@ final class InstancesText {
   }
 
   static String owner(Map<?, ?> answer) {
+    require(answer, "key");
     if (answer.containsKey("notice")) {
       return text(answer, "notice");
     }
@@ -190,8 +198,8 @@ final class InstancesText {
   }
 
   private static String seconds(Map<?, ?> fields, String name) {
-    return fields.get(name) instanceof Number millis
-        ? String.format(Locale.ROOT, "%.1fs", millis.doubleValue() / 1000)
+    return fields.get(name) != null
+        ? String.format(Locale.ROOT, "%.1fs", Double.parseDouble(text(fields, name)) / 1000)
         : ABSENT;
   }
 
@@ -206,12 +214,22 @@ final class InstancesText {
   }
 
   private static Map<?, ?> object(Map<?, ?> fields, String name) {
-    return fields.get(name) instanceof Map<?, ?> object ? object : Map.of();
+    return fields.get(name) == null ? Map.of() : ActuatorSource.fields(fields.get(name));
   }
 
   private static Stream<Map<?, ?>> list(Map<?, ?> fields, String name) {
-    return fields.get(name) instanceof List<?> list
-        ? list.stream().filter(Map.class::isInstance).map(each -> (Map<?, ?>) each)
-        : Stream.empty();
+    if (fields.get(name) instanceof List<?> list) {
+      return list.stream().map(ActuatorSource::fields);
+    }
+    if (fields.get(name) != null) {
+      throw new IllegalArgumentException("no list " + name);
+    }
+    return Stream.empty();
+  }
+
+  private static void require(Map<?, ?> fields, String name) {
+    if (fields.get(name) == null) {
+      throw new IllegalArgumentException("no " + name);
+    }
   }
 }

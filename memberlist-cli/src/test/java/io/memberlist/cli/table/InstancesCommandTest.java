@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.memberlist.cli.Cli;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class InstancesCommandTest {
 
@@ -74,6 +76,54 @@ class InstancesCommandTest {
               "ftp | - | - | - | - | - | - | - | removed",
               "mail | T0 | c | lost",
               "  - The advice cannot see local files.");
+    }
+  }
+
+  /** With default typing in both its forms, with a wrapped root, in snake case, or malformed. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          instances           | {"local":"a","problems":["java.util.List",[{"text":"b failed"}]],"instances":["java.util.List",[]]}
+          instances --json    | {"local":"a","problems":["java.util.List",[{"text":"b failed"}]],"instances":[]}
+          instances           | ["java.util.Map",{"local":"a","problems":[],"instances":[]}]
+          instances           | {"LinkedHashMap":{"local":"a","problems":[],"instances":[]}}
+          instances           | {"local":"a","problems":{"text":"b failed"},"instances":[]}
+          instances           | {"problems":[],"instances":[],"jobs":[{"lastRun":["java.util.Map",{}]}]}
+          instances           | {"instances":[{"name":"a"}]}
+          instances --owner k | {"key":"k","owner":"a","shards":["java.util.List",[{"owner":"b"}]]}
+          members             | {"members":[{"name":"a","address":"10.0.0.5:7946","delegate_protocol":{}}]}
+          """)
+  void anAnswerThatCannotBeReadIsRefused(String command, String answer) throws IOException {
+    try (var actuator = new StubActuator(answer)) {
+      var result = Cli.run((command + " --url " + actuator.url()).split(" ", -1));
+
+      assertThat(result.exitCode()).isEqualTo(1);
+      assertThat(result.out()).isEmpty();
+      assertThat(result.err())
+          .contains("not in the format of the memberlist endpoint", "JSON settings")
+          .doesNotContain("sign in");
+    }
+  }
+
+  @Test
+  void aPageInPlaceOfTheAnswerSuggestsSigningIn() throws IOException {
+    try (var actuator = new StubActuator("<!doctype html>")) {
+      assertThat(Cli.run("instances", "--url", actuator.url()).err()).contains("sign in");
+    }
+  }
+
+  @Test
+  void anOlderInstanceMayOmitEmptyListsAndQuoteNumbers() throws IOException {
+    var view =
+        """
+        {"local":"a","instances":[
+         {"name":"a","answer":"ANSWERED","events":{"waiting":"2","oldestMillis":"1500"}}]}
+        """;
+    try (var actuator = new StubActuator(view)) {
+      assertThat(Cli.run("instances", "--url", actuator.url()).out())
+          .contains("No problems.", "1.5s");
     }
   }
 
