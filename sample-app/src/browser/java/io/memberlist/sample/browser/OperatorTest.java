@@ -156,6 +156,31 @@ class OperatorTest {
   }
 
   @Test
+  void aCauseIsListedOnceWithAllItsCaches(Browser browser) throws IOException {
+    var shop = shop("shop-1");
+    var kill = new CacheStatus.Clear(Instant.now(), "sender_failed", "shop-3 has failed");
+    var pause = new CacheStatus.Clear(kill.time().minusSeconds(900), "dropped", "it was paused");
+    var caches = new ArrayList<>(List.of(new CacheStatus("users", List.of())));
+    for (int i = 10; i < 32; i++) {
+      caches.add(new CacheStatus("c" + i, i == 10 ? List.of(kill, pause) : List.of(kill)));
+    }
+    shop.getBean(Planted.class).caches = caches;
+
+    browser.go(Applications.url(shop));
+    browser.await(() -> browser.text("#caches").contains("shop-3 has failed"));
+
+    assertThat(browser.all("#caches tbody tr")).hasSize(3);
+    assertThat(browser.text("#caches"))
+        .containsOnlyOnce("shop-3 has failed")
+        .containsSubsequence("22 caches", "(sender_failed)", "on shop-1", "c10", "(dropped)")
+        .containsSubsequence("(dropped)", "users", "none");
+    browser.all("#caches summary").get(0).click();
+    assertThat(browser.text("#caches details")).contains("c10, c11", "c31").doesNotContain("users");
+    browser.assertAccessible();
+    browser.assertQuiet();
+  }
+
+  @Test
   void theSamplesJobMovesAndItsPriceIsFreshEverywhere(Browser browser) throws IOException {
     try (var sample = Sample.start("sample-1", "--sample.demo-nodes=3")) {
       browser.go(sample.url());

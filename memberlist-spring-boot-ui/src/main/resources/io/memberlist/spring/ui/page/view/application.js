@@ -9,17 +9,28 @@ import { jobs } from './jobs.js';
 const CLEARS = 3;
 const NAMES = 6;
 
+const distinct = (values) => [...new Set(values)];
+
+function listed(names, noun) {
+  return names.length > NAMES ? html`<details><summary>${plural(names.length, noun)}</summary>${safe(names.join(', '))}</details>` : safe(names.join(', '));
+}
+
+/** One failure clears every cache on every instance, so there is a row for each cause, the latest first. */
 function caches(view, ui, t) {
   if (!view.caches.length) return nothing;
-  const latest = (cache) => Date.parse(cache.clears[0]?.time) || 0;
-  const rows = [...view.caches].sort((a, b) => latest(b) - latest(a)).map((cache) => {
-    const id = `cache ${cache.name}`;
-    const shown = ui.expanded.has(id) ? cache.clears : cache.clears.slice(0, CLEARS);
-    const clears = shown.map((clear) => html`<p>${ago(clear.time, t)} on ${safe(clear.instance)}<br>
-      <span class="soft">${safe(clear.reason)} <span class="mono">(${safe(clear.cause)})</span></span></p>`);
-    return [html`<b>${safe(cache.name)}</b>`, shown.length ? html`${clears}${more(id, cache.clears.length - shown.length, ui)}` : 'none'];
+  const clears = view.caches.flatMap(({ name, clears: own }) => own.map((clear) => ({ ...clear, name, why: `${clear.cause} ${clear.reason}` })))
+    .sort((a, b) => Date.parse(b.time) - Date.parse(a.time));
+  const rows = distinct(clears.map((clear) => clear.why)).map((why) => {
+    const same = clears.filter((clear) => clear.why === why);
+    const times = distinct(same.map((clear) => `${ago(clear.time, t)} on ${clear.instance}`));
+    const shown = ui.expanded.has(why) ? times : times.slice(0, CLEARS);
+    return [listed(distinct(same.map((clear) => clear.name)).sort(), 'cache'),
+      html`<p>${safe(same[0].reason)} <span class="mono">(${safe(same[0].cause)})</span></p>
+        ${shown.map((time) => html`<p class="soft">${safe(time)}</p>`)}${more(why, times.length - shown.length, ui)}`];
   });
-  return card('caches', 'Shared caches', 'Clears that the cluster caused', table('caches', ['Cache', 'Latest clears'], rows, ui), false);
+  const untouched = view.caches.filter((cache) => !cache.clears.length).map((cache) => cache.name);
+  if (untouched.length) rows.push([listed(untouched, 'cache'), 'none']);
+  return card('caches', 'Shared caches', 'Clears that the cluster caused', table('caches', ['Caches', 'Latest clears'], rows, ui), false);
 }
 
 function settings(view, ui) {
@@ -28,10 +39,9 @@ function settings(view, ui) {
   if (!view.settings.length) {
     return card('settings', 'Settings', '', html`<p>${marked('alive', 'Alike')} on the ${answered} instances that answered.</p>`, false);
   }
-  const where = (names) => (names.length > NAMES ? html`<details><summary>${plural(names.length, 'instance')}</summary>${safe(names.join(', '))}</details>` : safe(names.join(', ')));
   const rows = view.settings.map((setting) => [
     html`<span class="mono">${safe(setting.name)}</span>`,
-    setting.values.map((one) => html`<div><b>${safe(one.value || 'not set')}</b> on ${where(one.instances)}</div>`),
+    setting.values.map((one) => html`<div><b>${safe(one.value || 'not set')}</b> on ${listed(one.instances, 'instance')}</div>`),
   ]);
   return card('settings', 'Settings that differ', `among the ${answered} instances that answered`, table('settings', ['Setting', 'Values'], rows, ui), false);
 }
