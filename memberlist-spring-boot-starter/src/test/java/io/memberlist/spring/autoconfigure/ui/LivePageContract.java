@@ -55,6 +55,9 @@ abstract class LivePageContract {
   /** Spring's filter that removes trailing slashes, by a redirect or within the server. */
   abstract Object slashRemover(boolean redirects);
 
+  /** A bean that leaves the application only a converter or a codec for JSON. */
+  abstract Object onlyJson();
+
   @AfterEach
   void close() throws Exception {
     for (var closeable : open) {
@@ -217,6 +220,64 @@ abstract class LivePageContract {
       assertThat(page.headers().firstValue("Content-Type").orElse("")).startsWith("text/html");
       assertThat(page.uri().resolve("page.js")).hasPath(prefix + path + "/page.js");
     }
+  }
+
+  @Test
+  void thePageNeedsNoneOfTheApplicationsConverters() throws Exception {
+    runShared();
+    var usual = files();
+
+    run(
+        application()
+            .initializers(
+                context -> context.getBeanFactory().registerSingleton("json", onlyJson())),
+        "memberlist.ui.enabled=true",
+        "memberlist.ui.max-clients=1",
+        "spring.jackson.property-naming-strategy=SNAKE_CASE",
+        "spring.jackson.serialization.wrap-root-value=true");
+
+    assertThat(files()).isEqualTo(usual);
+    assertThat(get("/memberlist/state").body()).startsWith("{").contains("\"n\":\"a\"");
+    assertThat(get("/memberlist/owner?key=k").body()).startsWith("{\"key\":\"k\"");
+    assertThat(get("/memberlist/owner?key=").body()).startsWith("{\"notice\":");
+    assertThat(stream(null).await("hello").data()).startsWith("{").contains("\"trafficPerSecond\"");
+    assertThat(stream(null).status()).isEqualTo(503);
+    assertThat(get("/memberlist").statusCode()).isEqualTo(308);
+  }
+
+  /** The status, type and content of each kind of file, whole and in part. */
+  private List<String> files() throws Exception {
+    var answers = new ArrayList<String>();
+    for (var file : List.of("", "page.js", "page.css", "icon.svg")) {
+      var whole = HttpRequest.newBuilder(URI.create(base + "/memberlist/" + file));
+      for (var request : List.of(whole, whole.copy().header("Range", "bytes=0-9"))) {
+        var answer = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        assertThat(answer.statusCode()).as(file).isEqualTo(request == whole ? 200 : 206);
+        answers.add(answer.headers().allValues("Content-Type") + answer.body());
+      }
+    }
+    return answers;
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, memberlist.ui.path=/memberlist",
+    "false, memberlist.ui.path=/memberlist-page",
+    "false, management.server.port=0"
+  })
+  void theStartWarnsIfTheEndpointHidesThePage(boolean hidden, String setting, CapturedOutput output)
+      throws Exception {
+    run(
+        "memberlist.ui.enabled=true",
+        "management.endpoints.web.exposure.include=memberlist",
+        "management.endpoints.web.base-path=/",
+        setting);
+    var path = context.getBean(MemberlistUiProperties.class).getPath();
+
+    assertThat(get(path + "/page.js").statusCode()).isEqualTo(hidden ? 404 : 200);
+    assertThat(output.getAll().lines())
+        .filteredOn(line -> line.contains("WARN") && line.contains("memberlist.ui.path"))
+        .hasSize(hidden ? 1 : 0);
   }
 
   @Test

@@ -6,20 +6,26 @@ import io.memberlist.spring.ui.UiHub;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.actuate.endpoint.EndpointId;
+import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
 /**
  * Closes the open pages before the web server's graceful shutdown, which would wait for their
- * streams. It also logs the page's URL after startup.
+ * streams. After startup it logs the page's URL, and warns if the actuator has taken it.
  */
 final class MemberlistUiLifecycle
     implements SmartLifecycle, ApplicationListener<ApplicationReadyEvent> {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.ui");
+  private static final String ENDPOINT_PATHS =
+      "org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints";
 
   private final UiHub hub;
   private final String path;
@@ -43,7 +49,24 @@ final class MemberlistUiLifecycle
       log.info(
           "Live page (no access control of its own): {}",
           address(context.getEnvironment(), context.containsBean("servletContext"), path));
+      if (ClassUtils.isPresent(ENDPOINT_PATHS, getClass().getClassLoader()) && isHidden(context)) {
+        log.warn(
+            "The actuator's endpoint hides the live page, because it also answers at {}/. Set"
+                + " memberlist.ui.path to another path, such as /cluster.",
+            path);
+      }
     }
+  }
+
+  /** The endpoint takes every path below its own, and is asked before the page's routes. */
+  private boolean isHidden(ApplicationContext context) {
+    var environment = context.getEnvironment();
+    var port = environment.getRequiredProperty("local.server.port");
+    var endpoints = context.getBeanProvider(PathMappedEndpoints.class).getIfUnique();
+    var endpoint = endpoints == null ? null : endpoints.getPath(EndpointId.of("memberlist"));
+    return endpoint != null
+        && (path + "/").startsWith(endpoint + "/")
+        && port.equals(environment.getProperty("local.management.port"));
   }
 
   static String address(Environment environment, boolean servlet, String path) {

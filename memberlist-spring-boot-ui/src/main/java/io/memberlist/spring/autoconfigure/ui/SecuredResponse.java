@@ -6,18 +6,30 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpServletResponseWrapper;
 import java.io.IOException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatusCode;
+import org.springframework.http.converter.ByteArrayHttpMessageConverter;
+import org.springframework.http.converter.HttpMessageConverter;
+import org.springframework.http.converter.ResourceHttpMessageConverter;
+import org.springframework.http.converter.ResourceRegionHttpMessageConverter;
 import org.springframework.util.MultiValueMap;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.function.ServerResponse;
 
 /**
  * Adds the page's security headers and {@code Cache-Control} to a response. It is a wrapper because
- * the headers of Spring's responses are read-only.
+ * the headers of Spring's responses are read-only. It also writes the body with converters of its
+ * own, because the application's may lack one for files, or turn bytes into JSON.
  */
 final class SecuredResponse implements ServerResponse {
+
+  private static final List<HttpMessageConverter<?>> CONVERTERS =
+      List.of(
+          new ByteArrayHttpMessageConverter(),
+          new ResourceHttpMessageConverter(),
+          new ResourceRegionHttpMessageConverter());
 
   private final ServerResponse response;
   private final String cacheControl;
@@ -53,7 +65,7 @@ final class SecuredResponse implements ServerResponse {
       throws ServletException, IOException {
     UiPaths.HEADERS.forEach(target::setHeader);
     target.setHeader(HttpHeaders.CACHE_CONTROL, cacheControl);
-    return response.writeTo(request, new FixedCacheControl(target), context);
+    return response.writeTo(request, new FixedCacheControl(target), () -> CONVERTERS);
   }
 
   private static final class FixedCacheControl extends HttpServletResponseWrapper {

@@ -7,17 +7,24 @@ import io.memberlist.spring.ui.PageSink;
 import io.memberlist.spring.ui.UiHub;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Semaphore;
 import org.springframework.context.ApplicationContext;
+import org.springframework.core.codec.ByteArrayEncoder;
 import org.springframework.http.CacheControl;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
+import org.springframework.http.codec.EncoderHttpMessageWriter;
+import org.springframework.http.codec.HttpMessageWriter;
+import org.springframework.http.codec.ResourceHttpMessageWriter;
 import org.springframework.http.codec.ServerSentEvent;
+import org.springframework.http.codec.ServerSentEventHttpMessageWriter;
 import org.springframework.web.reactive.function.BodyInserters;
 import org.springframework.web.reactive.function.server.RouterFunction;
 import org.springframework.web.reactive.function.server.RouterFunctions;
 import org.springframework.web.reactive.function.server.ServerRequest;
 import org.springframework.web.reactive.function.server.ServerResponse;
+import org.springframework.web.reactive.result.view.ViewResolver;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.FluxSink;
 import reactor.core.publisher.Mono;
@@ -71,6 +78,7 @@ final class WebFluxRoutes {
                       headers.setCacheControl(CacheControl.noCache());
                       UiPaths.HEADERS.forEach(headers::set);
                     }))
+            .filter((request, next) -> next.handle(request).flatMap(OwnWriters::wrap))
             .build();
     return base.isEmpty()
         ? routes
@@ -126,6 +134,31 @@ final class WebFluxRoutes {
         .header("X-Accel-Buffering", "no")
         .contentType(MediaType.TEXT_EVENT_STREAM)
         .body(BodyInserters.fromServerSentEvents(events));
+  }
+
+  /** Replaces the application's codecs, which may lack one for files, or turn bytes into JSON. */
+  private static final class OwnWriters implements ServerResponse.Context {
+
+    private static final List<HttpMessageWriter<?>> WRITERS =
+        List.of(
+            new EncoderHttpMessageWriter<>(new ByteArrayEncoder()),
+            new ResourceHttpMessageWriter(),
+            new ServerSentEventHttpMessageWriter());
+
+    static Mono<ServerResponse> wrap(ServerResponse response) {
+      return ServerResponse.from(response)
+          .build((exchange, context) -> response.writeTo(exchange, new OwnWriters()));
+    }
+
+    @Override
+    public List<HttpMessageWriter<?>> messageWriters() {
+      return WRITERS;
+    }
+
+    @Override
+    public List<ViewResolver> viewResolvers() {
+      return List.of();
+    }
   }
 
   /** Writes to one response, and waits for the connection's demand so that nothing is buffered. */
