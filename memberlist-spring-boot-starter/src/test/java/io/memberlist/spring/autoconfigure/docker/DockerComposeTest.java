@@ -49,6 +49,11 @@ class DockerComposeTest {
           return containerPort + offset;
         }
 
+        @SuppressWarnings({"MissingOverride", "UnusedMethod"}) // older Spring Boots lack it
+        public int get(int containerPort, String protocol) {
+          return get(containerPort);
+        }
+
         @Override
         public List<Integer> getAll() {
           return List.of();
