@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One seeded run of an application on every node of a cluster. The processes start within 10 s and
  * get 20 s more to settle. Then a fault begins every few seconds, for 20 to 120 s. After that, the
- * member lists must agree again.
+ * member lists must agree again. With a negative seed the machines are in three zones, so that the
+ * delays of their links differ.
  *
  * <pre>{@code
  * ApplicationCampaign.run(seed, 8, EnumSet.allOf(Fault.class), MyScenario::new);

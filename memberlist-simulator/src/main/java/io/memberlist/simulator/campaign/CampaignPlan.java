@@ -8,6 +8,8 @@ import io.memberlist.simulator.Variant;
 import io.memberlist.simulator.node.Behaviour;
 import io.memberlist.simulator.time.SimRandom;
 import java.time.Duration;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +41,7 @@ record CampaignPlan(
     Duration stormy) {
 
   private static final int MIN_NODES = 2;
+  private static final int ZONES = 3;
 
   /**
    * Derives the plan from a seed.
@@ -87,7 +90,24 @@ record CampaignPlan(
     var random = new SimRandom(seed, -2);
     var builder =
         SimCluster.of(seed).nodes(nodes).config((number, config) -> configure(config, random));
-    return withBehaviours(builder, random).off();
+    var cluster = withBehaviours(builder, random).off();
+    if (seed < 0) { // The other seeds keep their even network, so that recorded ones repeat.
+      spreadOverZones(cluster, new SimRandom(seed, -9));
+    }
+    return cluster;
+  }
+
+  /** Puts each machine into one of three zones, each of which is 0.2 to 1 ms from their centre. */
+  private void spreadOverZones(SimCluster cluster, SimRandom random) {
+    long[] toCentre = LongStream.range(0, ZONES).map(i -> random.between(200_000, 1_000_000)).toArray();
+    int[] zone = IntStream.range(0, nodes).map(i -> random.nextInt(ZONES)).toArray();
+    for (int a = 0; a < nodes; a++) {
+      for (int b = 0; b < a; b++) {
+        if (zone[a] != zone[b]) {
+          cluster.network().distance(a, b, Duration.ofNanos(toCentre[zone[a]] + toCentre[zone[b]]));
+        }
+      }
+    }
   }
 
   private Config.Builder configure(Config.Builder config, SimRandom random) {

@@ -4,6 +4,7 @@ import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.simulator.time.SimClock;
 import io.memberlist.simulator.time.SimEvent;
 import io.memberlist.simulator.time.SimRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -27,6 +28,7 @@ public final class SimNetwork {
   private final List<NetworkEndpoint> endpoints = new ArrayList<>();
   private final Map<NodeAddress, NetworkEndpoint> byAddress = new HashMap<>();
   private final Map<Long, LinkConditions> links = new HashMap<>();
+  private final Map<Long, Long> distanceNanos = new HashMap<>();
   private final Map<Long, Firewall> firewalls = new HashMap<>();
   private final Map<Integer, Proxy> proxies = new HashMap<>();
   private final Map<Integer, Uplink> uplinks = new HashMap<>();
@@ -81,6 +83,12 @@ public final class SimNetwork {
   /** Removes the conditions of all individual links. */
   public void resetLinks() {
     links.clear();
+  }
+
+  /** Adds a delay to both directions between two endpoints, whatever their link's conditions. */
+  public void distance(int one, int other, Duration oneWay) {
+    distanceNanos.put(key(one, other), oneWay.toNanos());
+    distanceNanos.put(key(other, one), oneWay.toNanos());
   }
 
   /** Limits the rate at which an endpoint sends packets and the requests of its streams. */
@@ -213,12 +221,17 @@ public final class SimNetwork {
   private void deliver(
       NetworkEndpoint from, NodeAddress to, NetworkEndpoint receiver, byte[] packet, long delay) {
     clock.at(
-        clock.now() + delay, new Delivery(from.number(), from.address(), to, receiver, packet));
+        clock.now() + distanceNanos(from.number(), receiver.number()) + delay,
+        new Delivery(from.number(), from.address(), to, receiver, packet));
   }
 
   /** Draws a one-way delay for a link. */
   long delay(int from, int to) {
-    return delay(linkConditions(from, to));
+    return distanceNanos(from, to) + delay(linkConditions(from, to));
+  }
+
+  private long distanceNanos(int from, int to) {
+    return distanceNanos.isEmpty() ? 0 : distanceNanos.getOrDefault(key(from, to), 0L);
   }
 
   private long delay(LinkConditions link) {

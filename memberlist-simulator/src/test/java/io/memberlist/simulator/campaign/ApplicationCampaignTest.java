@@ -1,15 +1,20 @@
 package io.memberlist.simulator.campaign;
 
+import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.memberlist.simulator.SimCluster;
 import io.memberlist.simulator.SimulationFailure;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ApplicationCampaignTest {
 
@@ -65,6 +70,22 @@ class ApplicationCampaignTest {
     assertThat(run.faults).containsExactly(Fault.ROLLING_RESTART);
     assertThat(run.exited).isNotEmpty().noneMatch(Instance::crashed);
     assertThat(run.launched).extracting(Instance::memberlist).doesNotHaveDuplicates();
+  }
+
+  /** The even network has round trips of 0.4 to 1.2 ms, and zones add at least 0.8 ms. */
+  @ParameterizedTest
+  @ValueSource(longs = {1, -1})
+  void onlyANegativeSeedHasLinksOfUnequalDelay(long seed) {
+    var run = ApplicationCampaign.run(seed, 8, Set.of(Fault.BAD_LINKS), Recorder::new);
+    var nodes = run.launched.stream().map(Instance::memberlist).toList();
+
+    var roundTrips = new TreeSet<Duration>();
+    for (var node : nodes) {
+      node.members().forEach(member -> roundTrips.add(node.ping(member.name(), member.address())));
+    }
+
+    assertThat(roundTrips.first()).isLessThan(ofMillis(1));
+    assertThat(roundTrips.last().compareTo(ofMillis(2)) > 0).isEqualTo(seed < 0);
   }
 
   @Test
