@@ -159,8 +159,9 @@ final class Membership {
     boolean newer = record.isOlderThan(message.incarnation());
     if (record.state() == NodeState.LEFT && !newer) {
       if (fromPacket && mayRepeatDeathNotice(record, now)) { // the sender has missed its own leave
-        broadcasts.sendWithoutPiggyback(
-            message.address(), record.name(), false, deadMessage(record));
+        // From another name it would be a death, and the sender would believe that it was absent.
+        var leave = new Dead(record.incarnation(), record.name(), record.name());
+        broadcasts.sendWithoutPiggyback(message.address(), record.name(), false, leave);
       }
       return;
     }

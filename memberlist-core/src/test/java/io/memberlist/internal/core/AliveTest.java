@@ -407,7 +407,7 @@ class AliveTest {
     assertThat(node.output.packets).hasSize(1);
     assertThat(node.output.packets.get(0).to()).isEqualTo(where);
     assertThat(ProtocolFixture.messages(node.output.packets.get(0)))
-        .containsExactly(new Dead(5, "test", "me"));
+        .containsExactly(new Dead(5, "test", "test"));
     node.pass(Duration.ofSeconds(1));
     node.learns(alive("test", 1, where, null));
     assertThat(node.output.packets).hasSize(2);

@@ -12,7 +12,6 @@ import io.memberlist.simulator.campaign.Fault;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -25,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Campaigns with publishing applications. {@code -Dcampaigns=1000} runs more of them, and {@code
- * -Dcampaigns.first=4711} starts at that seed.
+ * -Dcampaigns.first=4711} starts at that seed. Negative seeds have zones.
  */
 class ChannelCampaignTest {
 
@@ -108,6 +107,7 @@ class ChannelCampaignTest {
   @Test
   void moreCampaignsPass() {
     runStormy(11, 20);
+    runStormy(-3, 3);
   }
 
   /**
@@ -126,17 +126,28 @@ class ChannelCampaignTest {
   @Test
   void calmRunsAndRollingRestartsHaveNoGap() {
     for (long seed = FIRST_SEED; seed < FIRST_SEED + Integer.getInteger("campaigns", 1); seed++) {
-      for (var faults : List.of(Set.<Fault>of(), Set.of(Fault.ROLLING_RESTART))) {
-        var run =
-            ApplicationCampaign.run(
-                seed,
-                MAX_NODES,
-                faults,
-                cluster -> new Publishers(cluster, true, UnaryOperator.identity()));
-
-        assertThat(run.gaps()).as("seed %d with %s", seed, faults).isEmpty();
-      }
+      assertNoGap(seed, Set.of());
+      assertNoGap(seed, Set.of(Fault.ROLLING_RESTART));
     }
+  }
+
+  /** In each, a process returns when only some members still remember its predecessor's leave. */
+  @Tag("long")
+  @ParameterizedTest
+  @ValueSource(longs = {339, 540})
+  void rollingRestartsThatFailedOnceStillHaveNoGap(long seed) {
+    assertNoGap(seed, Set.of(Fault.ROLLING_RESTART));
+  }
+
+  private static void assertNoGap(long seed, Set<Fault> faults) {
+    var run =
+        ApplicationCampaign.run(
+            seed,
+            MAX_NODES,
+            faults,
+            cluster -> new Publishers(cluster, true, UnaryOperator.identity()));
+
+    assertThat(run.gaps()).as("seed %d with %s", seed, faults).isEmpty();
   }
 
   @ParameterizedTest
