@@ -19,7 +19,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Cron jobs under random faults. {@code -Dcoordinator.campaigns} sets the number of seeds. */
+/**
+ * Cron jobs under random faults. {@code -Dcoordinator.campaigns} sets the number of seeds, and
+ * {@code -Dcoordinator.first} the first. Negative seeds have zones.
+ */
 @Tag("long")
 class CoordinatorCampaignTest {
 
@@ -27,8 +30,8 @@ class CoordinatorCampaignTest {
   private static final long FIRST_FAULT_SECOND = 30;
 
   static LongStream seeds() {
-    long first = Long.getLong("coordinator.first", 1);
-    return LongStream.range(first, first + Long.getLong("coordinator.campaigns", 6));
+    long first = Long.getLong("coordinator.first", -1);
+    return LongStream.range(first, first + Long.getLong("coordinator.campaigns", 8));
   }
 
   /** The jobs, and what the member lists allowed their instances to know. */
@@ -130,7 +133,11 @@ class CoordinatorCampaignTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  @ValueSource(longs = 74) // All that know of a run end while one instance is paused.
+  @ValueSource(
+      longs = {
+        74, // All that know of a run end while one instance is paused.
+        409 // One instance keeps the name of the coordinator reserved.
+      })
   void withAMajorityNoFaultMakesADueTimeRunTwice(long seed) {
     var jobs = run(seed, EnumSet.allOf(Fault.class), true);
 

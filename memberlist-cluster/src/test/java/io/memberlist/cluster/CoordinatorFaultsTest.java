@@ -215,37 +215,6 @@ class CoordinatorFaultsTest {
     assertNothingRanTwiceOrWasLostInSilence(stage);
   }
 
-  /**
-   * The paused one keeps the name of the moved one reserved, and the third confirms both. With this
-   * settle time, it steps up only after it has stopped telling the unlisted one of its role.
-   */
-  @Seeded
-  void withAMajorityTwoCoordinatorsThatDoNotListEachOtherRunNothingTwice(long seed) {
-    var stage = Stage.of(seed, 3, builder -> builder.minMembers(2).settleTime(ofSeconds(7)));
-    var paused = stage.line.get(0);
-    var moved = stage.line.get(1);
-    var third = stage.line.get(2);
-
-    stage.deployment.kill(moved);
-    stage.deployment.kill(third);
-    stage.until(() -> paused.memberlist().members().size() == 1);
-    paused.machine().pause(ofSeconds(12));
-    moved.machine().move(stage.cluster.newAddress());
-    stage.launch(moved.machine().number());
-    stage.run(200);
-    stage.launch(third.machine().number());
-    stage.until(() -> stage.jobs.acting().size() == 2);
-    int runsBefore = stage.jobs.runs.size();
-    stage.until(() -> stage.jobs.acting().size() == 1);
-    int runsAfter = stage.jobs.runs.size();
-    stage.cluster.awaitConverged(ofSeconds(90));
-    stage.run(3000);
-
-    assertThat(runsAfter).isGreaterThan(runsBefore);
-    assertThat(stage.jobs.ranTwice()).isEmpty();
-    assertThat(stage.jobs.acting()).containsExactly(paused);
-  }
-
   @Seeded
   void aPausedOneRunsNothingBeforeItKnowsThatItHasTheRole(long seed) {
     var stage = threeInstances(seed);

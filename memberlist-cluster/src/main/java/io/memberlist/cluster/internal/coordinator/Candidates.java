@@ -27,6 +27,9 @@ final class Candidates {
    */
   record UnheardLoss(boolean any, boolean ofHolder) {}
 
+  /** An instance that is not listed here, with the time of its last question and its last word. */
+  private record Stranger(long askedAt, Status status) {}
+
   /** Uptimes that differ by less, or by less than clocks drift, do not tell who was first. */
   private static final long UPTIME_MARGIN_NANOS = Duration.ofMillis(100).toNanos();
 
@@ -52,10 +55,10 @@ final class Candidates {
   private final Map<String, Peer> candidates = new TreeMap<>();
 
   /**
-   * The instances that have asked before they were listed here, each with the time. A restarted
+   * The instances that have asked before they were listed here. A restarted
    * instance knows this one sooner than this one knows it, and must not miss what happens then.
    */
-  private final Map<String, Long> strangers = new TreeMap<>();
+  private final Map<String, Stranger> strangers = new TreeMap<>();
 
   /** The instances that have gone away without a word. That of a leave may still be under way. */
   private final List<Peer> goneUnheard = new ArrayList<>();
@@ -268,25 +271,43 @@ final class Candidates {
   void tell(CoordinatorMessage message) {
     long now = channel.nanoTime();
     strangers.keySet().removeAll(candidates.keySet());
-    strangers.values().removeIf(askedAt -> now - askedAt > STRANGER_NANOS);
+    strangers.values().removeIf(stranger -> now - stranger.askedAt > STRANGER_NANOS);
     var names = new ArrayList<>(strangers.keySet());
     all().stream().filter(Peer::takesPart).forEach(peer -> names.add(peer.name()));
     tell(names, message);
   }
 
-  void askedByStranger(String name) {
-    if (strangers.size() < MOST_STRANGERS) {
-      strangers.put(name, channel.nanoTime());
+  /** Notes a status of an instance that is not listed here, or was not when it last asked. */
+  void followStranger(String name, Status status) {
+    boolean hasRoom = strangers.size() < MOST_STRANGERS || strangers.containsKey(name);
+    if (status.question() != 0 && !candidates.containsKey(name) && hasRoom) {
+      strangers.put(name, new Stranger(channel.nanoTime(), status));
+    } else {
+      strangers.computeIfPresent(name, (key, before) -> new Stranger(before.askedAt, status));
     }
   }
 
   /** Returns whether an instance has just asked, and is about to be listed. */
   boolean expectsStranger() {
+    return anyStranger(LISTING_NANOS, status -> true);
+  }
+
+  /** Returns whether an instance that is not listed here has lately asked, and said such a thing. */
+  boolean anyStranger(Predicate<Status> filter) {
+    return anyStranger(STRANGER_NANOS, filter);
+  }
+
+  private boolean anyStranger(long withinNanos, Predicate<Status> filter) {
     long now = channel.nanoTime();
     return strangers.entrySet().stream()
-        .anyMatch(
-            each ->
-                !candidates.containsKey(each.getKey()) && now - each.getValue() < LISTING_NANOS);
+        .filter(each -> !candidates.containsKey(each.getKey()))
+        .map(Map.Entry::getValue)
+        .anyMatch(each -> now - each.askedAt < withinNanos && filter.test(each.status));
+  }
+
+  /** Returns whether a peer still does not list this instance, although it has had the time. */
+  boolean keepsOverlooking(Peer peer) {
+    return peer.overlooksLocal && channel.nanoTime() - peer.listedAt >= LISTING_NANOS;
   }
 
   /** Returns what has been lost since the last call. */

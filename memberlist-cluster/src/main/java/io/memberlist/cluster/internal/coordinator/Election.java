@@ -456,6 +456,7 @@ public final class Election implements ChannelHandler, NodeWatcher, QuorumGuard.
     decideForAllJobs();
     if (running) {
       statusExchange.tellOutcomes();
+      statusExchange.remindOfClaims(channel.nanoTime());
     }
   }
 

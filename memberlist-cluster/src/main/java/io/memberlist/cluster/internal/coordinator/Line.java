@@ -56,6 +56,15 @@ final class Line {
     return claim == null ? Role.RETIRED : claim.role();
   }
 
+  /** Returns whether an instance that is not listed here says that it has the duty. */
+  boolean isOccupiedByStranger() {
+    return candidates.anyStranger(
+        status -> {
+          var claim = claimIn(status);
+          return claim != null && claim.role().occupies();
+        });
+  }
+
   /** Returns whether this is the line for a job that some instance lacks. */
   boolean isLackedByAny() {
     var name = job;

@@ -35,6 +35,9 @@ final class Peer {
   /** The question that the member has yet to answer, or 0. */
   long question;
 
+  /** When the member was last asked. */
+  long askedAt;
+
   /** Whether the member has answered once, and so has had the chance to correct its start. */
   boolean introduced;
 

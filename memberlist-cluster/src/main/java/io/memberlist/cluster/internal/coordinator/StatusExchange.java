@@ -11,6 +11,7 @@ import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Outcomes;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Profile;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Status;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Waiting;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +20,8 @@ import java.util.function.Function;
 
 /** Keeps the other instances informed of this one's status, and asks for theirs. */
 final class StatusExchange {
+
+  private static final long REMINDER_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final Memberlist node;
   private final Channel channel;
@@ -97,9 +100,28 @@ final class StatusExchange {
       return;
     }
     long question = channel.random().nextLong() | 1;
-    for (var peer : asked) {
-      peer.question = question;
-      candidates.tell(List.of(peer.name()), status(question, 0, addressOf(peer.name())));
+    asked.forEach(peer -> ask(peer, question));
+  }
+
+  private void ask(Peer peer, long question) {
+    peer.question = question;
+    peer.askedAt = channel.nanoTime();
+    candidates.tell(List.of(peer.name()), status(question, 0, addressOf(peer.name())));
+  }
+
+  /**
+   * A holder keeps asking the instances that may have its name reserved for another address. They
+   * heed its claims, and tell it of theirs, only for a few seconds after a question.
+   */
+  void remindOfClaims(long now) {
+    for (var peer : candidates.all()) {
+      if ((peer.overlooksLocal || peer.status == null)
+          && peer.takesPart()
+          && now - peer.askedAt >= REMINDER_NANOS
+          && duties.all().stream().anyMatch(duty -> duty.role().occupies())) {
+        // An open question is repeated, so that a slow answer still counts.
+        ask(peer, peer.question != 0 ? peer.question : channel.random().nextLong() | 1);
+      }
     }
   }
 
@@ -126,10 +148,8 @@ final class StatusExchange {
       }
     }
     shared.blindPeriods().heard(status, fresh);
+    candidates.followStranger(sender, status);
     if (status.question() != 0) {
-      if (known == null) {
-        candidates.askedByStranger(sender);
-      }
       shared.unfinished().all().forEach(run -> candidates.tell(List.of(sender), run));
       var outcomes = shared.records().all();
       if (!outcomes.isEmpty()) {

@@ -217,9 +217,14 @@ final class Succession {
     return !candidates.any(peer -> line.includes(peer) && line.isAhead(peer));
   }
 
-  /** An idle instance cannot ask for the role, so it gets it when readiness has put it first. */
+  /**
+   * An idle instance cannot ask for the role, so it gets it when readiness has put it first. A
+   * holder that does not list this instance never gives way to it, whatever their order.
+   */
   private boolean isChallenged() {
     return (!candidates.hasOlderVersion() && idleAhead() != null)
+        || candidates.any(
+            peer -> candidates.keepsOverlooking(peer) && line.roleOf(peer) == Role.HOLDING)
         || candidates.any(
             peer ->
                 peer.introduced
@@ -230,7 +235,7 @@ final class Succession {
   /** Asks the others shortly before the role is due, for their claims and the latest runs. */
   private boolean mayStepUp(long now, boolean first, boolean mustSettle) {
     long wait = mustSettle ? notBefore - now : 0;
-    if (!first || wait > ANSWER_NANOS) {
+    if (!first || wait > ANSWER_NANOS || line.isOccupiedByStranger()) {
       asked = false;
       return false;
     }
