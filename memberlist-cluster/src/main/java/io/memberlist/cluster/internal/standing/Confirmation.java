@@ -5,6 +5,8 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import io.memberlist.NodeState;
 import io.memberlist.UntrustedText;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,24 +62,29 @@ final class Confirmation {
       return true;
     }
     long waited = now - since;
+    // This runs for every message, so the member list is searched only until one name is awaited.
     var awaited =
         unconfirmed().stream()
-            .filter(name -> waited < SUSPECT_NANOS || !heartbeat.is(name, NodeState.SUSPECT))
-            .toList();
-    waiting = !awaited.isEmpty() && (waited < PATIENCE_NANOS || isDenied(awaited, now));
+            .filter(name -> waited < SUSPECT_NANOS || !heartbeat.is(name, NodeState.SUSPECT));
+    waiting = waited < PATIENCE_NANOS ? awaited.findAny().isPresent() : isDenied(awaited, now);
     return !waiting;
   }
 
   /** Silence is not waited for without end, but an instance that denies this one has its work. */
-  private boolean isDenied(List<String> awaited, long now) {
-    boolean denied = awaited.stream().anyMatch(n -> heartbeat.hasAnswered(n, now - PATIENCE_NANOS));
-    if (!warned) {
+  private boolean isDenied(Stream<String> awaited, long now) {
+    Predicate<String> denies = name -> heartbeat.hasAnswered(name, now - PATIENCE_NANOS);
+    if (warned) {
+      return awaited.anyMatch(denies);
+    }
+    var names = awaited.toList();
+    boolean denied = names.stream().anyMatch(denies);
+    if (!names.isEmpty()) {
       warned = true;
       log.warn(
           denied
               ? "{} have not listed {} as a member for 10 s; it takes on no work until they do"
               : "{} seem alive but have not answered {} for 10 s; it goes on without them",
-          UntrustedText.escape(awaited.toString()),
+          UntrustedText.escape(names.toString()),
           heartbeat.localName());
     }
     return denied;
