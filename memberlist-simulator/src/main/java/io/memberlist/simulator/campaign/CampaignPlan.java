@@ -99,7 +99,8 @@ record CampaignPlan(
 
   /** Puts each machine into one of three zones, each of which is 0.2 to 1 ms from their centre. */
   private void spreadOverZones(SimCluster cluster, SimRandom random) {
-    long[] toCentre = LongStream.range(0, ZONES).map(i -> random.between(200_000, 1_000_000)).toArray();
+    long[] toCentre =
+        LongStream.range(0, ZONES).map(i -> random.between(200_000, 1_000_000)).toArray();
     int[] zone = IntStream.range(0, nodes).map(i -> random.nextInt(ZONES)).toArray();
     for (int a = 0; a < nodes; a++) {
       for (int b = 0; b < a; b++) {

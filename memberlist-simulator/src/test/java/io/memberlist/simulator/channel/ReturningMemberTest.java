@@ -92,9 +92,6 @@ class ReturningMemberTest {
     deployment.kill(instance(ENDS_NEXT));
     sim.run(ofSeconds(15));
 
-    assertThat(gaps)
-        .extracting(Gap::sender)
-        .hasSize(3)
-        .containsOnly(instance(ENDS_NEXT).name());
+    assertThat(gaps).extracting(Gap::sender).hasSize(3).containsOnly(instance(ENDS_NEXT).name());
   }
 }

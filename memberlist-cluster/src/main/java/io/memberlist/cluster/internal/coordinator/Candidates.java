@@ -55,8 +55,8 @@ final class Candidates {
   private final Map<String, Peer> candidates = new TreeMap<>();
 
   /**
-   * The instances that have asked before they were listed here. A restarted
-   * instance knows this one sooner than this one knows it, and must not miss what happens then.
+   * The instances that have asked before they were listed here. A restarted instance knows this one
+   * sooner than this one knows it, and must not miss what happens then.
    */
   private final Map<String, Stranger> strangers = new TreeMap<>();
 
@@ -292,7 +292,9 @@ final class Candidates {
     return anyStranger(LISTING_NANOS, status -> true);
   }
 
-  /** Returns whether an instance that is not listed here has lately asked, and said such a thing. */
+  /**
+   * Returns whether an instance that is not listed here has lately asked, and said such a thing.
+   */
   boolean anyStranger(Predicate<Status> filter) {
     return anyStranger(STRANGER_NANOS, filter);
   }
