@@ -221,6 +221,12 @@ public final class ChannelSession {
     channels.values().forEach(channel -> channel.backInTouch(silentSince));
   }
 
+  /** Returns whether the answers on channels show that this node is short of CPU. Never blocks. */
+  public boolean isOverloaded() {
+    var current = sender;
+    return current != null && current.isOverloaded();
+  }
+
   long outOfTouchAt() {
     return outOfTouchAt;
   }

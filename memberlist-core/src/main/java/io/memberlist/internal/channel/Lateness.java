@@ -4,7 +4,8 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 /**
  * How long packets have lately waited in queues. One prompt answer shows that the queues are empty,
- * while one late answer may come from a single pause. So it falls at once and rises slowly.
+ * while one late answer may come from a single pause. So it falls at once and rises slowly. Any
+ * thread may read it.
  */
 final class Lateness {
 
@@ -14,8 +15,8 @@ final class Lateness {
   /** Lets a route lose its patience long before the backlog drops its messages. */
   private static final long MAX_NANOS = SECONDS.toNanos(8);
 
-  private long nanos;
-  private long measuredAt = Link.NEVER;
+  private volatile long nanos;
+  private volatile long measuredAt = Link.NEVER;
 
   void add(long sample, long now) {
     long before = get(now);

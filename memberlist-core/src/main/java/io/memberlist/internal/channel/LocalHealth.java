@@ -1,14 +1,18 @@
 package io.memberlist.internal.channel;
 
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Whether this node keeps up with its work. One that is short of CPU reads all answers late, and
  * must not take that for broken paths, because the repairs would use up the CPU that it lacks.
  * Unlike Lifeguard's score, this ignores lost packets, so a node that is cut off stays healthy. The
- * sender's lock guards it.
+ * sender's lock guards it, except for {@link #isOverloaded}.
  */
 final class LocalHealth {
+
+  /** A healthy node's own burst to a large cluster makes it less late than this. */
+  private static final long OVERLOADED_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   /** Whether the node has left or is shutting down, and so has no time to be patient. */
   boolean stopping;
@@ -40,5 +44,10 @@ final class LocalHealth {
 
   long lateness(long now) {
     return lateness.get(now);
+  }
+
+  /** Returns whether the node is so late that it sends less of everything that can wait. */
+  boolean isOverloaded(long now) {
+    return lateness.get(now) > OVERLOADED_NANOS;
   }
 }

@@ -204,6 +204,10 @@ final class Sender {
     return done;
   }
 
+  boolean isOverloaded() {
+    return destinations.health.isOverloaded(host.uptime());
+  }
+
   boolean isClosing() {
     return closing;
   }

@@ -35,6 +35,9 @@ public interface Hooks {
   /** Whether a rejoin round may find a seed to contact. False only if that is certain. */
   boolean mayHaveSeeds();
 
+  /** Whether this node reads its packets so late that more of them would only make it worse. */
+  boolean isOverloaded();
+
   /** Returns the payload for an ack, or null without a ping delegate. */
   byte @Nullable [] ackPayload();
 

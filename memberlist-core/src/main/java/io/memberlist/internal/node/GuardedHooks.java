@@ -174,6 +174,11 @@ final class GuardedHooks implements Hooks {
   }
 
   @Override
+  public boolean isOverloaded() {
+    return localNode.channels.isOverloaded();
+  }
+
+  @Override
   public int layerOverhead(boolean crc) {
     return PacketEncoder.overhead(localNode.settings(), crc);
   }

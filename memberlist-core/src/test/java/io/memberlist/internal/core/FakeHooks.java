@@ -26,6 +26,12 @@ final class FakeHooks implements Hooks {
   byte @Nullable [] ackPayload;
   int layerOverhead;
   boolean seeds = true;
+  boolean overloaded;
+
+  @Override
+  public boolean isOverloaded() {
+    return overloaded;
+  }
 
   @Override
   public boolean admits(Node candidate) {
