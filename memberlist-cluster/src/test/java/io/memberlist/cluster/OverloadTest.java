@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -20,6 +21,9 @@ class OverloadTest {
   private static final int SHARE = Integer.getInteger("overload.share", 6);
   private static final Duration LIMIT = ofSeconds(Integer.getInteger("overload.seconds", 30));
 
+  /** How long the evictions may take to arrive once the cluster is calm. */
+  private static final Duration CATCH_UP = ofSeconds(Integer.getInteger("overload.catchUp", 5));
+
   static LongStream seeds() {
     return LongStream.rangeClosed(1, Long.getLong("overload.seeds", 2));
   }
@@ -28,30 +32,40 @@ class OverloadTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void aStarvedClusterCalmsDownAndLosesNothingWithoutNotice(long seed) {
-    var shop = new StarvedCluster(seed, MEMBERS, seed % 2 == 1);
+    recover(seed, MEMBERS, SHARE, LIMIT, CATCH_UP);
+  }
+
+  /** With so little to spare, the first transmissions alone would keep the queues full. */
+  @Test
+  void twiceTheUsualCpuEndsTheOverloadOfThirty() {
+    recover(1, 30, 2, ofSeconds(60), ofSeconds(20));
+  }
+
+  private static void recover(long seed, int members, int share, Duration limit, Duration catchUp) {
+    var shop = new StarvedCluster(seed, members, seed % 2 == 1);
     long from = shop.now() / CronJobs.SECOND;
 
     shop.starve(20);
-    shop.allow(SHARE);
-    var calmAfter = shop.untilCalm(LIMIT);
+    shop.allow(share);
+    var calmAfter = shop.untilCalm(limit);
 
     System.out.printf(
         "overload, %d members, %d times %.1f millicores, seed %d: calm after %s%n",
-        MEMBERS,
-        SHARE,
+        members,
+        share,
         shop.usual.millicores(),
         seed,
         calmAfter.map(time -> time.toSeconds() + " s").orElse("more than the limit"));
     assertThat(calmAfter).as("seed %d: %s", seed, shop.samples).isPresent();
     shop.evicting = false;
-    shop.cluster.run(ofSeconds(5));
+    shop.cluster.run(catchUp);
     assertThat(shop.caches.values())
         .as("stale entries, seed %d", seed)
         .allMatch(instance -> instance.cached.isEmpty());
     assertThat(shop.neverRan(from)).as("skipped runs, seed %d", seed).isSubsetOf(shop.reported());
     assertThat(shop.ownerships.values())
         .as("owners, seed %d", seed)
-        .allMatch(ownership -> ownership.instances().size() == MEMBERS)
+        .allMatch(ownership -> ownership.instances().size() == members)
         .filteredOn(ownership -> ownership.isMine("tenant"))
         .hasSize(1);
   }

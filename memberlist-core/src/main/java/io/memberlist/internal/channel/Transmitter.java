@@ -36,6 +36,15 @@ final class Transmitter {
   /** With one more wait this is under 6 s, while a receiver reports a gap after 10 s of silence. */
   private static final long MAX_POSTPONED_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+  /** An overloaded node with this many busy links also has a budget for first transmissions. */
+  private static final int MANY_LINKS = 64;
+
+  /** How often the links that wait for that budget try again, all in one round. */
+  private static final long HOLD_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+  /** A message waits for that budget for at most half of the time that the backlog keeps it. */
+  private static final long MAX_HELD_NANOS = TimeUnit.SECONDS.toNanos(30);
+
   /** What the transmitter needs from the sender, under whose lock it runs. */
   interface Context {
     /** Runs an action once the lock has been released. */
@@ -76,6 +85,7 @@ final class Transmitter {
   private final StreamSender batches;
   private final RepairBudget repetitions;
   private final RepairBudget relays;
+  private final RepairBudget firstPackets;
   private final SplittableRandom jitter;
 
   Transmitter(ChannelHost host, Pings pings, long session, Context context) {
@@ -87,6 +97,7 @@ final class Transmitter {
     jitter = new SplittableRandom(session);
     repetitions = new RepairBudget(host, context, "repetitions", Metric.CHANNEL_POSTPONED_PACKET);
     relays = new RepairBudget(host, context, "relays", Metric.CHANNEL_POSTPONED_RELAY);
+    firstPackets = new RepairBudget(host, context, "packets", Metric.CHANNEL_POSTPONED_PACKET);
   }
 
   /** Sends what is due on a link that has something to say, and returns when to call again. */
@@ -129,6 +140,9 @@ final class Transmitter {
       }
       due = Math.min(due, dueAt(peer, segment, now));
     }
+    if (needsBudget(link, end, silent, now) && !firstPackets.tryStart(now)) {
+      return Math.min(due, now - now % HOLD_NANOS + HOLD_NANOS);
+    }
     int sent = segments.size();
     int window = silent ? 1 : packetsPerLink();
     while (sendWindow.unsent < end
@@ -145,6 +159,25 @@ final class Transmitter {
     }
     sendWindow.holdsBack = sendWindow.unsent < link.end;
     return segments.size() > sent ? Math.min(due, dueAt(peer, segments.get(sent), now)) : due;
+  }
+
+  /**
+   * Returns whether a link is about to send a new packet that can wait. If overloaded nodes sent to
+   * all their peers at once, the queues would grow until no receipt came in time, and the
+   * repetitions would keep them full. A receiver that expects more would take the wait for a gap.
+   */
+  private boolean needsBudget(Link link, long end, boolean silent, long now) {
+    if (!context.health().isOverloaded(now) || context.busyLinks(MANY_LINKS) < MANY_LINKS) {
+      return false;
+    }
+    var sendWindow = link.sendWindow;
+    var oldest = link.oldest();
+    if (oldest != null && now - oldest.sentAt >= MAX_HELD_NANOS) {
+      return false;
+    }
+    return sendWindow.segments.isEmpty()
+        ? !sendWindow.receiverExpectsMore
+        : !silent && sendWindow.segments.size() < MIN_PACKETS_PER_LINK && sendWindow.unsent < end;
   }
 
   private static long dueAt(Peer peer, Segment segment, long now) {

@@ -17,6 +17,9 @@ final class PromptRefutation {
   /** Limits the notices per probe interval, so that nobody can make this node flood another one. */
   private static final int MAX_NOTICES = 1024;
 
+  /** An overloaded node reads outdated accusations, and gossip carries the refutations anyway. */
+  private static final int MAX_NOTICES_IF_OVERLOADED = 8;
+
   private record Notice(String name, String about) {}
 
   private static final long INTERVAL_WITHOUT_PROBING_NANOS = 1_000_000_000;
@@ -84,6 +87,7 @@ final class PromptRefutation {
       sentNotices.clear();
       intervalStart = now;
     }
-    return sentNotices.size() < MAX_NOTICES && sentNotices.add(new Notice(name, about));
+    int most = context.hooks.isOverloaded() ? MAX_NOTICES_IF_OVERLOADED : MAX_NOTICES;
+    return sentNotices.size() < most && sentNotices.add(new Notice(name, about));
   }
 }

@@ -13,6 +13,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PromptRefutationTest {
 
@@ -177,6 +179,21 @@ class PromptRefutationTest {
     }
 
     assertThat(toldTo("c")).hasSize(1024);
+  }
+
+  /** The accusations against the node itself ruin its health score, as a partition does. */
+  @ParameterizedTest
+  @CsvSource({"true, 8", "false, 100"})
+  void onlyAnOverloadedNodeSendsFewRefutations(boolean overloaded, int sent) {
+    var names = IntStream.range(0, 100).mapToObj(i -> "n" + i).toList();
+    names.forEach(name -> node.hears(alive(name, 3)));
+    IntStream.range(1, 9).forEach(i -> node.hears(new Suspect(i, "me", "b")));
+    node.pass(Duration.ofSeconds(1));
+    node.hooks.overloaded = overloaded;
+
+    names.forEach(name -> node.hearsFrom("c", new Suspect(2, name, "c")));
+
+    assertThat(toldTo("c")).filteredOn(Alive.class::isInstance).hasSize(sent);
   }
 
   @Test
