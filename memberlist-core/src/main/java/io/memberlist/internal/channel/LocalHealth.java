@@ -14,6 +14,9 @@ final class LocalHealth {
   /** A healthy node's own burst to a large cluster makes it less late than this. */
   private static final long OVERLOADED_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
+  /** While the queues drain, a burst at each dip of the lateness would fill them again. */
+  private static final long RECOVERY_NANOS = TimeUnit.SECONDS.toNanos(30);
+
   /** Whether the node has left or is shutting down, and so has no time to be patient. */
   boolean stopping;
 
@@ -22,6 +25,7 @@ final class LocalHealth {
   private long lastAnswerLateBy;
   private long otherRouteLateBy;
   private long lastTimerLateBy;
+  private volatile long veryLateAt = Link.NEVER;
 
   /** One slow peer says nothing about this node, so it takes late answers from two in a row. */
   void answered(Route route, long lateBy, long now) {
@@ -31,6 +35,7 @@ final class LocalHealth {
     }
     lastAnswerLateBy = lateBy;
     lateness.add(Math.min(lateBy, otherRouteLateBy), now);
+    noteOverload(now);
   }
 
   /** Timers show a lack of CPU before the answers do. A single late one is only a pause. */
@@ -39,6 +44,13 @@ final class LocalHealth {
     lastTimerLateBy = lateBy;
     if (twiceLateBy > lateness.get(now)) {
       lateness.set(twiceLateBy, now);
+      noteOverload(now);
+    }
+  }
+
+  private void noteOverload(long now) {
+    if (lateness.get(now) > OVERLOADED_NANOS) {
+      veryLateAt = now;
     }
   }
 
@@ -46,8 +58,8 @@ final class LocalHealth {
     return lateness.get(now);
   }
 
-  /** Returns whether the node is so late that it sends less of everything that can wait. */
+  /** Returns whether the node is late, and has recently been very late. */
   boolean isOverloaded(long now) {
-    return lateness.get(now) > OVERLOADED_NANOS;
+    return veryLateAt > now - RECOVERY_NANOS && lateness.get(now) > Route.MIN_TIMEOUT_NANOS;
   }
 }

@@ -42,8 +42,8 @@ final class Transmitter {
   /** How often the links that wait for that budget try again, all in one round. */
   private static final long HOLD_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-  /** A message waits for that budget for at most half of the time that the backlog keeps it. */
-  private static final long MAX_HELD_NANOS = TimeUnit.SECONDS.toNanos(30);
+  /** A message stops waiting for that budget 10 s before the backlog would drop it. */
+  private static final long MAX_HELD_NANOS = TimeUnit.SECONDS.toNanos(50);
 
   /** What the transmitter needs from the sender, under whose lock it runs. */
   interface Context {

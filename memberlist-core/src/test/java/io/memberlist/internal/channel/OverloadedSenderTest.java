@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.memberlist.metrics.Metric;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +57,23 @@ class OverloadedSenderTest {
     assertAllArrivedWithoutAGap();
   }
 
+  @ParameterizedTest(name = "after {0} s")
+  @CsvSource({"10, 10", "31, 100"})
+  void aSenderThatIsStillALittleLateHoldsBackForHalfAMinute(int seconds, int reached) {
+    answersAreLate(100, 500);
+    network.latency = ofMillis(50).toNanos();
+    for (int i = 0; i < seconds; i++) {
+      a.channel.send(List.of("m0", "m1"), new byte[1]);
+      network.runSeconds(1);
+    }
+
+    send("last");
+    network.runSeconds(0.051);
+
+    // The budget is 8, and the two receivers that expect more need none.
+    assertThat(receiversOf("last")).isEqualTo(reached);
+  }
+
   @Test
   void promptAnswersReleaseWhatWasHeldBack() {
     answersAreLate(100, 500);
@@ -69,12 +87,13 @@ class OverloadedSenderTest {
     assertThat(a.logged).anyMatch(line -> line.contains("postpone some packets"));
   }
 
+  @Tag("long")
   @Test
   void noMessageIsHeldBackUntilTheBacklogDropsIt() {
-    answersAreLate(200, 400);
+    answersAreLate(300, 400);
 
     send("last");
-    network.runSeconds(32);
+    network.runSeconds(52);
 
     assertAllArrivedWithoutAGap();
   }
