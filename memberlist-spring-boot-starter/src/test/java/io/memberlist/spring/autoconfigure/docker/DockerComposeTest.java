@@ -60,11 +60,6 @@ class DockerComposeTest {
           return protocol.equals("tcp") ? containerPort + offset : containerPort;
         }
 
-        @SuppressWarnings({"MissingOverride", "UnusedMethod"}) // older Spring Boots lack it
-        public int get(int containerPort, String protocol) {
-          return get(containerPort);
-        }
-
         @Override
         public List<Integer> getAll() {
           return List.of();
