@@ -123,7 +123,9 @@ class ReferencesTest {
             "memberlist-test",
             "memberlist-spring-boot-starter",
             "memberlist-spring-boot-starter-test",
-            "memberlist-spring-boot-reactor")) {
+            "memberlist-spring-boot-ui",
+            "memberlist-spring-boot-reactor",
+            "memberlist-cli")) {
       for (var file : sources(ROOT.resolve(module))) {
         if (file.startsWith(ROOT.resolve(module).resolve("src/main"))) {
           code.append(Pages.read(file).replaceAll("\"\\s*\\+\\s*\"", ""));

@@ -1,4 +1,7 @@
-/** Auto-configuration that lets the application's Jackson mappers write and read members. */
+/**
+ * {@link io.memberlist.spring.autoconfigure.json.MemberlistJsonAutoConfiguration} lets the
+ * application's Jackson mappers write and read members.
+ */
 @NullMarked
 package io.memberlist.spring.autoconfigure.json;
 
