@@ -152,27 +152,58 @@ class OwnershipTest {
     assertThat(Tenants.KEYS).noneMatch(all.get(2)::isMine);
   }
 
+  /** Returns the first node, which runs the action once when its members are next looked at. */
+  private Memberlist interruptedBy(AtomicReference<Runnable> action) {
+    var node = node(1);
+    return (Memberlist)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {Memberlist.class},
+            (proxy, method, arguments) -> {
+              var result = method.invoke(node, arguments);
+              if (method.getName().equals("members") && action.get() != null) {
+                action.getAndSet(null).run();
+              }
+              return result;
+            });
+  }
+
+  @Test
+  void aNodeThatFailsInTheMiddleOfADecisionStillTellsTheListenerOfTheLoss() {
+    var action = new AtomicReference<Runnable>();
+    var open = new HashSet<Integer>();
+    var ownership =
+        Ownership.builder(interruptedBy(action), "shop")
+            .listener(
+                change -> {
+                  open.removeAll(change.lost().getOrDefault("outbox", Set.of()));
+                  open.addAll(change.gained().getOrDefault("outbox", Set.of()));
+                })
+            .build();
+    ownership.shards("outbox", 4);
+    ownership.setReady(true);
+    settle();
+    assertThat(open).hasSize(4);
+
+    action.set(cluster.node(1)::kill);
+    node(3).leave(ofSeconds(5));
+    settle();
+    ownership.setReady(false);
+
+    assertThat(action).hasNullValue();
+    assertThat(open).isEmpty();
+  }
+
   /** Another thread can close it at any moment. Here, its look at the members does. */
   @Test
   void closingInTheMiddleOfADecisionIsNotTakenForAPause() {
-    var toClose = new AtomicReference<ManagedOwnership>();
-    var node =
-        (Memberlist)
-            Proxy.newProxyInstance(
-                getClass().getClassLoader(),
-                new Class<?>[] {Memberlist.class},
-                (proxy, method, arguments) -> {
-                  if (method.getName().equals("members") && toClose.get() != null) {
-                    toClose.getAndSet(null).close();
-                  }
-                  return method.invoke(node(1), arguments);
-                });
-    var ownership = Ownership.builder(node, "shop").build();
+    var action = new AtomicReference<Runnable>();
+    var ownership = Ownership.builder(interruptedBy(action), "shop").build();
     ownership.setReady(true);
     settle();
     assertThat(ownership.status()).isEqualTo(Status.OWNING);
 
-    toClose.set(ownership);
+    action.set(ownership::close);
     var warnings =
         warningsDuring(
             () -> {
@@ -180,7 +211,7 @@ class OwnershipTest {
               settle();
             });
 
-    assertThat(toClose).hasNullValue();
+    assertThat(action).hasNullValue();
     assertThat(warnings).isEmpty();
   }
 

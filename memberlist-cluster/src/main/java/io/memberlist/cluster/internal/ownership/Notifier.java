@@ -47,6 +47,11 @@ final class Notifier {
     }
   }
 
+  /** Returns whether the listener has yet to hear of a change. */
+  boolean isDue() {
+    return due.get();
+  }
+
   void close() {
     lane.close();
   }

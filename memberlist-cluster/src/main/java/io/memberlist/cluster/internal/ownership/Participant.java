@@ -117,7 +117,8 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
       throw new IllegalStateException(
           "The node is stopped or its ownership is closed; declare it ready after it has joined");
     }
-    if (!value && !closed && !channel.isRunning() && !decision.share.isEmpty()) {
+    boolean untold = !decision.share.isEmpty() || notifier.isDue();
+    if (!value && !closed && !channel.isRunning() && untold) {
       // A node that has failed runs no more tasks, and has not told the listener.
       decision = Decision.NONE;
       notifier.deliverNow();
