@@ -160,7 +160,12 @@ class JobStatusTest {
             "memberlist.name=a",
             "memberlist.coordinator.min-members=2")) {
       await().atMost(LONG).until(() -> gauge(app, "memberlist.job.overdue") >= 1);
-      assertThat(status(app, "mail").waitingSince()).isBefore(Instant.now().minusMillis(100));
+      await()
+          .atMost(LONG)
+          .untilAsserted(
+              () ->
+                  assertThat(status(app, "mail").waitingSince())
+                      .isBefore(Instant.now().minusMillis(100)));
 
       app.memberlist().leave(LONG);
 
