@@ -140,6 +140,7 @@ class RenamedApplicationTest {
         List.of(Wiring.class, Shop.class),
         "spring.application.name=shop",
         "spring.cloud.bus.enabled=true",
+        "management.endpoint.env.post.valid-keys-regex=sender",
         "spring.cloud.bus.id=shop:" + id,
         "management.endpoint.health.show-details=always",
         "memberlist.join.seeds=" + seed,

@@ -44,6 +44,7 @@ class BusTest {
             "org\\.springframework\\.cloud\\.(?!loadb)[^,]*,?", ""));
     all.add("spring.cloud.bus.enabled=true");
     all.add("spring.cloud.bus.trace.enabled=true");
+    all.add("management.endpoint.env.post.valid-keys-regex=colour|rate");
     all.add("spring.cloud.discovery.enabled=false");
     return TestApplication.start(configurations, all.toArray(String[]::new));
   }
