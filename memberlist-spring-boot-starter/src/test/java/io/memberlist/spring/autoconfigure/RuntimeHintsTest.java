@@ -71,7 +71,8 @@ class RuntimeHintsTest {
   @Test
   void anApplicationWithoutTheActuatorIsProcessedToo() {
     var loader =
-        new OverridingClassLoader(new FilteredClassLoader("org.springframework.boot.actuate")) {
+        new OverridingClassLoader(
+            new FilteredClassLoader("org.springframework.boot.actuate.endpoint")) {
           @Override
           protected boolean isEligibleForOverriding(String name) {
             return name.startsWith(EventDescriptor.class.getPackageName());

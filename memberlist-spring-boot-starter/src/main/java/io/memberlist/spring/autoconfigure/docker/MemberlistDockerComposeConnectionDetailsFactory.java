@@ -69,8 +69,8 @@ final class MemberlistDockerComposeConnectionDetailsFactory
   }
 
   /**
-   * Spring Boot 4.0.11, 4.1.4 and 4.2.1 refuse {@code get} for a port that is published for both
-   * TCP and UDP, as a gossip port is. Earlier versions lack {@code getTcp}.
+   * Newer versions of Spring Boot, such as 4.2.1, refuse {@code get} for a port that is published
+   * for both TCP and UDP, as a gossip port is. Earlier versions lack {@code getTcp}.
    */
   private static int tcpPort(ConnectionPorts ports, int port) {
     var method =
