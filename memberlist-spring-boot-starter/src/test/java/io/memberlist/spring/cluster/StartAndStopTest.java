@@ -178,6 +178,8 @@ class StartAndStopTest {
 
   @BeforeAll
   static void startOther() {
+    // A full collection of what earlier tests have left would pause the instance, and make it warn.
+    System.gc();
     other =
         TestApplication.startLean(
             List.of(Witness.class, Caches.class),
