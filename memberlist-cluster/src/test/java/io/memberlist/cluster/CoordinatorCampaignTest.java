@@ -106,7 +106,8 @@ class CoordinatorCampaignTest {
   @ValueSource(
       longs = {
         22, // Both of two instances are replaced within 30 ms.
-        159 // The only instance that saw a due time stops within its settle time.
+        159, // The only instance that saw a due time stops within its settle time.
+        836 // The coordinator leaves while it answers the join of the only other instance.
       })
   void inRollingRestartsEveryDueTimeRunsOnce(long seed) {
     var jobs = run(seed, EnumSet.of(Fault.ROLLING_RESTART), false);

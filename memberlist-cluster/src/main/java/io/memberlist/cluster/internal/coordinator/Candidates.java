@@ -24,8 +24,9 @@ final class Candidates {
    * Says whether instances have gone away without a word.
    *
    * @param ofHolder whether one of them may have had a duty while this instance was settled
+   * @param agoNanos for how long the last of them has been known to be gone
    */
-  record UnheardLoss(boolean any, boolean ofHolder) {}
+  record UnheardLoss(boolean any, boolean ofHolder, long agoNanos) {}
 
   /** An instance that is not listed here, with the time of its last question and its last word. */
   private record Stranger(long askedAt, Status status) {}
@@ -130,6 +131,7 @@ final class Candidates {
         peer.left = node.node(peer.name()).filter(m -> m.state() == NodeState.LEFT).isPresent();
         lastOneLeft = peer.left;
         if (peer.takesPart() && peer.status == null) {
+          peer.goneAt = now;
           goneUnheard.add(peer);
         }
       }
@@ -321,8 +323,9 @@ final class Candidates {
             .toList();
     goneUnheard.removeAll(silent);
     boolean ofHolder = replacedUnheard || silent.stream().anyMatch(peer -> peer.found);
+    long ago = replacedUnheard ? 0 : silent.stream().mapToLong(p -> now - p.goneAt).min().orElse(0);
     replacedUnheard = false;
-    return new UnheardLoss(ofHolder || !silent.isEmpty(), ofHolder);
+    return new UnheardLoss(ofHolder || !silent.isEmpty(), ofHolder, ago);
   }
 
   /** Notes the last status of an instance, which the news of its leave may have overtaken. */

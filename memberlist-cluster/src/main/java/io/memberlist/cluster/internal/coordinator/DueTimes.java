@@ -38,6 +38,9 @@ final class DueTimes {
   /** How long a caller waits for confirmations. */
   private static final long CONFIRM_NANOS = Duration.ofMillis(400).toNanos();
 
+  /** By how much the clock of another host may be ahead although NTP keeps both. */
+  private static final long CLOCK_MARGIN_NANOS = Duration.ofMillis(50).toNanos();
+
   private static final int MOST_PER_JOB = 1000;
 
   /** How long a stop may take besides its hand-over. What has waited longer is not its doing. */
@@ -242,9 +245,17 @@ final class DueTimes {
     }
     if ((starting ? loss.any() : loss.ofHolder()) && vacant) {
       var why = lost("an instance that may have run it went away before it was heard");
-      pendingRuns.queues().forEach(queue -> drop(queue, time -> !history.ranElsewhere(time), why));
+      Predicate<DueTime> inDoubt = time -> !history.ranElsewhere(time) && !cameAfter(loss, time);
+      pendingRuns.queues().forEach(queue -> drop(queue, inDoubt, why));
     }
     pendingRuns.review(queue -> review(queue, onlyLatest, mayStart));
+  }
+
+  /** A scheduler can report a due time late, so the time of day must agree. */
+  private boolean cameAfter(UnheardLoss loss, DueTime time) {
+    long nanos = loss.agoNanos() - CLOCK_MARGIN_NANOS;
+    return channel.nanoTime() - time.since < nanos
+        && clocks.millis() - time.due < nanos / 1_000_000;
   }
 
   /** Returns why each job keeps only its latest due time on entering a phase, or else null. */

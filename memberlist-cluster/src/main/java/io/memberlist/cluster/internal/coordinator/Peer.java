@@ -24,6 +24,9 @@ final class Peer {
   /** When the member was last seen to be alive and not suspected. */
   long aliveAt;
 
+  /** When the member dropped out of the list without having been heard. */
+  long goneAt;
+
   /** Whether the member has left the cluster gracefully. */
   boolean left;
 

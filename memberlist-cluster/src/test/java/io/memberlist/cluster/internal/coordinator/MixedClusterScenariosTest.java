@@ -1,12 +1,17 @@
 package io.memberlist.cluster.internal.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
+import io.memberlist.OperationTimeoutException;
 import io.memberlist.cluster.Roster;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who runs what beside instances of earlier releases, and beside those not yet heard. */
@@ -265,6 +270,29 @@ class MixedClusterScenariosTest extends Scene {
     b.untilCoordinator();
 
     assertThat(ran).isEqualTo(role == Role.HOLDING ? List.of("b 1") : List.of());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "-300, 200, false", // The scheduler is late with it.
+    "20, 20, false", // The other clock may have been that far ahead.
+    "200, 200, true"
+  })
+  void aDueTimeThatComesClearlyAfterAnUnheardInstanceHasLeftIsRun(
+      long dueAfter, long reportedAfter, boolean runs) {
+    var unheard = silent("unheard");
+    var b = app("b");
+    pass(Duration.between(clock(), Instant.ofEpochSecond(102)).toMillis() - dueAfter);
+
+    // The node leaves at once. Only its wait for confirmation is cut short.
+    assertThatThrownBy(() -> unheard.node.memberlist().leave(Duration.ofMillis(1)))
+        .isInstanceOf(OperationTimeoutException.class);
+    pass(reportedAfter);
+    b.due(102);
+    b.untilCoordinator();
+
+    assertThat(ran).isEqualTo(runs ? List.of("b 102") : List.of());
+    assertThat(b.coordinator.skipped()).isEqualTo(runs ? 0 : 1);
   }
 
   @Test
