@@ -243,7 +243,10 @@ class StartAndStopTest {
     assertThat(outcome).isCompletedWithValue(number);
     assertThat(node.get().status()).isEqualTo(Memberlist.Status.STOPPED);
     feature.assertArrived(number);
-    assertThat(output.getAll().substring(logged)).doesNotContain("WARN", "ERROR");
+    // A case can get the port of an earlier one, to which the other instance may still send.
+    assertThat(output.getAll().substring(logged).lines())
+        .filteredOn(line -> !line.contains("for another node"))
+        .noneMatch(line -> line.contains("WARN") || line.contains("ERROR"));
   }
 
   private static int run(IntConsumer use, int number) {
