@@ -57,7 +57,10 @@ class ReadmeTest {
     shell.export("MAVEN_OPTS", QUICK_COMPILER_ONLY);
     clone = folder.resolve("clone");
     var address = "file://" + Readme.ROOT;
-    var cloned = ExternalProcess.run(List.of("git", "clone", "-q", address, clone.toString()));
+    // A tag or a pull request is checked out without a branch, which Git would explain at length.
+    var quiet = "advice.detachedHead=false";
+    var cloned =
+        ExternalProcess.run(List.of("git", "-c", quiet, "clone", "-q", address, clone.toString()));
     assertThat(cloned.output()).isEmpty();
   }
 
