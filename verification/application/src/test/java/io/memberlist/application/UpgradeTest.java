@@ -10,7 +10,7 @@ class UpgradeTest {
 
   @Test
   void aRolloutWithSurgeFromTheLastReleaseLosesNothing() throws Exception {
-    assertNothingIsLost("4e93139f");
+    assertNothingIsLost("1ed561bb");
   }
 
   /** That release needs a list of caches, and does not keep Hibernate's cache fresh. */
