@@ -121,6 +121,21 @@ class ResyncTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"2999, true, true", "3000, true, false", "20000, true, false", "20000, false, true"})
+  void oneThatHasLeftIsToldOnlySoonAfterwardsOrByTheLastMember(
+      int millisLater, boolean anotherRemains, boolean told) {
+    var node = node(true).knowing("left").hears(new Dead(1, "left", "left"));
+    node.pass(Duration.ofMillis(millisLater));
+    if (anotherRemains) {
+      node.knowing("b");
+    }
+
+    node.protocol.leave(() -> {}, node.now);
+
+    assertThat(node.receivers(Dead.class).contains("left")).isEqualTo(told);
+  }
+
+  @ParameterizedTest
   @CsvSource({"false, 3", "true, 128"})
   void withoutTheOptionOrInALargeClusterThatIsLeftToGossip(boolean resync, int others) {
     var node = node(resync);
