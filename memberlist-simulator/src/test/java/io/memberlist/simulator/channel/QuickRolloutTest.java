@@ -1,0 +1,49 @@
+package io.memberlist.simulator.channel;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.memberlist.simulator.SimCluster;
+import java.util.ArrayList;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Both old members leave within seconds, and the first is still working when the second is gone.
+ */
+class QuickRolloutTest {
+
+  @ParameterizedTest(name = "seed {0}, {1} ms apart")
+  @CsvSource({"1, 3100", "2, 4200", "3, 5300", "4, 7600", "5, 20100"})
+  void theFirstStillReachesANewcomerThatJoinedThroughTheSecond(long seed, int millisApart) {
+    var sim = SimCluster.of(seed).nodes(3).improved().withoutHash().off();
+    var nodes = sim.nodes().stream().map(each -> each.memberlist(each.config())).toList();
+    var first = nodes.get(0);
+    var second = nodes.get(1);
+    var newcomer = nodes.get(2);
+    var received = new ArrayList<Byte>();
+    var channel = first.channel("prices", (sender, message) -> {});
+    second.channel("prices", (sender, message) -> {});
+    newcomer.channel("prices", (sender, message) -> received.add(message[0]));
+    first.start();
+    second.start();
+    sim.node(0).join(sim.node(1));
+    sim.run(ofSeconds(5));
+
+    first.leave(ofSeconds(5));
+    sim.run(ofMillis(millisApart));
+    newcomer.start();
+    sim.node(2).join(sim.node(1));
+    sim.run(ofMillis(50));
+    second.leave(ofSeconds(5));
+    sim.run(ofSeconds(1));
+    second.shutdown();
+    sim.run(ofSeconds(2));
+    channel.send(new byte[] {7});
+    first.shutdown();
+    sim.run(ofSeconds(1));
+
+    assertThat(received).containsExactly((byte) 7);
+  }
+}
