@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MessageQueueTest {
 
@@ -46,6 +48,22 @@ class MessageQueueTest {
 
     assertThat(lane.offer(new byte[11])).isFalse();
     assertThat(lane.offer(new byte[10])).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"32, 16", "64, 32", "128, 64", "4096, 64"})
+  void itTakesHalfTheHeapAndAtMost64MiB(long heapMiB, long queueMiB) {
+    assertThat(MessageQueue.capacityBytes(heapMiB << 20)).isEqualTo(queueMiB << 20);
+  }
+
+  @Test
+  void anEmptyQueueTakesOneMessageOfAnySize() throws Exception {
+    assertThat(lane.offer(new byte[5000], 0)).isTrue();
+    assertThat(lane.offer(new byte[1], 0)).isFalse();
+    lane.close();
+    lane.run();
+
+    assertThat(received).containsExactly(5000);
   }
 
   @Test
