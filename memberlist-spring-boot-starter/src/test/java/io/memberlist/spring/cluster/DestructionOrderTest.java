@@ -65,22 +65,36 @@ class DestructionOrderTest {
     assertSameOrder(LongStream.range(20, 200));
   }
 
+  /** What the node needs is destroyed after the node, so the order differs here. */
+  @Test
+  void beansThatTheNodeNeedsAreAllDestroyedOnceAlthoughSomeAreWrapped() {
+    assertThat(LongStream.range(0, 20))
+        .allSatisfy(
+            seed ->
+                assertThat(orderOfDestruction(seed, true, true))
+                    .as("seed %d", seed)
+                    .containsExactlyInAnyOrderElementsOf(orderOfDestruction(seed, false, true)));
+  }
+
   private void assertSameOrder(LongStream seeds) {
     assertThat(seeds)
         .allSatisfy(
             seed ->
-                assertThat(orderOfDestruction(seed, true))
+                assertThat(orderOfDestruction(seed, true, false))
                     .as("seed %d", seed)
-                    .isEqualTo(orderOfDestruction(seed, false)));
+                    .isEqualTo(orderOfDestruction(seed, false, false)));
   }
 
-  private List<String> orderOfDestruction(long seed, boolean starter) {
+  private List<String> orderOfDestruction(long seed, boolean starter, boolean delegate) {
     var application = new AtomicReference<RandomApplication>();
     (starter ? withStarter : plain)
         .withInitializer(
             context -> {
               var beans = (DefaultListableBeanFactory) context.getBeanFactory();
               application.set(new RandomApplication(seed, beans, starter));
+              if (delegate) {
+                application.get().addDelegate();
+              }
             })
         .run(
             context -> {

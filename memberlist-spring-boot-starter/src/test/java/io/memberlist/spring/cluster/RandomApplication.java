@@ -1,5 +1,6 @@
 package io.memberlist.spring.cluster;
 
+import io.memberlist.AliveDelegate;
 import io.memberlist.Memberlist;
 import io.memberlist.cluster.Ownership;
 import io.memberlist.spring.autoconfigure.NodeTags;
@@ -10,6 +11,7 @@ import java.util.Random;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.DependencyDescriptor;
 import org.springframework.beans.factory.config.RuntimeBeanReference;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
@@ -50,6 +52,28 @@ final class RandomApplication {
     for (int i = 0; i < size; i++) {
       define("bean" + i);
     }
+    wrapSomeBeans();
+  }
+
+  /** Has a post-processor put wrappers without a destroy method in the place of some beans. */
+  private void wrapSomeBeans() {
+    var wrapped = random.ints(size / 2, 0, size).mapToObj(i -> "bean" + i).toList();
+    beans.setAllowRawInjectionDespiteWrapping(true);
+    beans.addBeanPostProcessor(
+        new BeanPostProcessor() {
+          @Override
+          public Object postProcessAfterInitialization(Object bean, String name) {
+            return bean instanceof Service && wrapped.contains(name) ? new Service() {} : bean;
+          }
+        });
+  }
+
+  /** Adds a delegate, through which the node needs one of the beans and all that it refers to. */
+  void addDelegate() {
+    var definition = new RootBeanDefinition(AliveDelegate.class, () -> peer -> {});
+    var needed = "bean" + random.nextInt(size);
+    beans.registerBeanDefinition("admission", definition);
+    beans.registerDependentBean(needed, "admission");
   }
 
   /** Spring records the dependency behind a lazy reference at its first use. */
