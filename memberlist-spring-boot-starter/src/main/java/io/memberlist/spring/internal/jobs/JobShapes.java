@@ -1,6 +1,8 @@
 package io.memberlist.spring.internal.jobs;
 
 import io.memberlist.spring.cluster.RunOnCoordinator;
+import io.memberlist.spring.event.MemberlistEvent;
+import io.memberlist.spring.event.NodeFailedEvent;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
@@ -93,6 +95,20 @@ public final class JobShapes {
     return methods.stream()
         .filter(method -> isGuarded(method) && eventTypes(method).stream().anyMatch(event))
         .toList();
+  }
+
+  /**
+   * Returns the guarded listeners of members that go, unless a schedule makes up for a lost call.
+   */
+  public List<Method> guardedDepartureListeners() {
+    return guardedListeners(JobShapes::reportsDepartures).stream()
+        .filter(method -> !isScheduled(method))
+        .toList();
+  }
+
+  private static boolean reportsDepartures(Class<?> event) {
+    return MemberlistEvent.class.isAssignableFrom(event)
+        && event.isAssignableFrom(NodeFailedEvent.class);
   }
 
   /** Returns the guarded methods that Spring calls when it creates or destroys the bean. */
