@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.memberlist.spring.test.TestApplication;
+import java.lang.annotation.Repeatable;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -15,6 +18,7 @@ import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.event.EventListener;
+import org.springframework.messaging.handler.annotation.MessageMapping;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -33,6 +37,19 @@ class SkippedCallsTest {
   record Ordered(int id) {}
 
   record Local() {}
+
+  /** Declared like the listener annotations of JMS, Kafka and RabbitMQ. */
+  @MessageMapping
+  @Repeatable(QueueListeners.class)
+  @Retention(RetentionPolicy.RUNTIME)
+  @interface QueueListener {
+    String queue();
+  }
+
+  @Retention(RetentionPolicy.RUNTIME)
+  @interface QueueListeners {
+    QueueListener[] value();
+  }
 
   @EnableScheduling
   @EnableAsync(proxyTargetClass = true)
@@ -86,6 +103,18 @@ class SkippedCallsTest {
     @EventListener
     @RunOnCoordinator
     public void local(Local event) {}
+
+    @QueueListener(queue = "invoices")
+    @RunOnCoordinator
+    public void book() {}
+
+    @QueueListener(queue = "invoices")
+    @QueueListener(queue = "refunds")
+    @RunOnCoordinator
+    public void bookBoth() {}
+
+    @QueueListener(queue = "invoices")
+    public void bookAnywhere() {}
   }
 
   @RestController
@@ -136,6 +165,7 @@ class SkippedCallsTest {
           .until(first.context().getBean(MemberlistCoordinator.class)::isCoordinator);
       first.postNothing("/export");
       first.context().getBean(Work.class).bill();
+      first.context().getBean(Work.class).book();
       assertThat(output).doesNotContain("was skipped");
       assertThat(warnings(output, "mail"))
           .singleElement()
@@ -155,6 +185,9 @@ class SkippedCallsTest {
           second.context().publishEvent(new Local());
           work.bill();
           work.switchedOff();
+          work.book();
+          work.bookBoth();
+          work.bookAnywhere();
           second.postNothing("/export");
         }
 
@@ -176,6 +209,13 @@ class SkippedCallsTest {
                         .asString()
                         .contains("web request");
                   }
+                  for (var method : List.of("book", "bookBoth")) {
+                    assertThat(warnings(output, method))
+                        .as(method)
+                        .singleElement()
+                        .asString()
+                        .contains("only if every instance gets every message");
+                  }
                   assertThat(warnings(output, "bill"))
                       .singleElement()
                       .asString()
@@ -190,7 +230,7 @@ class SkippedCallsTest {
                       .asString()
                       .contains("switched off", "never matches");
                 });
-        for (var method : List.of("often", "everywhere", "local")) {
+        for (var method : List.of("often", "everywhere", "local", "bookAnywhere")) {
           assertThat(warnings(output, method)).isEmpty();
         }
       }
