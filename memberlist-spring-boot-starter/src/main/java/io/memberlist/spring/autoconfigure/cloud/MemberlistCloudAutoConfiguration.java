@@ -1,6 +1,7 @@
 package io.memberlist.spring.autoconfigure.cloud;
 
 import io.memberlist.Memberlist;
+import io.memberlist.spring.autoconfigure.MemberlistProperties;
 import io.memberlist.spring.autoconfigure.NodeTags;
 import io.memberlist.spring.autoconfigure.announce.ServiceAnnouncement;
 import io.memberlist.spring.discovery.MemberlistServiceRegistry;
@@ -82,6 +83,12 @@ public final class MemberlistCloudAutoConfiguration {
         ObjectProvider<ServiceAnnouncement> announcement,
         Environment environment) {
       return new TagRefresh(memberlist, tags, announcement, environment);
+    }
+
+    @Bean
+    RefreshWarning memberlistRefreshWarning(
+        Memberlist memberlist, MemberlistProperties properties, Environment environment) {
+      return new RefreshWarning(memberlist, properties, environment);
     }
   }
 }
