@@ -1,0 +1,98 @@
+package io.memberlist.spring.test;
+
+import io.memberlist.cluster.Ownership;
+import io.memberlist.spring.cluster.ClusterEvent;
+import io.memberlist.spring.cluster.RunOnCoordinator;
+import io.memberlist.spring.request.ClusterRequest;
+import io.memberlist.spring.request.ClusterRequestHandler;
+import io.memberlist.spring.request.Question;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import javax.sql.DataSource;
+import org.h2.jdbcx.JdbcDataSource;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.EventListener;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.web.socket.config.annotation.EnableWebSocketMessageBroker;
+import org.springframework.web.socket.config.annotation.StompEndpointRegistry;
+import org.springframework.web.socket.config.annotation.WebSocketMessageBrokerConfigurer;
+
+/** An application that has every feature of the starter switched on. */
+public final class AllFeatures {
+
+  public static final String KEY = "MDEyMzQ1Njc4OWFiY2RlZg==";
+
+  private AllFeatures() {}
+
+  @ClusterEvent("all-features-sold")
+  record Sold(String sku) {}
+
+  @ClusterRequest("all-features-stock")
+  record Stock(String sku) implements Question<Integer> {}
+
+  @EnableCaching
+  @EnableScheduling
+  @EnableWebSocketMessageBroker
+  static class Infrastructure implements WebSocketMessageBrokerConfigurer {
+
+    @Override
+    public void registerStompEndpoints(StompEndpointRegistry registry) {
+      registry.addEndpoint("/chat");
+    }
+
+    @Bean
+    CacheManager cacheManager() {
+      return new ConcurrentMapCacheManager("prices");
+    }
+
+    @Bean
+    DataSource dataSource() {
+      var database = new JdbcDataSource();
+      database.setURL("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+      return database;
+    }
+  }
+
+  static class Work {
+
+    Work(ObjectProvider<Ownership> ownership) {
+      ownership.ifAvailable(each -> each.shards("tenants", 8));
+    }
+
+    @Scheduled(cron = "0 0 2 1 1 *")
+    @RunOnCoordinator
+    public void report() {}
+
+    @EventListener
+    public void sold(Sold event) {}
+
+    @ClusterRequestHandler
+    public Integer stock(Stock question) {
+      return 1;
+    }
+  }
+
+  /** Starts it with a further configuration class and further properties. */
+  public static TestApplication start(Class<?> configuration, String... properties) {
+    var all =
+        new ArrayList<>(
+            List.of(
+                "spring.application.name=shop",
+                "spring.cloud.bus.enabled=true",
+                "memberlist.secret-key=" + KEY,
+                "memberlist.cache-eviction.enabled=true",
+                "memberlist.encryption.rotation.enabled=true",
+                "memberlist.join.jdbc.enabled=true",
+                "memberlist.ui.enabled=true",
+                "memberlist.websocket.enabled=true"));
+    all.addAll(List.of(properties));
+    return TestApplication.start(
+        List.of(Infrastructure.class, Work.class, configuration), all.toArray(String[]::new));
+  }
+}
