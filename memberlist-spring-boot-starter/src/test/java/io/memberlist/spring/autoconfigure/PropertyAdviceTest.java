@@ -42,6 +42,10 @@ class PropertyAdviceTest {
   @CsvSource({
     "memberlist.seeds, memberlist.join.seeds",
     "memberlist.join.seed, memberlist.join.seeds",
+    "memberlist.lable, memberlist.label",
+    "memberlist.nmae, memberlist.name",
+    "memberlist.tgas, memberlist.tags",
+    "memberlist.join.sedes, memberlist.join.seeds",
     "memberlist.presets, memberlist.preset",
     "spring.memberlist.join.seeds, memberlist.join.seeds",
     "spring.cloud.memberlist.seeds, memberlist.join.seeds",

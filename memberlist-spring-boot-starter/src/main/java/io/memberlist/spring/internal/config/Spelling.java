@@ -23,6 +23,16 @@ public final class Spelling {
     return name.toLowerCase(Locale.ROOT).replaceAll("\\p{Punct}", "");
   }
 
+  /** Returns the edit distance, in which one swap of neighbouring letters counts as one mistake. */
+  static int mistakes(String typed, String known) {
+    int fewest = editDistance(typed, known);
+    for (int i = 1; i < typed.length(); i++) {
+      var swapped = new StringBuilder(typed).deleteCharAt(i).insert(i - 1, typed.charAt(i));
+      fewest = Math.min(fewest, 1 + editDistance(swapped.toString(), known));
+    }
+    return fewest;
+  }
+
   /** Returns the Levenshtein distance. */
   static int editDistance(String a, String b) {
     var row = new int[b.length() + 1];
