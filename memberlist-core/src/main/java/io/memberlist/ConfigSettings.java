@@ -19,7 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @param <B> the builder
  */
 abstract class ConfigSettings<B extends ConfigSettings<B>> {
-  final Object[] values;
+
+  // Transient, so that a JSON mapper that reads fields does not reach the encryption keys.
+  final transient Object[] values;
 
   ConfigSettings(Object[] values) {
     this.values = values;

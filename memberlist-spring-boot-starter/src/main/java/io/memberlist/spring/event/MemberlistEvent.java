@@ -25,7 +25,7 @@ public abstract class MemberlistEvent extends ApplicationEvent {
     this.sequence = origin.sequence();
   }
 
-  // The source leads to the encryption key, so annotations hide it from every mapper of Jackson 2
+  // The source is a bean and no data, so annotations hide it from every mapper of Jackson 2
   // and 3. On a public type they must have no elements, or users without Jackson get a warning
   // from their compiler.
   @JsonIgnore

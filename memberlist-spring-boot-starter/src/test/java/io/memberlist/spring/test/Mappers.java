@@ -1,10 +1,14 @@
 package io.memberlist.spring.test;
 
+import static org.springframework.test.util.ReflectionTestUtils.getField;
 import static org.springframework.test.util.ReflectionTestUtils.invokeMethod;
 
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.PropertyAccessor;
 import org.springframework.beans.BeanUtils;
 import org.springframework.boot.SpringBootVersion;
 import org.springframework.util.ClassUtils;
+import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.ser.std.ToStringSerializer;
@@ -43,8 +47,29 @@ public final class Mappers {
     return invokeMethod(mapper, "findAndRegisterModules");
   }
 
+  /** One that reads private fields, and goes on after an object that has none. */
+  public static Object readingFields(Visibility getters, boolean annotations) {
+    if (!JACKSON_2) {
+      return JsonMapper.builder()
+          .changeDefaultVisibility(
+              all -> all.withFieldVisibility(Visibility.ANY).withGetterVisibility(getters))
+          .configure(MapperFeature.USE_ANNOTATIONS, annotations)
+          .build();
+    }
+    Object mapper = invokeMethod(plain(), "findAndRegisterModules");
+    invokeMethod(mapper, "setVisibility", PropertyAccessor.FIELD, Visibility.ANY);
+    invokeMethod(mapper, "setVisibility", PropertyAccessor.GETTER, getters);
+    invokeMethod(
+        mapper, "configure", getField(type("SerializationFeature"), "FAIL_ON_EMPTY_BEANS"), false);
+    return invokeMethod(
+        mapper, "configure", getField(type("MapperFeature"), "USE_ANNOTATIONS"), annotations);
+  }
+
   private static Object create(String name) {
-    return BeanUtils.instantiateClass(
-        ClassUtils.resolveClassName("com.fasterxml.jackson.databind." + name, null));
+    return BeanUtils.instantiateClass(type(name));
+  }
+
+  private static Class<?> type(String name) {
+    return ClassUtils.resolveClassName("com.fasterxml.jackson.databind." + name, null);
   }
 }

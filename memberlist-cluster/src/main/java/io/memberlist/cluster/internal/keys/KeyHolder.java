@@ -40,7 +40,9 @@ public final class KeyHolder {
   private final Newcomers newcomers;
 
   private long ticket;
-  private List<byte[]> keysAtClaim = List.of();
+
+  // Transient, so that a JSON mapper that reads fields does not reach the encryption keys.
+  private transient List<byte[]> keysAtClaim = List.of();
 
   /** The keys after the last step. A change from elsewhere voids the ticket. */
   private Keyring.@Nullable Snapshot expected;

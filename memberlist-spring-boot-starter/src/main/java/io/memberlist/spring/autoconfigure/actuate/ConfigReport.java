@@ -21,7 +21,10 @@ import org.springframework.core.env.Environment;
 final class ConfigReport {
 
   private final Memberlist memberlist;
-  private final MemberlistProperties properties;
+
+  // Transient, so that a JSON mapper that reads fields does not reach the encryption keys.
+  private final transient MemberlistProperties properties;
+
   private final Environment environment;
 
   ConfigReport(Memberlist memberlist, MemberlistProperties properties, Environment environment) {
