@@ -106,6 +106,13 @@ class ReadmeStartTest {
     return blocks(language, README).findFirst().orElseThrow();
   }
 
+  private static String commandsThatStartTheInstances() {
+    return blocks("shell", README)
+        .filter(block -> block.contains("java -jar"))
+        .findFirst()
+        .orElseThrow();
+  }
+
   @BeforeEach
   void build() throws IOException {
     host = ReadersProject.ownLoopbackAddress();
@@ -140,7 +147,7 @@ class ReadmeStartTest {
 
   @Test
   void threeInstancesThatStartTogetherListEachOtherAndShareEvictions() throws Exception {
-    paste(firstBlock("shell") + "wait");
+    paste(commandsThatStartTheInstances() + "wait");
 
     var printed = JSON.readTree(firstBlock("json"));
     var curl = Pattern.compile("`curl localhost:(\\d+)(\\S+)`").matcher(README);

@@ -99,7 +99,7 @@ class ReadmeTableTest {
   }
 
   private static String firstYaml() {
-    return README.split("```(yaml)?\n", 3)[1];
+    return README.split("```yaml\n", 2)[1].split("```", 2)[0];
   }
 
   /** Only the addresses differ from the README, so that the test stays off others' ports. */
