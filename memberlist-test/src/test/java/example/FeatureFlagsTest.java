@@ -40,6 +40,8 @@ class FeatureFlagsTest implements NodeConfigurer {
     assertThat(cluster).hasNoFailures();
   }
 
+  // end::example[]
+
   @Test
   void concurrentChangesEndAlikeEverywhere(VirtualCluster cluster) {
     flags.get("node-1").set("dark-mode", true);
@@ -83,4 +85,3 @@ class FeatureFlagsTest implements NodeConfigurer {
         () -> flags.values().stream().allMatch(each -> each.isOn("dark-mode")), ofSeconds(30));
   }
 }
-// end::example[]

@@ -22,6 +22,11 @@ import org.jspecify.annotations.Nullable;
  *   ...
  * }
  * }</pre>
+ *
+ * <p>By default, the pause between attempts begins at 1 s and doubles up to 30 s, and the join
+ * never gives up. The default listener logs a failed attempt at INFO for the first 30 seconds,
+ * because the seeds may still be starting, and as a warning after that. A failure that waiting
+ * cannot fix, such as a wrong key or a name that is taken, is a warning at once.
  */
 public final class RetryingJoin implements AutoCloseable {
 

@@ -10,6 +10,19 @@ import org.springframework.context.ApplicationEvent;
  * slow one delays neither evictions nor cluster events.
  *
  * <p>It is not published for a clear that the application asks for, here or on another instance.
+ *
+ * <p>The failure of an instance of <em>another</em> application clears the caches only in two
+ * cases. Either that instance has evicted from a cache that both applications share, or this
+ * instance was itself paused or unreachable within the last minute (60 times {@code
+ * memberlist.probe-interval}).
+ *
+ * <p>If this instance learns from the others that it has missed one particular eviction of a
+ * stopped instance, it clears only the cache concerned. The cause is then {@link
+ * Gap.Cause#SENDER_FAILED}.
+ *
+ * <p>An instance that may have missed evictions clears each cache at most once a second. A clear
+ * that another instance sends, as for {@code allEntries = true}, is applied at most five times a
+ * second to each cache.
  */
 public final class CacheClearedEvent extends ApplicationEvent {
   private static final long serialVersionUID = 1L;

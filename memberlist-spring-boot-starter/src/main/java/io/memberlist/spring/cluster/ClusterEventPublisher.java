@@ -46,6 +46,9 @@ public interface ClusterEventPublisher {
    * Returns a publisher whose events go only to the instances of one application, including this
    * instance if it is one of them.
    *
+   * <p>If the application has no instance, an event counts as {@code unsent}, as described for
+   * {@link #to(Node)}.
+   *
    * @param application its {@code spring.application.name}, or the {@code
    *     memberlist.discovery.service-id} that replaces it; case is ignored
    * @throws UnsupportedOperationException if this publisher cannot address its events
@@ -57,6 +60,12 @@ public interface ClusterEventPublisher {
 
   /**
    * Returns a publisher whose events go only to one member, which may be the local node.
+   *
+   * <p>If the member has left or was declared dead, the publisher logs that and counts the event as
+   * {@code unsent} in the meter {@code memberlist.cluster.events}. The event can arrive all the
+   * same, because the publisher keeps it for 60 s: a receiver that is still running gets it if it
+   * makes contact in that time. An instance that starts after the event was published does not get
+   * it. If you publish such an event again, make its listeners safe to repeat.
    *
    * @throws UnsupportedOperationException if this publisher cannot address its events
    */

@@ -17,6 +17,14 @@ import org.springframework.aot.hint.annotation.Reflective;
  *
  * <p>The method runs at most once for each request, on several threads at a time. It may block, and
  * may ask in turn.
+ *
+ * <p>An instance runs up to {@code memberlist.requests.handlers} handlers at a time. Further
+ * requests wait, and are not handled if their time runs out meanwhile. So that slow requests cannot
+ * block all others, each type of request that has no running handler may start one beyond the
+ * limit. The exception is a limit of 1, under which only one handler ever runs.
+ *
+ * <p>A handler that sends a request itself and blocks for the answer does not count towards that
+ * limit meanwhile, but it still occupies a thread. Return the future instead of waiting for it.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)

@@ -78,7 +78,7 @@ class DeclaredApiTest {
     try (var pages = Files.newDirectoryStream(ROOT.resolve("docs"), "*.md")) {
       for (var page : pages) {
         // This page names what has changed, which does not explain what a type is for.
-        if (!page.endsWith("upgrading.md")) {
+        if (!page.endsWith("releases.md")) {
           text.append(Files.readString(page));
         }
       }

@@ -86,8 +86,11 @@ class TestingPageTest {
     var source = Pages.read(Pages.ROOT.resolve(file));
     var example = source.substring(source.indexOf(BEGIN) + BEGIN.length(), source.indexOf(END));
 
+    // An example that begins with its class ends before that class does.
+    var end = example.contains("\nclass ") ? "\n}\n```\n" : "\n```\n";
+
     assertThat(example).contains("@Test");
     assertThat(Pages.read(PAGE))
-        .contains("```java\n" + example.stripTrailing().stripIndent() + "\n```\n");
+        .contains("```java\n" + example.stripTrailing().stripIndent() + end);
   }
 }
