@@ -217,12 +217,12 @@ public class MemberlistProperties extends MemberlistConfigProperties {
   /** Joining the cluster at startup. */
   public static class Join {
 
-    /** Members to join at start: [name/]host[:port]. Names are looked up again for each attempt. */
+    /** Members to join at startup: [name/]host[:port]. Names are looked up again for each attempt. */
     private List<String> seeds = new ArrayList<>();
 
     private List<String> typedSeeds = List.of();
 
-    /** Whether the start waits for the first successful join, and fails without one. */
+    /** Whether startup waits for the first successful join, and fails without one. */
     private boolean failFast = false;
 
     /** How long startup waits with fail-fast. */

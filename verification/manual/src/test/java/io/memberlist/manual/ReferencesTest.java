@@ -32,6 +32,7 @@ class ReferencesTest {
   private static final Pattern LINK =
       Pattern.compile("]\\(([^)\\s]+)\\)|(?:src|srcset|href)=\"([^\"]+)\"");
   private static final Pattern HEADING = Pattern.compile("(?m)^#{1,6} (.+)$");
+  private static final Pattern ANCHOR = Pattern.compile("<a id=\"([^\"]+)\">");
   private static final Pattern NAME =
       Pattern.compile("(?<![\\w.])memberlist\\.[a-z][a-z0-9.-]*[a-z0-9](?![(\\w])");
   private static final Path PROTOCOL = ROOT.resolve("docs/dev/protocol.md");
@@ -78,7 +79,7 @@ class ReferencesTest {
   }
 
   @Test
-  void everySectionOfTheLimitsBeginsWithWhatCanFailInSilence() {
+  void everySectionOfTheLimitsBeginsWithWhatCanFailSilently() {
     var sections = Stream.of(Pages.read("limits.md").split("(?m)^## ")).skip(1);
 
     assertThat(sections)
@@ -87,7 +88,7 @@ class ReferencesTest {
             section ->
                 assertThat(section.lines().filter(line -> line.matches("(#|- |\\|).*")))
                     .as(section.lines().findFirst().orElseThrow())
-                    .startsWith("### What can fail in silence"));
+                    .startsWith("### What can fail silently"));
   }
 
   private static String target(MatchResult link) {
@@ -185,6 +186,7 @@ class ReferencesTest {
                 unique = anchor + "-" + ++number;
               }
             });
+    ANCHOR.matcher(text).results().forEach(anchor -> anchors.add(anchor.group(1)));
     return anchors;
   }
 

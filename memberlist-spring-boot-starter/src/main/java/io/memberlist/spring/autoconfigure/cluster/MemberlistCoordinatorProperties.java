@@ -11,7 +11,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 @ConfigurationProperties("memberlist.coordinator")
 public class MemberlistCoordinatorProperties implements CheckedProperties {
 
-  /** How long there is no coordinator after a start or after the coordinator has failed. */
+  /** How long there is no coordinator after startup or after the coordinator has failed. */
   private Duration settleTime = Duration.ofSeconds(5);
 
   /** Minimum number of instances that the coordinator must reach, itself included. */
@@ -24,7 +24,7 @@ public class MemberlistCoordinatorProperties implements CheckedProperties {
   private Duration maxLateness = Duration.ofMinutes(10);
 
   /**
-   * How long after its start an instance holds scheduled jobs back while it has reached none of the
+   * How long after startup an instance holds scheduled jobs back while it has reached none of the
    * other members that its seeds name. 0 switches that off.
    */
   private Duration joinWait = Duration.ofMinutes(1);

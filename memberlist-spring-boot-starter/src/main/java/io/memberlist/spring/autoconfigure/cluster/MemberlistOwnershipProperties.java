@@ -18,7 +18,7 @@ public class MemberlistOwnershipProperties {
   private Duration takeoverDelay = Duration.ofSeconds(1);
 
   /**
-   * Minimum number of instances, this one included, that must be in touch for it to own keys. With
+   * Minimum number of instances, this one included, that must be reachable for it to own keys. With
    * more than half of them, only one side of a partition has owners.
    */
   private int minMembers = 1;
