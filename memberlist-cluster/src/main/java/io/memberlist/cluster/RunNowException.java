@@ -7,17 +7,27 @@ public final class RunNowException extends RuntimeException {
 
   /** What went wrong. Only after {@link #INSTANCE_GONE} may the job have run. */
   public enum Reason {
-    /** No instance has ever been seen to schedule a job of that name. In Spring, no {@code @Scheduled @RunOnCoordinator} method has that name, or its schedule is switched off with the cron {@code -}. */
+    /**
+     * No instance has ever been seen to schedule a job of that name. In Spring, no
+     * {@code @Scheduled @RunOnCoordinator} method has that name, or its schedule is switched off
+     * with the cron {@code -}.
+     */
     UNKNOWN_JOB,
     /** No instance has the job at the moment, as in the first seconds after startup or a crash. */
     NO_INSTANCE,
     /** A run of the job is in progress. */
     ALREADY_RUNNING,
-    /** The job's instance takes no orders from others, because anybody could send them. In Spring, it has neither a key nor {@code memberlist.trusted-network=true}. */
+    /**
+     * The job's instance takes no orders from others, because anybody could send them. In Spring,
+     * it has neither a key nor {@code memberlist.trusted-network=true}.
+     */
     NOT_TRUSTED,
     /** The job's instance runs a version that cannot start a job on demand. */
     TOO_OLD,
-    /** The job's instance or this one went away before the outcome was known. That includes 30 s without a sign of life from the job's instance, so the job may still be running there. */
+    /**
+     * The job's instance or this one went away before the outcome was known. That includes 30 s
+     * without a sign of life from the job's instance, so the job may still be running there.
+     */
     INSTANCE_GONE
   }
 

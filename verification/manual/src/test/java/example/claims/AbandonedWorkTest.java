@@ -52,7 +52,9 @@ class AbandonedWorkTest {
 
   /** They are an application of their own, because the test's instance cannot be killed. */
   private static List<TestInstance> threeWorkers(TestCluster cluster) {
-    String[] properties = {"spring.application.name=worker", "memberlist.coordinator.min-members=2"};
+    String[] properties = {
+      "spring.application.name=worker", "memberlist.coordinator.min-members=2"
+    };
     var workers = Stream.generate(() -> cluster.startInstance(properties)).limit(3).toList();
     var names = workers.stream().map(TestInstance::name).toList();
     workers.forEach(worker -> worker.bean(Table.class).holders.addAll(names));

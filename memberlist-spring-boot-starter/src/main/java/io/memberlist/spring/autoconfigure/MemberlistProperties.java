@@ -217,7 +217,9 @@ public class MemberlistProperties extends MemberlistConfigProperties {
   /** Joining the cluster at startup. */
   public static class Join {
 
-    /** Members to join at startup: [name/]host[:port]. Names are looked up again for each attempt. */
+    /**
+     * Members to join at startup: [name/]host[:port]. Names are looked up again for each attempt.
+     */
     private List<String> seeds = new ArrayList<>();
 
     private List<String> typedSeeds = List.of();

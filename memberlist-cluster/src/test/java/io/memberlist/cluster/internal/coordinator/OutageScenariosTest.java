@@ -11,7 +11,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * What {@code docs/jobs.md} says of a run in a crash, in a split network, and while all instances
- * are down. Periodic jobs have a period of 100 s, and their times are seconds since the first start.
+ * are down. Periodic jobs have a period of 100 s, and their times are seconds since the first
+ * start.
  */
 class OutageScenariosTest extends Scene {
 
