@@ -47,7 +47,7 @@ class CampaignTest {
    */
   @ParameterizedTest
   @ValueSource(longs = {113222, 113468, 114531, 114876})
-  void seedsThatFailedOnceStillPass(long seed) {
+  void viewsConvergeDespiteAReservedNameOrAFailedJoin(long seed) {
     assertThat(CampaignRun.run(seed, 16, null).convergence()).isPositive();
   }
 

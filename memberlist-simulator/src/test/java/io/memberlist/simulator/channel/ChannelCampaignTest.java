@@ -111,15 +111,15 @@ class ChannelCampaignTest {
   }
 
   /**
-   * In 102 a late member got its gap in the wrong place, 149 has clocks that drift, in 252 a new
-   * process pauses before its first answer, in 691 one answers slowly after its predecessor has
+   * In 102 a late member must get its gap in the right place, 149 has clocks that drift, in 252 a
+   * new process pauses before its first answer, in 691 one answers slowly after its predecessor has
    * left, in 3300 and 4973 a stalled relay delivers the frames of a process that has been replaced,
    * and in 4665 sender and receiver stall in turn.
    */
   @Tag("long")
   @ParameterizedTest
   @ValueSource(longs = {102, 149, 252, 691, 3300, 4665, 4973})
-  void seedsThatFailedOnceStillPass(long seed) {
+  void channelsKeepTheirPromisesInRareRaces(long seed) {
     assertThat(stormy(seed, UnaryOperator.identity()).deliveries()).isPositive();
   }
 
@@ -135,7 +135,7 @@ class ChannelCampaignTest {
   @Tag("long")
   @ParameterizedTest
   @ValueSource(longs = {339, 540})
-  void rollingRestartsThatFailedOnceStillHaveNoGap(long seed) {
+  void aReturnAfterAPartlyForgottenLeaveCausesNoGap(long seed) {
     assertNoGap(seed, Set.of(Fault.ROLLING_RESTART));
   }
 

@@ -8,9 +8,9 @@ import java.lang.annotation.Target;
 import org.springframework.context.annotation.Conditional;
 
 /**
- * Matches unless the given auto-configuration is excluded. On a nested configuration that used to
- * be standalone, it lets users exclude just that part by its old name. Without a value, it keeps an
- * excluded auto-configuration inactive even when a deprecated one imports it.
+ * Matches unless the given auto-configuration is excluded. On a nested configuration, it lets users
+ * exclude just that part by the name of the auto-configuration that stands for it. Without a value,
+ * it keeps an excluded auto-configuration inactive even when a deprecated one imports it.
  *
  * @hidden
  */
@@ -20,6 +20,6 @@ import org.springframework.context.annotation.Conditional;
 @Conditional(OnNotExcludedCondition.class)
 public @interface ConditionalOnNotExcluded {
 
-  /** The former standalone auto-configuration; defaults to the annotated class. */
+  /** The auto-configuration that users can exclude; defaults to the annotated class. */
   Class<?>[] value() default {};
 }
