@@ -1,4 +1,10 @@
-/** Finds what an application still does per instance. */
+/**
+ * Finds what an application still does per instance.
+ *
+ * <p>{@code Advice} decides when the advice is logged, and {@code Checks} lists what it looks for
+ * and what it says. {@code Jobs}, {@code LocalData} and {@code WebBeans} inspect the beans, and
+ * {@code OwnBeans} tells the application's beans from those of libraries.
+ */
 @NullMarked
 package io.memberlist.spring.internal.advice;
 

@@ -1,4 +1,8 @@
-/** Adapts the ownership of {@code memberlist-cluster} to Spring. */
+/**
+ * Adapts the ownership of {@code memberlist-cluster} to Spring.
+ *
+ * <p>{@code SoleInstance}, in the parent package, lets a test's only instance own all keys at once.
+ */
 @NullMarked
 package io.memberlist.spring.internal.ownership;
 

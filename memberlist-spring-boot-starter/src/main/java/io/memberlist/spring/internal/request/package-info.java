@@ -1,4 +1,10 @@
-/** Adapts requests to Spring: their handlers, payloads, meters and traces. */
+/**
+ * Adapts requests to Spring: their handlers, payloads, meters and traces.
+ *
+ * <p>Start at {@code NodeRequests}. Requests are activated when {@code ClusterRequests} is injected
+ * or {@code HandlerScan} finds a handler. {@code Traces}, in the parent package, carries a trace
+ * for requests and for events.
+ */
 @NullMarked
 package io.memberlist.spring.internal.request;
 

@@ -1,4 +1,14 @@
-/** Finds the caller's transaction, blocking or reactive, and holds tasks back until it ends. */
+/**
+ * Finds the caller's transaction, blocking or reactive, and holds tasks back until it ends.
+ *
+ * <p>After the commit, a blocking transaction sends its evictions before its events. {@code
+ * EvictingCall} keeps the events back until the method's annotations have evicted.
+ *
+ * <p>In reactive code, {@code SubscriberTransactions} serves {@code ReactiveClusterEventPublisher},
+ * and {@code CommitRepeats} repeats evictions. {@code HookedTransactions} is the only class that
+ * uses {@code memberlist-spring-boot-reactor}, through {@code ReactorHooks} and {@code
+ * TransactionObserver}. The starter's tests cover that module.
+ */
 @NullMarked
 package io.memberlist.spring.internal.transaction;
 

@@ -1,4 +1,10 @@
-/** Connects the simple STOMP brokers of an application's instances. */
+/**
+ * Connects the simple STOMP brokers of an application's instances.
+ *
+ * <p>{@code Handling} runs the application's interceptors before a message is relayed, and {@code
+ * LocalBroker} decides who gets it on the other instances. {@code ClientOrder} and {@code
+ * PublishOrder} keep the order on the way in and out.
+ */
 @NullMarked
 package io.memberlist.spring.internal.websocket;
 

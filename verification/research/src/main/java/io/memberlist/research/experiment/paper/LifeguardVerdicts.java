@@ -141,7 +141,21 @@ final class LifeguardVerdicts {
     return results.sumOfMeans(point -> is(point, lifeguard, alpha), measure);
   }
 
-  /** Compares the runs of the same situation and seed. */
+  /**
+   * Returns by how much the false deaths with all three mechanisms exceed 1.1 times those with
+   * confirmations alone, for each pair of runs with the same situation and seed.
+   *
+   * <p>In the quick profile, these deaths come from the situation in which 16 members are blocked
+   * for 16 s at a time, and vary from 0 to 37 between runs. Over the seeds 1 to 100, no difference
+   * shows: confirmations alone have 883 and all three mechanisms 936, a ratio of 1.06 with a 95 %
+   * interval of 0.86 to 1.32. Yet a single run exceeds the limit for 52 of those seeds.
+   *
+   * <p>The quick profile therefore runs that situation 32 times with each of the two, which takes
+   * one CPU minute, and fails if the mean excess is above three standard errors. Resampling the 100
+   * runs shows that the gate fails by chance for about one seed in 500. It catches a doubling of
+   * false deaths in about half of the cases, and a tripling in 96 %. Only the full profile holds
+   * the sum itself to 1.1.
+   */
   private SampleStatistics excessOverSuspicion() {
     var excess = DoubleStream.builder();
     for (var point : results.points(each -> is(each, Lifeguard.ALL, 5))) {
