@@ -176,6 +176,7 @@ class ReadmeStartTest {
             .until(() -> get(reader, "/price/" + sku).equals("12"));
       }
     }
+    ReadersProject.assertNoWarningOfMisuse(console());
   }
 
   /** Names and addresses differ by machine, so they only have to be of the same form. */

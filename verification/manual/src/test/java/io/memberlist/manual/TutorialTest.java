@@ -76,6 +76,9 @@ class TutorialTest {
     }
 
     assertThat(checked).isGreaterThan(5);
+    for (var log : logsByPort.values()) {
+      ReadersProject.assertNoWarningOfMisuse(Files.readString(log));
+    }
   }
 
   @AfterEach
