@@ -36,6 +36,7 @@ import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
@@ -98,6 +99,27 @@ class CacheEvictionTest {
     for (var key : keys) {
       cache(application, "prices").put(key, "price");
     }
+  }
+
+  /** A rollback does not undo the change of a method with {@code REQUIRES_NEW}, for example. */
+  @Test
+  void aRollbackSendsWhatThisInstanceHasEvicted() {
+    fill(b, "deferred", "immediate", "plain");
+    var caches = a.context().getBean(CacheEvictions.class);
+    var decorator = new TransactionAwareCacheDecorator(cache(a, "prices"));
+    var aware = (Cache) caches.postProcessAfterInitialization(decorator, "aware");
+
+    new TransactionTemplate(new NoDatabase())
+        .executeWithoutResult(
+            status -> {
+              aware.evict("deferred");
+              aware.evictIfPresent("immediate");
+              cache(a, "prices").evict("plain");
+              status.setRollbackOnly();
+            });
+
+    await().until(() -> !has(b, "immediate") && !has(b, "plain"));
+    assertThat(has(b, "deferred")).isTrue();
   }
 
   /**

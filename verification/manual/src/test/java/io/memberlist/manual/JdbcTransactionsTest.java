@@ -126,7 +126,7 @@ class JdbcTransactionsTest {
     Runnable body =
         () -> {
           change("event");
-          Transactions.unlessRolledBack(() -> sent.add("eviction"));
+          Transactions.evictUnlessRolledBack(() -> sent.add("eviction"));
           jdbc.execute(cut);
         };
 
@@ -181,7 +181,7 @@ class JdbcTransactionsTest {
           @Override
           protected void doCommit(DefaultTransactionStatus status) {
             send("event");
-            Transactions.unlessRolledBack(() -> sent.add("eviction"));
+            Transactions.evictUnlessRolledBack(() -> sent.add("eviction"));
             super.doCommit(status);
             throw new DataAccessResourceFailureException("no answer");
           }

@@ -92,7 +92,7 @@ class R2dbcTransactionsTest {
   }
 
   private Mono<Void> eviction() {
-    return Mono.fromRunnable(() -> Transactions.unlessRolledBack(() -> sent.add("eviction")));
+    return Mono.fromRunnable(() -> Transactions.evictUnlessRolledBack(() -> sent.add("eviction")));
   }
 
   private Mono<Void> transaction(int propagation, boolean commit, Mono<?> body) {

@@ -58,7 +58,7 @@ final class DataRegion implements Region {
     }
     var result = call.proceed();
     if (call.name().equals("clear")) {
-      owner.sendAfterCommit(target.getName(), null);
+      owner.sendAfterCompletion(target.getName(), null);
     } else if (result instanceof CachedDomainDataAccess access
         && call.arguments()[0] instanceof NavigableRole navigable) {
       var role = navigable.getFullPath();
@@ -85,8 +85,9 @@ final class DataRegion implements Region {
         case "afterUpdate", "unlockItem" ->
             owner.send(name, textOrClear(arguments[1], access, role, tenantOf(arguments[0])));
         case "unlockRegion" -> owner.send(name, null);
-        case "evict" -> owner.sendAfterCommit(name, textOrClear(arguments[0], access, role, null));
-        case "evictAll" -> owner.sendAfterCommit(name, null);
+        case "evict" ->
+            owner.sendAfterCompletion(name, textOrClear(arguments[0], access, role, null));
+        case "evictAll" -> owner.sendAfterCompletion(name, null);
         default -> {}
       }
     }

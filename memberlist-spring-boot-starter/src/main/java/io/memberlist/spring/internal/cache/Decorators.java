@@ -2,6 +2,7 @@ package io.memberlist.spring.internal.cache;
 
 import org.springframework.cache.Cache;
 import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
 /** Looks through Spring's transaction-aware caches. Works without spring-context-support. */
@@ -39,6 +40,20 @@ final class Decorators {
     return PRESENT && Transactional.target(cache) instanceof Intercepted
         ? Transactional.decorate(unwrap(cache))
         : cache;
+  }
+
+  /** Returns whether a decorator puts that call off until the thread's transaction commits. */
+  static boolean defers(Object target, String method) {
+    if (target instanceof Intercepted proxy) {
+      return defers(proxy.getWrappedObject(), method);
+    }
+    return PRESENT
+        && target instanceof Cache cache
+        && Transactional.target(cache) != cache
+        && !method.equals("evictIfPresent")
+        && !method.equals("invalidate")
+        && TransactionSynchronizationManager.isSynchronizationActive()
+        && TransactionSynchronizationManager.isActualTransactionActive();
   }
 
   private static final class Transactional {

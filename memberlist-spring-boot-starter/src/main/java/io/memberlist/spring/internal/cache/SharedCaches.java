@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -34,6 +35,12 @@ import org.springframework.cache.interceptor.CacheResolver;
  */
 public final class SharedCaches implements LocalCaches {
 
+  /** When a change takes effect in this instance's own cache. */
+  public enum Applied {
+    AT_ONCE,
+    AT_COMMIT
+  }
+
   /** A change of one key or, if that is null, of the whole cache. */
   private record Change(String cache, @Nullable Object key) {}
 
@@ -46,7 +53,7 @@ public final class SharedCaches implements LocalCaches {
   private final CacheNames listed;
   private final CacheNames excluded;
   private final UnknownKinds unknownKinds = new UnknownKinds(managers);
-  private final Consumer<Eviction> others;
+  private final BiConsumer<Eviction, Applied> others;
   private final List<Consumer<String>> watchers = new ArrayList<>();
   private final Set<String> unsharedRegions = ConcurrentHashMap.newKeySet();
   private final Set<String> warnedOf = ConcurrentHashMap.newKeySet();
@@ -60,7 +67,7 @@ public final class SharedCaches implements LocalCaches {
 
   /** Shares caches without excluding any. */
   public SharedCaches(Set<String> names, Consumer<Eviction> others) {
-    this(names, Set.of(), others);
+    this(names, Set.of(), (eviction, applied) -> others.accept(eviction));
   }
 
   /**
@@ -69,7 +76,8 @@ public final class SharedCaches implements LocalCaches {
    * @param names the items of the application's list; without any, all local caches are shared
    * @param exclude the items that name caches to leave alone, even if they are listed
    */
-  public SharedCaches(Set<String> names, Set<String> exclude, Consumer<Eviction> others) {
+  public SharedCaches(
+      Set<String> names, Set<String> exclude, BiConsumer<Eviction, Applied> others) {
     this.listed = new CacheNames(names);
     this.excluded = new CacheNames(exclude);
     this.others = others;
@@ -139,7 +147,7 @@ public final class SharedCaches implements LocalCaches {
   }
 
   void send(Eviction eviction) {
-    others.accept(eviction);
+    others.accept(eviction, Applied.AT_ONCE);
   }
 
   void addRegion(String name, Region region) {
@@ -336,9 +344,11 @@ public final class SharedCaches implements LocalCaches {
       return call.proceed();
     } finally {
       changing.set(outer);
+      var applied =
+          Decorators.defers(call.target(), call.name()) ? Applied.AT_COMMIT : Applied.AT_ONCE;
       for (var change : changes) {
         if (!outer.contains(change)) {
-          others.accept(cache(change.cache).evictionOf(change.key));
+          others.accept(cache(change.cache).evictionOf(change.key), applied);
         }
       }
     }

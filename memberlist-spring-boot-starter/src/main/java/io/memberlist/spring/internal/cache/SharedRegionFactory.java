@@ -62,7 +62,7 @@ final class SharedRegionFactory implements RegionFactory {
     }
   }
 
-  void sendAfterCommit(String region, @Nullable KeyText key) {
+  void sendAfterCompletion(String region, @Nullable KeyText key) {
     if (shares(region)) {
       caches.send(new Eviction(region, key));
     }
@@ -115,7 +115,7 @@ final class SharedRegionFactory implements RegionFactory {
           var result = call.proceed();
           var tables = tableChanges;
           if (tables != null && call.name().equals("clear")) {
-            sendAfterCommit(tables, null);
+            sendAfterCompletion(tables, null);
           }
           return result;
         });

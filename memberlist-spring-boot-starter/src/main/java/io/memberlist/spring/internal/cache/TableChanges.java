@@ -68,7 +68,7 @@ final class TableChanges implements TimestampsRegion {
   public void clear() {
     received.clear();
     target.clear();
-    owner.sendAfterCommit(getName(), null);
+    owner.sendAfterCompletion(getName(), null);
   }
 
   @Override

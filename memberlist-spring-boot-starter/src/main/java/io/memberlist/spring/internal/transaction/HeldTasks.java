@@ -14,11 +14,36 @@ final class HeldTasks {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
+  /** The widest rollback after which a task still runs. */
+  enum Outlasts {
+    NO_ROLLBACK,
+    ROLLBACK_TO_SAVEPOINT,
+    ANY_ROLLBACK
+  }
+
+  enum Turn {
+    BEFORE_EVENTS,
+    WITH_EVENTS
+  }
+
   enum Kind {
-    EVICTION,
-    ORDINARY,
-    /** Of another transaction, which has committed, so it runs whatever becomes of this one. */
-    FOREIGN
+    /** Of the released {@code AfterCommit.unlessRolledBack}. */
+    EVICTION(Outlasts.NO_ROLLBACK, Turn.BEFORE_EVENTS),
+    /** A transaction-aware cache evicts at the commit, and takes no notice of savepoints. */
+    DEFERRED_EVICTION(Outlasts.ROLLBACK_TO_SAVEPOINT, Turn.BEFORE_EVENTS),
+    /** This instance has evicted, and a rollback need not undo the change behind that. */
+    APPLIED_EVICTION(Outlasts.ANY_ROLLBACK, Turn.BEFORE_EVENTS),
+    ORDINARY(Outlasts.NO_ROLLBACK, Turn.WITH_EVENTS),
+    /** Of another transaction, which has committed. */
+    FOREIGN(Outlasts.ANY_ROLLBACK, Turn.WITH_EVENTS);
+
+    private final Outlasts outlasts;
+    private final Turn turn;
+
+    Kind(Outlasts outlasts, Turn turn) {
+      this.outlasts = outlasts;
+      this.turn = turn;
+    }
   }
 
   /**
@@ -64,7 +89,8 @@ final class HeldTasks {
   /** A savepoint that is unknown here was set before the first task. */
   synchronized void rollBackTo(Object savepoint) {
     int kept = Math.min(savepoints.getOrDefault(savepoint, 0), tasks.size());
-    tasks.subList(kept, tasks.size()).removeIf(task -> task.kind != Kind.FOREIGN);
+    var later = tasks.subList(kept, tasks.size());
+    later.removeIf(task -> task.kind.outlasts == Outlasts.NO_ROLLBACK);
   }
 
   /**
@@ -79,7 +105,7 @@ final class HeldTasks {
   void completeEvictionsFirst(int status) {
     var due = new ArrayList<>(end(status));
     if (status == TransactionSynchronization.STATUS_COMMITTED) {
-      due.sort(Comparator.comparing(task -> task.kind != Kind.EVICTION));
+      due.sort(Comparator.comparing(task -> task.kind.turn));
     }
     due.forEach(this::run);
   }
@@ -95,7 +121,8 @@ final class HeldTasks {
 
   private void run(Task task) {
     try {
-      if (status == TransactionSynchronization.STATUS_COMMITTED || task.kind == Kind.FOREIGN) {
+      if (status == TransactionSynchronization.STATUS_COMMITTED
+          || task.kind.outlasts == Outlasts.ANY_ROLLBACK) {
         task.committed.run();
       } else if (status != TransactionSynchronization.STATUS_ROLLED_BACK) {
         task.inDoubt.run();

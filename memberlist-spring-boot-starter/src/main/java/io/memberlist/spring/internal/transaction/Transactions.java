@@ -61,6 +61,16 @@ public final class Transactions implements AutoCloseable {
     hold(new Task(task, task, task, Kind.EVICTION));
   }
 
+  /** Like {@link #unlessRolledBack}, but a rollback to a savepoint never drops the task. */
+  public static void evictUnlessRolledBack(Runnable task) {
+    hold(new Task(task, task, task, Kind.DEFERRED_EVICTION));
+  }
+
+  /** Like {@link #unlessRolledBack}, but no rollback drops the task. */
+  public static void evictAfterCompletion(Runnable task) {
+    hold(new Task(task, task, task, Kind.APPLIED_EVICTION));
+  }
+
   private static void hold(Task task) {
     var tasks = PRESENT ? BlockingTransactions.current() : null;
     if (reactive) {

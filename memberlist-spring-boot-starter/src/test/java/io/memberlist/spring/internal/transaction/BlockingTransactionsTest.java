@@ -90,7 +90,7 @@ class BlockingTransactionsTest {
           for (int i = 1; i <= 2; i++) {
             var eviction = "eviction " + i;
             send("event " + i);
-            Transactions.unlessRolledBack(() -> sent.add(eviction));
+            Transactions.evictUnlessRolledBack(() -> sent.add(eviction));
           }
         });
 
@@ -294,7 +294,7 @@ class BlockingTransactionsTest {
           transaction(
               PROPAGATION_REQUIRES_NEW,
               true,
-              () -> Transactions.unlessRolledBack(() -> sent.add("inner")));
+              () -> Transactions.evictUnlessRolledBack(() -> sent.add("inner")));
           sent.add("callback");
         };
 
@@ -302,7 +302,7 @@ class BlockingTransactionsTest {
         PROPAGATION_REQUIRED,
         true,
         () -> {
-          Transactions.unlessRolledBack(() -> sent.add("outer"));
+          Transactions.evictUnlessRolledBack(() -> sent.add("outer"));
           afterCommit(callback);
         });
 

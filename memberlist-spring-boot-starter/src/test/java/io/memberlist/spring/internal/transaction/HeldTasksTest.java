@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class HeldTasksTest {
 
   @Test
-  void aRollbackToASavepointKeepsOnlyWhatAnotherTransactionHasCommitted() {
+  void aRollbackToASavepointKeepsCacheEvictionsAndWhatAnotherTransactionHasCommitted() {
     var sent = new ArrayList<Kind>();
     var tasks = new HeldTasks();
     var savepoint = new Object();
@@ -24,6 +24,6 @@ class HeldTasksTest {
     tasks.rollBackTo(savepoint);
     tasks.complete(STATUS_COMMITTED);
 
-    assertThat(sent).containsExactly(Kind.FOREIGN);
+    assertThat(sent).containsExactly(Kind.DEFERRED_EVICTION, Kind.APPLIED_EVICTION, Kind.FOREIGN);
   }
 }
