@@ -17,7 +17,11 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -153,6 +157,38 @@ class DestructionOrderTest {
 
     assertThat(calls)
         .containsExactly("late LEFT", "early LEFT", "admission STOPPED", "pool STOPPED");
+  }
+
+  @Test
+  void aNeededBeanIsDestroyedAlthoughItInitializesAnotherObjectUnderItsName() {
+    class Pool implements BeanFactoryAware, InitializingBean, DisposableBean {
+      private AutowireCapableBeanFactory beans;
+
+      @Override
+      public void setBeanFactory(BeanFactory factory) {
+        beans = (AutowireCapableBeanFactory) factory;
+      }
+
+      @Override
+      public void afterPropertiesSet() {
+        beans.initializeBean((DisposableBean) () -> calls.add("helper"), "pool");
+      }
+
+      @Override
+      public void destroy() {
+        calls.add("pool");
+      }
+    }
+
+    for (var runner : List.of(plain, withStarter)) {
+      calls.clear();
+      runner
+          .withBean("pool", Pool.class, () -> new Pool())
+          .withBean(Admission.class, Admission::new, bean -> bean.setDependsOn("pool"))
+          .run(context -> System.gc());
+
+      assertThat(calls).containsExactly("pool");
+    }
   }
 
   class Audit implements DisposableBean {
