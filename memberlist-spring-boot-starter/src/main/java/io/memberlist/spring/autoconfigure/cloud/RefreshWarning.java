@@ -58,7 +58,7 @@ final class RefreshWarning implements ApplicationListener<EnvironmentChangeEvent
           }
         });
     previous = now;
-    if (event.getKeys().contains(KeyringFile.PROPERTY)) {
+    if (event.getKeys() != null && event.getKeys().contains(KeyringFile.PROPERTY)) {
       keys.add(KeyringFile.PROPERTY); // A bound resource has no comparable text.
     }
     if (!keys.isEmpty()) {

@@ -1,6 +1,7 @@
 package io.memberlist.spring.autoconfigure.cloud;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.memberlist.Keyring;
 import io.memberlist.spring.test.TestApplication;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.cloud.context.refresh.ContextRefresher;
 
 /** A refresh names what it has changed and the node cannot follow, and nothing else. */
@@ -120,5 +122,13 @@ class RefreshWarningTest {
     keyring.add(Keyring.parseKey(NEW_KEY));
     keyring.use(Keyring.parseKey(NEW_KEY));
     assertThat(refresh("gossip.key=" + NEW_KEY)).as("after a rotation").isEmpty();
+  }
+
+  @Test
+  void anEventWithoutKeysIsAccepted() {
+    var context = application.context();
+
+    assertThatCode(() -> context.publishEvent(new EnvironmentChangeEvent(context, null)))
+        .doesNotThrowAnyException();
   }
 }
