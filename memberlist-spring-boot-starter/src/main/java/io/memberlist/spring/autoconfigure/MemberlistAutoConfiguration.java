@@ -10,6 +10,7 @@ import io.memberlist.spring.internal.config.CompositeConnectionDetails;
 import io.memberlist.spring.internal.config.ConfigFactory;
 import io.memberlist.spring.internal.config.PropertiesMemberlistConnectionDetails;
 import io.memberlist.spring.internal.config.PropertyAdvice;
+import io.memberlist.spring.internal.config.UnusedKeyWarning;
 import io.memberlist.spring.internal.delegate.DelegateBeans;
 import io.memberlist.spring.internal.lifecycle.KeepAlive;
 import io.memberlist.spring.internal.lifecycle.LastDisposable;
@@ -112,6 +113,11 @@ public final class MemberlistAutoConfiguration implements SmartInitializingSingl
   @ConditionalOnMissingBean
   EventQueue memberlistEventQueue(MemberlistProperties properties) {
     return new EventQueue(properties);
+  }
+
+  @Bean
+  UnusedKeyWarning memberlistUnusedKeyWarning(ConfigurableApplicationContext context) {
+    return new UnusedKeyWarning(context);
   }
 
   @Bean

@@ -80,7 +80,7 @@ class BeansTest {
               "memberlistClusterEventTypes",
               "memberlistJacksonClusterEventCodec",
               "memberlistSanitizingFunction")
-          .hasSizeLessThanOrEqualTo(29);
+          .hasSizeLessThanOrEqualTo(30);
     }
   }
 

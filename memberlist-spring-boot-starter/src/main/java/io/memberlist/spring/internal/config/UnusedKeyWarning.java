@@ -1,0 +1,82 @@
+package io.memberlist.spring.internal.config;
+
+import io.memberlist.Keyring;
+import io.memberlist.Memberlist;
+import io.memberlist.spring.autoconfigure.KeyringFile;
+import io.memberlist.spring.autoconfigure.MemberlistConnectionDetails;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextRefreshedEvent;
+
+/** Warns at startup if a key is configured but no node has one, whatever the reason. */
+public final class UnusedKeyWarning implements ApplicationListener<ContextRefreshedEvent> {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.lifecycle");
+
+  private static final List<String> PROPERTIES =
+      List.of("memberlist.secret-key", "memberlist.encryption.keys", KeyringFile.PROPERTY);
+
+  // Transient, so that a JSON mapper that reads fields does not reach the encryption keys.
+  private final transient ConfigurableApplicationContext context;
+
+  public UnusedKeyWarning(ConfigurableApplicationContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public void onApplicationEvent(ContextRefreshedEvent event) {
+    try {
+      if (event.getApplicationContext() != context || TestMode.isOn(context.getEnvironment())) {
+        return;
+      }
+      var source = lacksKey() ? sourceOfKey() : null;
+      if (source != null) {
+        log.warn(
+            "Traffic is not encrypted: {}, but the node has no key. Check the form of the value,"
+                + " and whether a Config bean, a Memberlist bean or a customizer leaves the key out",
+            source);
+      }
+    } catch (RuntimeException e) {
+      // The application's beans may throw, and their message may contain a key.
+      log.debug("Could not look for an unused key: {}", e.getClass().getName());
+    }
+  }
+
+  /** A mock has no configuration. */
+  private boolean lacksKey() {
+    var nodes = existing(Memberlist.class).filter(node -> node.config() != null).toList();
+    return !nodes.isEmpty()
+        && nodes.stream().allMatch(node -> node.keyring().map(Keyring::size).orElse(0) == 0);
+  }
+
+  private @Nullable String sourceOfKey() {
+    for (var property : PROPERTIES) {
+      var name = ConfigurationPropertyName.of(property);
+      for (var source : ConfigurationPropertySources.get(context.getEnvironment())) {
+        if (source.getConfigurationProperty(name) != null
+            || source.containsDescendantOf(name) == ConfigurationPropertyState.PRESENT) {
+          return property + " is set";
+        }
+      }
+    }
+    return existing(Keyring.class).anyMatch(ring -> ring.size() > 0)
+            || existing(MemberlistConnectionDetails.class).anyMatch(it -> !it.getKeys().isEmpty())
+        ? "a Keyring or MemberlistConnectionDetails bean has keys"
+        : null;
+  }
+
+  /** Does not create lazy beans. */
+  private <T> Stream<T> existing(Class<T> type) {
+    return Stream.of(context.getBeanNamesForType(type, false, false))
+        .filter(context.getBeanFactory()::containsSingleton)
+        .map(name -> context.getBean(name, type));
+  }
+}
