@@ -204,6 +204,27 @@ class PropertyAdviceTest {
   }
 
   @Test
+  void aListForOneValueIsNamedOnce(CapturedOutput output) {
+    advise(
+        Map.of("memberlist.bind-addr[0]", "127.0.0.1", "memberlist.bind-addr[1]", "::1"),
+        Map.of("MEMBERLIST_LABEL_0", "prod"));
+
+    assertThat(said(output))
+        .containsExactly(
+            "MEMBERLIST_LABEL takes one value, so the list in variables is ignored; give a single value instead",
+            "memberlist.bind-addr takes one value, so the list in application.yml is ignored; give a single value instead");
+  }
+
+  @Test
+  void aListForSeveralValuesIsNoMatter(CapturedOutput output) {
+    advise(
+        Map.of("memberlist.cache-eviction.caches[0]", "a", "memberlist.tags.roles[0]", "web"),
+        Map.of("MEMBERLIST_ADVERTISENETWORK_0", "eth0", "MEMBERLIST_TAGS_DISK_0", "ssd"));
+
+    assertThat(said(output)).isEmpty();
+  }
+
+  @Test
   void anApplicationSaysItOnce(CapturedOutput output) {
     Nodes.runner()
         .withPropertyValues("memberlist.auto-startup=false", "memberlist.seeds=a")

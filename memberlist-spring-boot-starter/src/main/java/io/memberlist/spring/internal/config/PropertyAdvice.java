@@ -18,7 +18,8 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
  * Warns at startup about settings that Boot accepts but that are probably mistakes: unknown {@code
- * memberlist} properties, durations without a unit, and unresolved placeholders.
+ * memberlist} properties, lists for a single value, durations without a unit, and unresolved
+ * placeholders.
  */
 public final class PropertyAdvice {
 
@@ -32,6 +33,9 @@ public final class PropertyAdvice {
   private static final String TEST_PREFIX = "memberlist.test.";
 
   private static final Pattern SMALL_NUMBER = Pattern.compile("0*[1-9]\\d{0,2}");
+
+  /** Matches the index of a list's first entry, in a property or an environment variable. */
+  private static final Pattern FIRST_ENTRY = Pattern.compile("\\[0]|_0_?$");
 
   /** Matches placeholders in Spring's and in Kubernetes' syntax. */
   private static final Pattern PLACEHOLDER =
@@ -105,6 +109,9 @@ public final class PropertyAdvice {
       warnUnknown(source, name, environmentVariable);
       return;
     }
+    if (!known.takesSeveral(property)) {
+      checkSingleValue(source, name, property);
+    }
     if (!KEY_PROPERTIES.contains(property)) {
       checkPlaceholder(source, name);
     }
@@ -169,6 +176,16 @@ public final class PropertyAdvice {
   private boolean looksLikeKey(PropertySource<?> source, String name) {
     return KeyLookalikes.isName(name)
         || KeyLookalikes.keysIn(value(source, name)).stream().anyMatch(key -> key.endsWith("="));
+  }
+
+  private void checkSingleValue(PropertySource<?> source, String name, String property) {
+    var entry = FIRST_ENTRY.matcher(name);
+    if (entry.find() && loggedOnce.add(property + "[0]")) {
+      log.warn(
+          "{} takes one value, so the list in {} is ignored; give a single value instead",
+          name.substring(0, entry.start()),
+          origin(source, name));
+    }
   }
 
   /** An unresolved placeholder gives every instance the same name or label. */
