@@ -130,6 +130,11 @@ class WaysToGiveAKeyTest {
           FAILS    | memberlist.encryption.keys: []
           FAILS    | memberlist.encryption.keys: [<key>, <key>]
           FAILS    | MEMBERLIST_SECRETKEY={<key>}
+          FAILS    | MEMBERLIST_ENCRYPTION_KEYS_1=<key>
+          FAILS    | memberlist.encryption.keys[1]: <key>
+          FAILS    | memberlist.encryption.keys: [{key: <key>}]
+          FAILS    | memberlist.encryption.keys: [{<key>}]
+          FAILS    | memberlist.encryption.keys: [[<key>]]
           WARNS    | memberlist.encryption.keys: {primary: <key>}
           FAILS    | memberlist.encryption: <key>
           FAILS    | memberlist.encryption: keys:<key>
