@@ -96,6 +96,25 @@ class PropertyAdviceTest {
         .doesNotContain("MDEy");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "memberlist.secret-key.MDEyMzQ1Njc4OWFiY2RlZg==, memberlist.secret-key.******",
+    "memberlist.secret_key.damaged, memberlist.secret_key.******",
+    "memberlist.encryption.keyring-file.damaged, memberlist.encryption.keyring-file.******",
+    "memberlist.token.MDEyMzQ1Njc4OWFiY2RlZg==, memberlist.token.******",
+    "memberlist.secret-keys, memberlist.secret-keys",
+    "memberlist.secret-key-file, memberlist.secret-key-file",
+    "spring.memberlist.encryption.keys[0], spring.memberlist.encryption.keys[0]"
+  })
+  void onlyWhatMayBeAKeyIsLeftOutOfAName(String name, String shown, CapturedOutput output) {
+    advise(Map.of(name, ""), Map.of());
+
+    assertThat(said(output))
+        .singleElement()
+        .asString()
+        .startsWith("Unknown property " + shown + ", set in application.yml, looks like a key");
+  }
+
   @Test
   void aNameThatIsNothingIsNamedToo(CapturedOutput output) {
     advise(Map.of("memberlist.quorum", "x"), Map.of());

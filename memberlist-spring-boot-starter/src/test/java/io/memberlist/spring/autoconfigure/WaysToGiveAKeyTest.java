@@ -136,6 +136,7 @@ class WaysToGiveAKeyTest {
           FAILS    | memberlist.encryption.keys: [{<key>}]
           FAILS    | memberlist.encryption.keys: [[<key>]]
           WARNS    | memberlist.encryption.keys: {primary: <key>}
+          WARNS    | memberlist.encryption.keys: {<key>}
           FAILS    | memberlist.encryption: <key>
           FAILS    | memberlist.encryption: keys:<key>
           FAILS    | MEMBERLIST_ENCRYPTION=<key>
@@ -149,6 +150,13 @@ class WaysToGiveAKeyTest {
           WARNS    | MEMBERLIST_SECRETKEY_0=<key>
           WARNS    | MEMBERLIST_SECRET_KEY_0=<key>
           WARNS    | MEMBERLIST_SECRET_KEY_FILE=<file>
+          WARNS    | memberlist.secret-key: {<key>}
+          WARNS    | memberlist.secretKey: {<unpadded>}
+          WARNS    | memberlist.secret: {<key>}
+          WARNS    | memberlist.encryption.key: {<unpadded>}
+          WARNS    | spring.memberlist.secret-key: {<key>}
+          WARNS    | --memberlist.secret-key:<key>
+          WARNS    | MEMBERLIST_SECRETKEY: <key>
           """)
   void inAProperty(Outcome expected, String setting) throws Exception {
     assertThat(start(setting, List.of())).isEqualTo(expected);

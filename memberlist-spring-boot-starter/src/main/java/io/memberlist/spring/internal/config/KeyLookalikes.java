@@ -14,10 +14,26 @@ public final class KeyLookalikes {
           "(?i)memberlist[._].*(keys?|keyring|secret|password|encrypt(ion)?)"
               + "([-_.]?(file|enabled))?[\\W_\\d]*$");
 
+  /** Matches a key's property with the next separator, or any separator before a key in base64. */
+  private static final Pattern BEFORE_KEY =
+      Pattern.compile(
+          "(?i)(secret[-_.]?key|encryption[._]key(s|ring[-_]?file))(\\[\\d+])*+[^\\w-]"
+              + "|\\W(?=[\\w+/-]{22,}=|[a-z0-9+/]{32}$)");
+
   private KeyLookalikes() {}
 
   public static boolean isName(String property) {
     return NAME.matcher(property).find();
+  }
+
+  /** Masks the end of a name if it may be a key. YAML makes a value in braces part of the name. */
+  static String masked(String name) {
+    var before = BEFORE_KEY.matcher(name);
+    return before.find() ? name.substring(0, before.end()) + "******" : name;
+  }
+
+  static boolean hasKeyInName(String name) {
+    return BEFORE_KEY.matcher(name).find();
   }
 
   /** Returns the valid keys in the value of a property, as they are written there. */

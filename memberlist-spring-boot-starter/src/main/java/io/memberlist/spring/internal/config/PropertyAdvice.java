@@ -154,7 +154,7 @@ public final class PropertyAdvice {
       log.warn(
           "Unknown property {}, set in {}, looks like a key, but traffic is not encrypted with it;"
               + " did you mean {}?",
-          name,
+          KeyLookalikes.masked(name),
           origin(source, name),
           suggestions.isEmpty() || !suggestions.stream().allMatch(PropertyAdvice::takesKeys)
               ? "memberlist.secret-key"
@@ -175,6 +175,7 @@ public final class PropertyAdvice {
   /** Without the padding, too many words would pass for a key. */
   private boolean looksLikeKey(PropertySource<?> source, String name) {
     return KeyLookalikes.isName(name)
+        || KeyLookalikes.hasKeyInName(name)
         || KeyLookalikes.keysIn(value(source, name)).stream().anyMatch(key -> key.endsWith("="));
   }
 
@@ -246,6 +247,9 @@ public final class PropertyAdvice {
 
   private static String origin(PropertySource<?> source, String name) {
     var origin = OriginLookup.getOrigin(source, name);
-    return origin != null ? origin.toString() : source.getName();
+    // The origin of an environment variable repeats its name.
+    return origin != null
+        ? origin.toString().replace(name, KeyLookalikes.masked(name))
+        : source.getName();
   }
 }
