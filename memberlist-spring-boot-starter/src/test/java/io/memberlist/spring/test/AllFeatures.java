@@ -16,6 +16,7 @@ import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -36,20 +37,37 @@ public final class AllFeatures {
   @ClusterRequest("all-features-stock")
   record Stock(String sku) implements Question<Integer> {}
 
-  @EnableCaching
-  @EnableScheduling
+  /** The beans of all features. A test can also import those of one. */
+  @Import({
+    Broker.class,
+    Caches.class,
+    Database.class,
+    Shards.class,
+    Jobs.class,
+    Events.class,
+    Requests.class
+  })
+  public static class Beans {}
+
   @EnableWebSocketMessageBroker
-  static class Infrastructure implements WebSocketMessageBrokerConfigurer {
+  public static class Broker implements WebSocketMessageBrokerConfigurer {
 
     @Override
     public void registerStompEndpoints(StompEndpointRegistry registry) {
       registry.addEndpoint("/chat");
     }
+  }
+
+  @EnableCaching
+  public static class Caches {
 
     @Bean
     CacheManager cacheManager() {
       return new ConcurrentMapCacheManager("prices");
     }
+  }
+
+  public static class Database {
 
     @Bean
     DataSource dataSource() {
@@ -59,18 +77,28 @@ public final class AllFeatures {
     }
   }
 
-  static class Work {
+  public static class Shards {
 
-    Work(ObjectProvider<Ownership> ownership) {
+    Shards(ObjectProvider<Ownership> ownership) {
       ownership.ifAvailable(each -> each.shards("tenants", 8));
     }
+  }
+
+  @EnableScheduling
+  public static class Jobs {
 
     @Scheduled(cron = "0 0 2 1 1 *")
     @RunOnCoordinator
     public void report() {}
+  }
+
+  public static class Events {
 
     @EventListener
     public void sold(Sold event) {}
+  }
+
+  public static class Requests {
 
     @ClusterRequestHandler
     public Integer stock(Stock question) {
@@ -92,7 +120,6 @@ public final class AllFeatures {
                 "memberlist.ui.enabled=true",
                 "memberlist.websocket.enabled=true"));
     all.addAll(List.of(properties));
-    return TestApplication.start(
-        List.of(Infrastructure.class, Work.class, configuration), all.toArray(String[]::new));
+    return TestApplication.start(List.of(Beans.class, configuration), all.toArray(String[]::new));
   }
 }

@@ -5,6 +5,7 @@ import io.memberlist.cluster.keys.KeyRotation;
 import io.memberlist.spring.autoconfigure.ConditionalOnSwitch;
 import io.memberlist.spring.autoconfigure.KeyringFile;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.internal.config.MockedNodes;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -28,6 +29,6 @@ public final class MemberlistKeyRotationAutoConfiguration {
   @ConditionalOnMissingBean
   KeyRotation memberlistKeyRotation(Memberlist memberlist, ObjectProvider<KeyringFile> files) {
     var file = files.getIfAvailable();
-    return KeyRotation.open(memberlist, file == null ? null : file::save);
+    return KeyRotation.open(MockedNodes.orStandIn(memberlist), file == null ? null : file::save);
   }
 }

@@ -31,7 +31,8 @@ public final class KeyRequirement {
     var binder = Binder.get(environment);
     // A Config bean of the application may ignore the property 'standalone'.
     this.waived =
-        binder.bind(WAIVER, Boolean.class).orElseGet(() -> false)
+        MockedNodes.isMock(node)
+            || binder.bind(WAIVER, Boolean.class).orElseGet(() -> false)
             || (binder.bind("memberlist.standalone", Boolean.class).orElseGet(() -> false)
                 && "127.0.0.1".equals(node.config().bindAddr()));
   }

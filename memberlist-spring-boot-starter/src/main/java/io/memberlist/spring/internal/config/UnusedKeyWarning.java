@@ -50,9 +50,8 @@ public final class UnusedKeyWarning implements ApplicationListener<ContextRefres
     }
   }
 
-  /** A mock has no configuration. */
   private boolean lacksKey() {
-    var nodes = existing(Memberlist.class).filter(node -> node.config() != null).toList();
+    var nodes = existing(Memberlist.class).filter(node -> !MockedNodes.isMock(node)).toList();
     return !nodes.isEmpty()
         && nodes.stream().allMatch(node -> node.keyring().map(Keyring::size).orElse(0) == 0);
   }

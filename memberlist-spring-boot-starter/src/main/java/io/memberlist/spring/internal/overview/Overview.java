@@ -1,6 +1,5 @@
 package io.memberlist.spring.internal.overview;
 
-import io.memberlist.Config;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.cluster.ManagedOwnership;
@@ -14,6 +13,7 @@ import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.ApplicationInstances.Match;
 import io.memberlist.spring.internal.advice.Advice;
 import io.memberlist.spring.internal.config.KeyRequirement;
+import io.memberlist.spring.internal.config.MockedNodes;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -66,9 +66,7 @@ public final class Overview implements ApplicationListener<NodeEvent>, AutoClose
       ConfigurableApplicationContext context,
       Supplier<Optional<ManagedOwnership>> ownership,
       Supplier<List<String>> unsharedCaches) {
-    // A mock has no configuration and no channels; a node that never starts stands in for it.
-    node =
-        memberlist.config() == null ? Memberlist.of(Config.lan().name("mock").build()) : memberlist;
+    node = MockedNodes.orStandIn(memberlist);
     nameAtStart = name();
     knownToBeAlone =
         context.getBeanNamesForType(MemberlistEventPublisher.class, true, false).length > 0;

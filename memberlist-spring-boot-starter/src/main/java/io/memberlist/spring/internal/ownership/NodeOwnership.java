@@ -1,6 +1,5 @@
 package io.memberlist.spring.internal.ownership;
 
-import io.memberlist.Config;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.cluster.ManagedOwnership;
@@ -14,6 +13,7 @@ import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.FeatureMeters;
 import io.memberlist.spring.internal.NodeUser;
 import io.memberlist.spring.internal.SoleInstance;
+import io.memberlist.spring.internal.config.MockedNodes;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -44,9 +44,7 @@ public final class NodeOwnership implements NodeUser, AutoCloseable {
       Duration takeoverDelay,
       int minMembers,
       ConfigurableApplicationContext context) {
-    // A mock has no configuration and no channels; a node that never starts stands in for it.
-    node =
-        memberlist.config() == null ? Memberlist.of(Config.lan().name("mock").build()) : memberlist;
+    node = MockedNodes.orStandIn(memberlist);
     this.context = context;
     this.takeoverDelay = takeoverDelay;
     application =

@@ -8,6 +8,7 @@ import io.memberlist.channel.ChannelHandler;
 import io.memberlist.channel.Gap;
 import io.memberlist.channel.Refusal;
 import io.memberlist.spring.internal.config.KeyRequirement;
+import io.memberlist.spring.internal.config.MockedNodes;
 import io.memberlist.spring.internal.relay.Losses.Reason;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -33,6 +34,7 @@ public final class RelayChannel implements AutoCloseable {
   private final Channel channel;
   private final Audience audience;
   private final Losses losses;
+  private final boolean mocked;
   private final AtomicBoolean receiving = new AtomicBoolean(true);
 
   /** Opens the channel to the members that match the filter. */
@@ -44,7 +46,10 @@ public final class RelayChannel implements AutoCloseable {
       Losses losses,
       Receiver receiver) {
     this.losses = losses;
-    this.channel = node.channel(name, new Handler(node, key, losses, receiver, receiving));
+    this.mocked = MockedNodes.isMock(node);
+    this.channel =
+        MockedNodes.orStandIn(node)
+            .channel(name, new Handler(node, key, losses, receiver, receiving));
     this.audience = channel.to(filter);
   }
 
@@ -54,6 +59,9 @@ public final class RelayChannel implements AutoCloseable {
    * @param subject names the message in the log
    */
   public void send(byte[] message, String subject) {
+    if (mocked) {
+      return; // There is no other instance that could miss it.
+    }
     try {
       audience.send(message);
     } catch (IllegalArgumentException e) {

@@ -1,6 +1,5 @@
 package io.memberlist.spring.internal.request;
 
-import io.memberlist.Config;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.cluster.Owners;
@@ -13,6 +12,7 @@ import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.NodeUser;
 import io.memberlist.spring.internal.Traces;
 import io.memberlist.spring.internal.config.KeyRequirement;
+import io.memberlist.spring.internal.config.MockedNodes;
 import io.memberlist.spring.request.Question;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -52,14 +52,10 @@ public final class NodeRequests implements NodeUser, AutoCloseable {
       Function<String, Owners> owners,
       ConfigurableApplicationContext context) {
     var environment = context.getEnvironment();
-    // A mock has no configuration and no channels; a node that never starts stands in for it.
-    boolean mock = memberlist.config() == null;
-    node = mock ? Memberlist.of(Config.lan().name("mock").build()) : memberlist;
+    node = MockedNodes.orStandIn(memberlist);
     BooleanSupplier trusted =
-        mock
-            ? () -> true
-            : KeyRequirement.check(node, environment, "call the methods that answer requests")
-                ::isMet;
+        KeyRequirement.check(memberlist, environment, "call the methods that answer requests")
+            ::isMet;
     this.limits = limits;
     payloads =
         new Payloads(
