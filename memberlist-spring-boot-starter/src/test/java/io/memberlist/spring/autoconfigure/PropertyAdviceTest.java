@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.env.MapPropertySource;
@@ -174,6 +175,19 @@ class PropertyAdviceTest {
         .containsExactly(
             "memberlist.push-pull-interval = 30 means 30 milliseconds; write 30s for seconds (set"
                 + " in application.yml)");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"probe-interval", "probe-timeout", "gossip-interval", "join.retry.delay"})
+  void oneDigitIsTooShortEvenWhereMillisecondsAreUsual(String name, CapturedOutput output) {
+    for (var value : List.of("2", "2ms", "2s", "50", "0")) {
+      advise(Map.of("memberlist." + name, value), Map.of());
+    }
+
+    assertThat(said(output))
+        .singleElement()
+        .asString()
+        .contains(name + " = 2 means 2 milliseconds; write 2s");
   }
 
   @Test

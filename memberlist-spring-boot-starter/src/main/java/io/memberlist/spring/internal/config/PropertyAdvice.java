@@ -44,7 +44,7 @@ public final class PropertyAdvice {
   private static final Pattern WRONG_PREFIX =
       Pattern.compile("spring\\.(cloud\\.)?(?=memberlist\\.)");
 
-  /** Properties for which a small number of milliseconds is plausible. */
+  /** Properties for which tens or hundreds of milliseconds are plausible. */
   private static final Set<String> SUBSECOND_PROPERTIES =
       Set.of(
           "memberlist.gossip-interval",
@@ -205,7 +205,7 @@ public final class PropertyAdvice {
   private void checkDuration(PropertySource<?> source, String name, String property) {
     var text = value(source, name).strip();
     if (SMALL_NUMBER.matcher(text).matches()
-        && !SUBSECOND_PROPERTIES.contains(property)
+        && (text.length() == 1 || !SUBSECOND_PROPERTIES.contains(property))
         && loggedOnce.add(property)) {
       log.warn(
           "{} = {} means {} milliseconds; write {}s for seconds (set in {})",
