@@ -107,11 +107,16 @@ public final class CronScheduler implements TaskScheduler {
               return next;
             });
     if (future != null) {
-      schedules.removeIf(each -> each.future.isCancelled());
+      forgetCancelled();
       schedules.add(new Cron(method, times, alike, future));
       inUse.accept(this);
     }
     return future;
+  }
+
+  /** Drops the schedules that have ended, since each refers to its bean. */
+  public void forgetCancelled() {
+    schedules.removeIf(each -> each.future.isCancelled());
   }
 
   /** The task of a scheduled method prints as "Class.method", through all of Spring's wrappers. */

@@ -1,6 +1,7 @@
 package io.memberlist.spring.internal.transaction;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,7 +57,11 @@ public final class CommitRepeats<T> implements AutoCloseable {
   private final Map<Object, Long> open = new WeakHashMap<>();
 
   private final Map<Object, Commit> committing = new HashMap<>();
-  private final List<Runnable> listenerRemovals = new CopyOnWriteArrayList<>();
+
+  /** Weak, because an application may remove a manager, such as that of a tenant. */
+  private final Map<Object, Consumer<Object>> listenerRemovals =
+      Collections.synchronizedMap(new WeakHashMap<>());
+
   private long number;
   private long dueAfter = NONE;
   private boolean pausing;
@@ -257,7 +262,7 @@ public final class CommitRepeats<T> implements AutoCloseable {
   /** Sends what is due, and leaves the managers, which may outlive this application. */
   @Override
   public void close() {
-    listenerRemovals.forEach(Runnable::run);
+    listenerRemovals.forEach((manager, removal) -> removal.accept(manager));
     synchronized (this) {
       closed = true;
     }
@@ -282,12 +287,13 @@ public final class CommitRepeats<T> implements AutoCloseable {
         var all = new CopyOnWriteArrayList<>(manager.getTransactionExecutionListeners());
         if (all.addIfAbsent(listener)) {
           manager.setTransactionExecutionListeners(all);
-          repeats.listenerRemovals.add(() -> listener.removeFrom(manager));
+          repeats.listenerRemovals.put(manager, listener::removeFrom);
         }
       }
     }
 
-    private void removeFrom(ConfigurableTransactionManager manager) {
+    private void removeFrom(Object bean) {
+      var manager = (ConfigurableTransactionManager) bean;
       var all = new CopyOnWriteArrayList<>(manager.getTransactionExecutionListeners());
       all.remove(this);
       manager.setTransactionExecutionListeners(all);
