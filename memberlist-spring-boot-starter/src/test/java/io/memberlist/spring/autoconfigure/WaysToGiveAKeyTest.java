@@ -137,9 +137,13 @@ class WaysToGiveAKeyTest {
           FAILS    | memberlist.encryption.keys: [[<key>]]
           WARNS    | memberlist.encryption.keys: {primary: <key>}
           WARNS    | memberlist.encryption.keys: {<key>}
+          FAILS    | memberlist.encryption.keyring-file: <key>
+          FAILS    | memberlist.encryption.keyring-file: <unpadded>
+          FAILS    | MEMBERLIST_ENCRYPTION_KEYRINGFILE=["<key>"]
           FAILS    | memberlist.encryption: <key>
           FAILS    | memberlist.encryption: keys:<key>
           FAILS    | MEMBERLIST_ENCRYPTION=<key>
+          WARNS    | memberlist: secret-key:<key>
           WARNS    | memberlist.secret-key: [<key>]
           WARNS    | memberlist.secret-key: {value: <key>}
           WARNS    | memberlist.secret-key: {{<key>}}

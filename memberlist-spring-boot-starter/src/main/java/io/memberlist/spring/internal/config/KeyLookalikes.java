@@ -5,6 +5,7 @@ import io.memberlist.Keyring;
 import io.memberlist.SettingText;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Recognizes properties that were meant to set an encryption key, even if they are misspelt. */
 public final class KeyLookalikes {
@@ -41,6 +42,12 @@ public final class KeyLookalikes {
     return SettingText.list(List.of(value.split(",", -1))).stream()
         .filter(KeyLookalikes::isKey)
         .toList();
+  }
+
+  /** Returns whether a word of the text is a key. A path in lower case does not count. */
+  static boolean hasKeyInText(String text) {
+    return Stream.of(text.split("[\\s\\[\\]{},:\"']+"))
+        .anyMatch(word -> isKey(word) && word.chars().anyMatch(Character::isUpperCase));
   }
 
   private static boolean isKey(String text) {

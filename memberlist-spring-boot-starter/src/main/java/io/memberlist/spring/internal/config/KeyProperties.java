@@ -54,7 +54,8 @@ record KeyProperties(
     }
     var file = KeyringFile.of(properties, environment);
     if (file != null) {
-      return new KeyProperties(null, sourcedKeys(KeyringFile.PROPERTY, file.keys()), null);
+      return new KeyProperties(
+          null, sourcedKeys(KeyringFile.PROPERTY, read(file, environment)), null);
     }
     var rawSecret = properties.getSecretKey();
     var secret = rawSecret == null ? null : SettingText.plain(rawSecret);
@@ -62,6 +63,20 @@ record KeyProperties(
         secret == null || secret.isEmpty() ? null : new SourcedKey(SECRET_KEY, secret),
         sourcedKeys(KEYS, properties.getEncryption().getKeys()),
         secret != null ? SECRET_KEY : environment.containsProperty(KEYS) ? KEYS : null);
+  }
+
+  /** The error about a file shows its path, in place of which somebody may have put the keys. */
+  private static List<String> read(KeyringFile file, Environment environment) {
+    try {
+      return file.keys();
+    } catch (InvalidMemberlistKeyException e) {
+      throw KeyLookalikes.hasKeyInText(environment.getProperty(KeyringFile.PROPERTY, ""))
+          ? new InvalidMemberlistKeyException(
+              KeyringFile.PROPERTY,
+              "it names no readable keyring file, and is not shown because it looks like a key."
+                  + " A key belongs in 'memberlist.secret-key'.")
+          : e;
+    }
   }
 
   /** Replaces the keys whose variable is unset. Only a test may start that way. */

@@ -97,6 +97,13 @@ public final class PropertyAdvice {
       warnUnknown(source, name, known.suggestions(name.substring(prefix.end()), false));
       return;
     }
+    if (name.equals("memberlist")
+        && String.valueOf(source.getProperty(name)).matches("(?i)secret.?key[:=].+")) {
+      log.warn(
+          "Traffic is not encrypted with the key in {}, which YAML reads as the value of memberlist;"
+              + " put a colon and a space after secret-key",
+          origin(source, name));
+    }
     if (!lowerCase.startsWith(environmentVariable ? "memberlist_" : "memberlist.")
         || lowerCase.startsWith(TEST_PREFIX)
         || environmentVariable
