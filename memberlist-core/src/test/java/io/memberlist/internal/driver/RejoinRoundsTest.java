@@ -10,11 +10,13 @@ import io.memberlist.internal.net.FormerMember;
 import io.memberlist.metrics.Metric;
 import io.memberlist.transport.MockNetwork;
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -39,7 +41,7 @@ class RejoinRoundsTest {
       };
 
   @Test
-  void seedsThatDidNotAnswerAreTriedAgain() throws IOException {
+  void seedsThatDidNotAnswerAreTriedAgain() {
     int port = freePort();
     var a =
         nodes.start(
@@ -108,14 +110,14 @@ class RejoinRoundsTest {
 
   @Test
   void aSeedThatRestartsIsFoundWithoutWaitingForARound() {
-    var seed = nodes.start("seed");
+    int port = freePort();
+    var seed = nodes.start("seed", c -> c.bindPort(port));
     var a =
         nodes.start("a", c -> c.rejoin(r -> r.withEnabled(true).withInterval(Duration.ofDays(1))));
     a.join(List.of(Nodes.address(seed)));
     Nodes.members(seed, 2);
     seed.leave(Nodes.PATIENCE);
     Nodes.members(a, 1);
-    int port = seed.config().bindPort();
     long accepted = seed.statistics().get(Metric.TCP_ACCEPT);
     Nodes.eventually(() -> seed.statistics().get(Metric.TCP_ACCEPT) >= accepted + 2);
     seed.shutdown();
@@ -141,9 +143,22 @@ class RejoinRoundsTest {
     assertThat(a.join(List.of(FormerMember.mark(Nodes.seed(stranger)))).others()).isEqualTo(1);
   }
 
-  private static int freePort() throws IOException {
-    try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
+  /** Stays below the ports that systems hand out, so that no other socket gets it meanwhile. */
+  private static int freePort() {
+    return new Random()
+        .ints(100, 10_000, 20_000)
+        .filter(RejoinRoundsTest::isFree)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static boolean isFree(int port) {
+    var loopback = InetAddress.getLoopbackAddress();
+    try (var tcp = new ServerSocket(port, 1, loopback);
+        var udp = new DatagramSocket(port, loopback)) {
+      return true;
+    } catch (IOException e) {
+      return false;
     }
   }
 }

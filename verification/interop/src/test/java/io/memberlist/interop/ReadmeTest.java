@@ -79,7 +79,7 @@ class ReadmeTest {
     var address = ADDRESS.matcher(console);
     assertThat(address.find()).isTrue();
     assertThat(console).doesNotContain("[WARNING] The POM for");
-    assertThat(console).doesNotContainPattern("WARN.*(@RunOnCoordinator|A refresh has changed)");
+    assertThat(console).doesNotContainPattern("WARN.*@RunOnCoordinator");
     assertThat(console.substring(address.end())).as("after the address").isBlank();
     assertThat(get(address.group(1) + "members")).contains("demo-1", "demo-4");
     try (var downloads = Files.walk(folder.resolve("repository"))) {

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +42,8 @@ final class EventStream implements AutoCloseable {
     if (lastEventId != null) {
       request.header("Last-Event-ID", lastEventId);
     }
-    return new EventStream(CLIENT.send(request.build(), HttpResponse.BodyHandlers.ofInputStream()));
+    var response = CLIENT.sendAsync(request.build(), HttpResponse.BodyHandlers.ofInputStream());
+    return new EventStream(response.get(LONG.toSeconds(), TimeUnit.SECONDS));
   }
 
   int status() {
