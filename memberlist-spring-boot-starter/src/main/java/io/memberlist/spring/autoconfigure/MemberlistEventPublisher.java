@@ -20,6 +20,7 @@ import io.memberlist.spring.event.NodeReapedEvent;
 import io.memberlist.spring.event.NodeRecoveredEvent;
 import io.memberlist.spring.event.NodeSuspectedEvent;
 import io.memberlist.spring.event.NodeUpdatedEvent;
+import io.memberlist.spring.internal.config.MockedNodes;
 import io.memberlist.spring.internal.lifecycle.Phases;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Duration;
@@ -213,7 +214,7 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
   @Override
   public void start() {
     var source = memberlist.getObject();
-    if (!MemberlistLifecycle.isRealNode(source)) {
+    if (MockedNodes.isMock(source)) {
       return;
     }
     var started = new DeliveryThread(source);

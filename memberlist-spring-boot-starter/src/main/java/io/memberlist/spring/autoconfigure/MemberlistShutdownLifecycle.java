@@ -2,6 +2,7 @@ package io.memberlist.spring.autoconfigure;
 
 import io.memberlist.Memberlist;
 import io.memberlist.spring.event.MemberlistStoppedEvent;
+import io.memberlist.spring.internal.config.MockedNodes;
 import io.memberlist.spring.internal.lifecycle.LastLifecycle;
 import io.memberlist.spring.internal.lifecycle.Phases;
 import org.jspecify.annotations.Nullable;
@@ -80,8 +81,7 @@ public class MemberlistShutdownLifecycle implements SmartLifecycle, ApplicationC
 
   @Override
   public boolean isRunning() {
-    return MemberlistLifecycle.isRealNode(memberlist)
-        && memberlist.status() != Memberlist.Status.STOPPED;
+    return !MockedNodes.isMock(memberlist) && memberlist.status() != Memberlist.Status.STOPPED;
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.memberlist.internal.net.FormerMember;
 import io.memberlist.spring.autoconfigure.SeedProvider;
 import io.memberlist.spring.autoconfigure.jdbc.SeedTable.Row;
 import io.memberlist.spring.internal.config.Durations;
+import io.memberlist.spring.internal.config.MockedNodes;
 import io.memberlist.spring.internal.lifecycle.Phases;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -175,8 +176,8 @@ final class JdbcSeeds implements SeedProvider, SmartLifecycle {
 
   @Override
   public synchronized void start() {
-    if (memberlist.get().config() == null) {
-      return; // The node is a mock.
+    if (MockedNodes.isMock(memberlist.get())) {
+      return;
     }
     long period = properties.getExpiry().toMillis() / RENEWALS_PER_EXPIRY;
     awaited = null;

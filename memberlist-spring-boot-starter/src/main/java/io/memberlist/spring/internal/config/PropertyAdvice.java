@@ -97,13 +97,7 @@ public final class PropertyAdvice {
       warnUnknown(source, name, known.suggestions(name.substring(prefix.end()), false));
       return;
     }
-    if (name.equals("memberlist")
-        && String.valueOf(source.getProperty(name)).matches("(?i)secret.?key[:=].+")) {
-      log.warn(
-          "Traffic is not encrypted with the key in {}, which YAML reads as the value of memberlist;"
-              + " put a colon and a space after secret-key",
-          origin(source, name));
-    }
+    checkSpaceBeforeKey(source, name);
     if (!lowerCase.startsWith(environmentVariable ? "memberlist_" : "memberlist.")
         || lowerCase.startsWith(TEST_PREFIX)
         || environmentVariable
@@ -184,6 +178,16 @@ public final class PropertyAdvice {
     return KeyLookalikes.isName(name)
         || KeyLookalikes.hasKeyInName(name)
         || KeyLookalikes.keysIn(value(source, name)).stream().anyMatch(key -> key.endsWith("="));
+  }
+
+  private static void checkSpaceBeforeKey(PropertySource<?> source, String name) {
+    if (name.equals("memberlist")
+        && String.valueOf(source.getProperty(name)).matches("(?i)secret.?key[:=].+")) {
+      log.warn(
+          "Traffic is not encrypted with the key in {}, which YAML reads as the value of memberlist;"
+              + " put a colon and a space after secret-key",
+          origin(source, name));
+    }
   }
 
   private void checkSingleValue(PropertySource<?> source, String name, String property) {

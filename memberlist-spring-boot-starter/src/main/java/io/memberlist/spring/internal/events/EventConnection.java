@@ -2,6 +2,7 @@ package io.memberlist.spring.internal.events;
 
 import io.memberlist.Memberlist;
 import io.memberlist.cluster.internal.eviction.EvictionChannel;
+import io.memberlist.spring.internal.config.MockedNodes;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -83,7 +84,7 @@ public final class EventConnection {
       return e;
     }
     try {
-      if (node.config() != null) { // A mock has no configuration and no channels.
+      if (!MockedNodes.isMock(node)) {
         channel();
       }
     } catch (RuntimeException e) {

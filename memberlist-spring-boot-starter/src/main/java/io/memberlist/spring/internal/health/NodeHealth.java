@@ -7,6 +7,7 @@ import io.memberlist.Problem;
 import io.memberlist.spring.autoconfigure.JoinBoard;
 import io.memberlist.spring.autoconfigure.MemberlistEventPublisher;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
+import io.memberlist.spring.internal.config.MockedNodes;
 import io.memberlist.spring.internal.spi.HealthChecks;
 import io.memberlist.spring.internal.spi.HealthReport;
 import io.memberlist.spring.internal.status.FeatureStatus;
@@ -79,8 +80,8 @@ public final class NodeHealth implements Supplier<HealthReport> {
   @Override
   public HealthReport get() {
     var details = new LinkedHashMap<String, Object>();
-    if (memberlist.config() == null) {
-      return new HealthReport("UNKNOWN", details); // the node is a mock
+    if (MockedNodes.isMock(memberlist)) {
+      return new HealthReport("UNKNOWN", details);
     }
     var status = memberlist.status();
     var members = memberlist.members();

@@ -3,6 +3,7 @@ package io.memberlist.spring.internal.lifecycle;
 import io.memberlist.Memberlist;
 import io.memberlist.internal.channel.LateShutdown;
 import io.memberlist.spring.internal.NodeUser;
+import io.memberlist.spring.internal.config.MockedNodes;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -119,9 +120,8 @@ public final class LastLifecycle
         .map(NodeUser.class::cast);
   }
 
-  /** A mock has no configuration. */
   private boolean isNodeStarted() {
-    return node.config() != null && node.status() != Memberlist.Status.STOPPED;
+    return !MockedNodes.isMock(node) && node.status() != Memberlist.Status.STOPPED;
   }
 
   @Override

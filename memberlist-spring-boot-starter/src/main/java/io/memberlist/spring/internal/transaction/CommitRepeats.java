@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
@@ -59,8 +60,8 @@ public final class CommitRepeats<T> implements AutoCloseable {
   private final Map<Object, Commit> committing = new HashMap<>();
 
   /** Weak, because an application may remove a manager, such as that of a tenant. */
-  private final Map<Object, Consumer<Object>> listenerRemovals =
-      Collections.synchronizedMap(new WeakHashMap<>());
+  private final Set<Object> watchedManagers =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
   private long number;
   private long dueAfter = NONE;
@@ -262,7 +263,7 @@ public final class CommitRepeats<T> implements AutoCloseable {
   /** Sends what is due, and leaves the managers, which may outlive this application. */
   @Override
   public void close() {
-    listenerRemovals.forEach((manager, removal) -> removal.accept(manager));
+    watchedManagers.forEach(manager -> new Listener(this).removeFrom(manager));
     synchronized (this) {
       closed = true;
     }
@@ -287,7 +288,7 @@ public final class CommitRepeats<T> implements AutoCloseable {
         var all = new CopyOnWriteArrayList<>(manager.getTransactionExecutionListeners());
         if (all.addIfAbsent(listener)) {
           manager.setTransactionExecutionListeners(all);
-          repeats.listenerRemovals.put(manager, listener::removeFrom);
+          repeats.watchedManagers.add(manager);
         }
       }
     }
