@@ -10,7 +10,7 @@ class UpgradeTest {
 
   @Test
   void aRolloutWithSurgeFromTheLastReleaseLosesNothing() throws Exception {
-    assertNothingIsLost("7e11c80f");
+    assertNothingIsLost("c42b4dd7");
   }
 
   /** That release needs a list of caches, and does not keep Hibernate's cache fresh. */
