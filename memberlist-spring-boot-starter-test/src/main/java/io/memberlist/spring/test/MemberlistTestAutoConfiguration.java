@@ -6,6 +6,7 @@ import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.MemberlistConnectionDetails;
 import io.memberlist.spring.autoconfigure.MemberlistEventPublisher;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
+import io.memberlist.spring.internal.config.YieldsName;
 import io.memberlist.test.Seeds;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
 /**
@@ -25,6 +27,7 @@ import org.springframework.core.env.Environment;
  */
 @Internal
 @AutoConfiguration(before = MemberlistAutoConfiguration.class)
+@Import(YieldsName.Registrar.class)
 public final class MemberlistTestAutoConfiguration {
 
   private static final int PEERS = 2;
@@ -61,6 +64,7 @@ public final class MemberlistTestAutoConfiguration {
   }
 
   @Bean
+  @YieldsName
   MemberlistEvents memberlistEvents() {
     return new MemberlistEvents();
   }

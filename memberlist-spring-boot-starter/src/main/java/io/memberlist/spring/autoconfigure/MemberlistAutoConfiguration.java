@@ -11,6 +11,7 @@ import io.memberlist.spring.internal.config.ConfigFactory;
 import io.memberlist.spring.internal.config.PropertiesMemberlistConnectionDetails;
 import io.memberlist.spring.internal.config.PropertyAdvice;
 import io.memberlist.spring.internal.config.UnusedKeyWarning;
+import io.memberlist.spring.internal.config.YieldsName;
 import io.memberlist.spring.internal.delegate.DelegateBeans;
 import io.memberlist.spring.internal.lifecycle.KeepAlive;
 import io.memberlist.spring.internal.lifecycle.LastDisposable;
@@ -33,6 +34,7 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
@@ -42,6 +44,7 @@ import org.springframework.core.env.Environment;
 @ConditionalOnClass(Memberlist.class)
 @ConditionalOnSwitch(value = "memberlist.enabled", byDefault = true)
 @EnableConfigurationProperties({MemberlistProperties.class, MemberlistDiscoveryProperties.class})
+@Import(YieldsName.Registrar.class)
 public final class MemberlistAutoConfiguration implements SmartInitializingSingleton {
 
   private static final String PEERS_FILE = "memberlist.rejoin.peers-file";
@@ -64,6 +67,7 @@ public final class MemberlistAutoConfiguration implements SmartInitializingSingl
   }
 
   @Bean
+  @YieldsName
   Seeds memberlistSeeds(
       MemberlistProperties properties,
       ObjectProvider<MemberlistConnectionDetails> details,
@@ -127,6 +131,7 @@ public final class MemberlistAutoConfiguration implements SmartInitializingSingl
 
   @Bean
   @ConditionalOnMissingBean
+  @YieldsName
   Config memberlistConfig(
       MemberlistProperties properties,
       ObjectProvider<MemberlistConnectionDetails> details,

@@ -54,6 +54,18 @@ class BeansTest {
             });
   }
 
+  @Test
+  void theApplicationMayTakeTheLikelyNames() {
+    runner()
+        .withBean("memberlistConfig", MemberlistConfigCustomizer.class, () -> b -> b.label("blue"))
+        .withBean("memberlistSeeds", SeedProvider.class, () -> () -> List.of("127.0.0.1:1"))
+        .run(
+            context -> {
+              assertThat(context.getBean(Memberlist.class).config().label()).isEqualTo("blue");
+              assertThat(context.getBean(Seeds.class).get()).containsExactly("127.0.0.1:1");
+            });
+  }
+
   /** Each one makes every application start a little later. */
   @Test
   void theirNumberHasNotGrownByMoreThanATenth() {
