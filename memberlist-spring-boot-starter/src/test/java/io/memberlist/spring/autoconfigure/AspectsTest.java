@@ -3,7 +3,9 @@ package io.memberlist.spring.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.spring.test.AllFeatures;
+import io.memberlist.spring.test.TestApplication;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -17,10 +19,13 @@ import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Role;
+import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.util.ClassUtils;
 
 /** An aspect that an application applies to all beans also meets those of the starter. */
 @Tag("boot")
@@ -79,6 +84,30 @@ class AspectsTest {
         }
         assertThat(called).contains("MemberlistEndpoint", "MemberlistEndpointWebExtension");
       }
+    }
+  }
+
+  @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+  @SuppressWarnings("serial")
+  static class RefreshAspect extends Aspect {
+    @Override
+    public boolean matches(Method method, Class<?> type) {
+      return ClassUtils.hasMethod(type, "onApplicationEvent", ContextRefreshedEvent.class);
+    }
+  }
+
+  static class WarmUp implements ApplicationListener<ContextRefreshedEvent> {
+    @Override
+    public void onApplicationEvent(ContextRefreshedEvent event) {}
+  }
+
+  @ParameterizedTest(name = "with the starter: {0}")
+  @ValueSource(booleans = {false, true})
+  void anAspectMaySelectTheListenersOfTheRefresh(boolean starter) {
+    try (var application =
+        TestApplication.startWithoutWeb(
+            List.of(RefreshAspect.class, WarmUp.class), "memberlist.enabled=" + starter)) {
+      assertThat(application.context().getBean(Aspect.class).called).contains("WarmUp");
     }
   }
 }
