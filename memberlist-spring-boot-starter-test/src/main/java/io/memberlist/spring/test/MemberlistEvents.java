@@ -4,6 +4,7 @@ import io.memberlist.spring.event.MemberlistEvent;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.assertj.core.api.AssertProvider;
+import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.context.ApplicationListener;
 import org.springframework.core.Ordered;
 
@@ -14,7 +15,8 @@ import org.springframework.core.Ordered;
 public final class MemberlistEvents
     implements AssertProvider<MemberlistEventsAssert>,
         ApplicationListener<MemberlistEvent>,
-        Ordered {
+        Ordered,
+        AopInfrastructureBean {
 
   private final List<MemberlistEvent> events = new CopyOnWriteArrayList<>();
 

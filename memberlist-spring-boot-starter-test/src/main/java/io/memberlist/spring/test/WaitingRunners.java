@@ -1,12 +1,14 @@
 package io.memberlist.spring.test;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.boot.context.event.SpringApplicationEvent;
 import org.springframework.context.ApplicationListener;
 
 /** Lets virtual time pass while a runner waits for answers, which is before any test has begun. */
-final class WaitingRunners implements ApplicationListener<SpringApplicationEvent> {
+final class WaitingRunners
+    implements ApplicationListener<SpringApplicationEvent>, AopInfrastructureBean {
 
   private final TestCluster cluster;
   private @Nullable AutoCloseable waiting;

@@ -2,6 +2,7 @@ package io.memberlist.spring.autoconfigure;
 
 import io.memberlist.Internal;
 import io.memberlist.spring.autoconfigure.announce.ServiceAnnouncement;
+import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.web.server.context.WebServerInitializedEvent;
 import org.springframework.context.ApplicationContext;
@@ -17,7 +18,7 @@ import org.springframework.context.ApplicationListener;
 @Internal
 @Deprecated(since = "1.0")
 public final class MemberlistWebServerPorts
-    implements ApplicationListener<WebServerInitializedEvent> {
+    implements ApplicationListener<WebServerInitializedEvent>, AopInfrastructureBean {
 
   private static final String MANAGEMENT = "management";
 

@@ -17,6 +17,7 @@ import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
 import org.springframework.context.ApplicationEventPublisher;
@@ -32,7 +33,8 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
  * @hidden
  */
 @Internal
-public final class Heartbeats implements ApplicationListener<MemberlistEvent>, AutoCloseable {
+public final class Heartbeats
+    implements ApplicationListener<MemberlistEvent>, AutoCloseable, AopInfrastructureBean {
 
   private static final long MIN_INTERVAL_MILLIS = 100;
 

@@ -1,11 +1,12 @@
 package io.memberlist.spring.discovery;
 
 import java.util.List;
+import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 
 /** A Spring Cloud discovery client backed by the cluster's members. Never blocks. */
-public final class MemberlistDiscoveryClient implements DiscoveryClient {
+public final class MemberlistDiscoveryClient implements DiscoveryClient, AopInfrastructureBean {
 
   private final Instances instances;
   private final int order;

@@ -1,12 +1,14 @@
 package io.memberlist.spring.discovery;
 
+import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** The reactive counterpart of {@link MemberlistDiscoveryClient}. */
-public final class MemberlistReactiveDiscoveryClient implements ReactiveDiscoveryClient {
+public final class MemberlistReactiveDiscoveryClient
+    implements ReactiveDiscoveryClient, AopInfrastructureBean {
 
   private final Instances instances;
   private final int order;

@@ -6,11 +6,12 @@ import io.memberlist.spring.autoconfigure.NodeTags;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
+import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.serviceregistry.Registration;
 
 /** The local application's service instance, as currently announced. */
-public final class MemberlistRegistration implements Registration {
+public final class MemberlistRegistration implements Registration, AopInfrastructureBean {
 
   @JsonIgnore private final Memberlist memberlist; // leads to the encryption key
   @JsonIgnore private final NodeTags tags;

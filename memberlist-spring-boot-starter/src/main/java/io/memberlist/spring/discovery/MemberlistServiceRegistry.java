@@ -4,13 +4,15 @@ import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
 
 /**
  * Takes the local instance in and out of service, as used by Spring Cloud's {@code serviceregistry}
  * endpoint. The instance is registered while the node runs, so registering it does nothing.
  */
-public final class MemberlistServiceRegistry implements ServiceRegistry<MemberlistRegistration> {
+public final class MemberlistServiceRegistry
+    implements ServiceRegistry<MemberlistRegistration>, AopInfrastructureBean {
 
   private static final String UP = "UP";
   private static final String OUT_OF_SERVICE = "OUT_OF_SERVICE";

@@ -8,6 +8,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.cloud.client.serviceregistry.Registration;
@@ -21,7 +22,8 @@ import org.springframework.context.ApplicationListener;
  * @hidden
  */
 @Internal
-public final class OtherRegistry implements ApplicationListener<HeartbeatEvent> {
+public final class OtherRegistry
+    implements ApplicationListener<HeartbeatEvent>, AopInfrastructureBean {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.discovery");
 

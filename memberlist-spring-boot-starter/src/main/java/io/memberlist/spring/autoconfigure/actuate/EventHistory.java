@@ -6,10 +6,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.context.ApplicationListener;
 
 /** Keeps the most recent events, except messages, for the endpoint. */
-final class EventHistory implements ApplicationListener<MemberlistEvent> {
+final class EventHistory implements ApplicationListener<MemberlistEvent>, AopInfrastructureBean {
 
   private static final int MAX_EVENTS = 100;
 

@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.availability.ApplicationAvailabilityBean;
@@ -35,7 +36,9 @@ import org.springframework.core.env.Environment;
  */
 @Internal
 public final class ServiceAnnouncement
-    implements ApplicationListener<AvailabilityChangeEvent<ReadinessState>>, AutoCloseable {
+    implements ApplicationListener<AvailabilityChangeEvent<ReadinessState>>,
+        AopInfrastructureBean,
+        AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.discovery");
 

@@ -1,5 +1,6 @@
 package io.memberlist.spring.autoconfigure.cloud;
 
+import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.cloud.client.ServiceInstance;
@@ -15,7 +16,7 @@ import org.springframework.context.annotation.Import;
 @AutoConfiguration(after = MemberlistInstancesAutoConfiguration.class)
 @ConditionalOnClass(ServiceInstance.class)
 @Import(MemberlistInstancesAutoConfiguration.class)
-public final class MemberlistDiscoveryClientAutoConfiguration {
+public final class MemberlistDiscoveryClientAutoConfiguration implements AopInfrastructureBean {
 
   MemberlistDiscoveryClientAutoConfiguration() {}
 }

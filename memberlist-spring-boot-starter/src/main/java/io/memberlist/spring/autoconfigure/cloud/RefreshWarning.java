@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
@@ -25,7 +26,8 @@ import org.springframework.core.env.Environment;
  * Names the keys and settings that a refresh has changed, since a running node keeps its own. It
  * compares values, because the event does not list a property whose placeholder has changed.
  */
-final class RefreshWarning implements ApplicationListener<EnvironmentChangeEvent> {
+final class RefreshWarning
+    implements ApplicationListener<EnvironmentChangeEvent>, AopInfrastructureBean {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.lifecycle");
 

@@ -8,6 +8,7 @@ import io.memberlist.spring.autoconfigure.announce.ServiceAnnouncement;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -19,7 +20,8 @@ import org.springframework.core.env.Environment;
  * Announces the tags and discovery properties that a refresh has changed. It binds them itself,
  * because Spring Cloud may rebind the property beans only after this listener has run.
  */
-final class TagRefresh implements ApplicationListener<EnvironmentChangeEvent> {
+final class TagRefresh
+    implements ApplicationListener<EnvironmentChangeEvent>, AopInfrastructureBean {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.discovery");
 

@@ -10,13 +10,15 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.beans.factory.ListableBeanFactory;
 
 /**
  * Registers the meters of every {@link Memberlist} bean, tagged with the bean's name. Timers are
  * recorded only for the auto-configured node. The meters are removed when the context closes.
  */
-final class NodeMeters implements MeterBinder, MetricsListener, AutoCloseable {
+final class NodeMeters
+    implements MeterBinder, MetricsListener, AutoCloseable, AopInfrastructureBean {
 
   private static final String DEFAULT_BEAN_NAME = "memberlist";
 

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
@@ -21,7 +22,7 @@ import org.springframework.context.event.ContextClosedEvent;
  * again in the last phase, after which Spring destroys them. The node itself outlives that.
  */
 public final class LastLifecycle
-    implements SmartLifecycle, ApplicationListener<ContextClosedEvent> {
+    implements SmartLifecycle, ApplicationListener<ContextClosedEvent>, AopInfrastructureBean {
 
   public static final String BEAN_NAME = "memberlistLastLifecycle";
 

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
@@ -31,7 +32,8 @@ import org.springframework.core.env.Environment;
  * The view of all instances of this application, for the endpoint and the live page. Its answers
  * are JSON objects in the form of maps. No method blocks.
  */
-public final class Overview implements ApplicationListener<NodeEvent>, AutoCloseable {
+public final class Overview
+    implements ApplicationListener<NodeEvent>, AutoCloseable, AopInfrastructureBean {
 
   private static final int MAX_KEY_LENGTH = 1000;
 

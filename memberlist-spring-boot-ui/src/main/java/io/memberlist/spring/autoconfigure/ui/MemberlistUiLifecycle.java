@@ -6,6 +6,7 @@ import io.memberlist.spring.ui.UiHub;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.boot.actuate.endpoint.EndpointId;
 import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -21,7 +22,7 @@ import org.springframework.util.StringUtils;
  * streams. After startup it logs the page's URL, and warns if the actuator has taken it.
  */
 final class MemberlistUiLifecycle
-    implements SmartLifecycle, ApplicationListener<ApplicationReadyEvent> {
+    implements SmartLifecycle, ApplicationListener<ApplicationReadyEvent>, AopInfrastructureBean {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.ui");
   private static final String ENDPOINT_PATHS =
