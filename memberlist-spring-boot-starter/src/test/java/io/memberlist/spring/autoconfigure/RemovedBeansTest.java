@@ -120,6 +120,7 @@ class RemovedBeansTest {
 
       tenants.created.keySet().forEach(tenants.beans::removeBeanDefinition);
       tenants.created.remove("early job"); // Spring keeps the tasks that it has found at startup.
+      tenants.created.remove("late job"); // It stays until another job is scheduled or removed.
 
       Nodes.await().untilAsserted(() -> assertThat(tenants.inHeap()).isEmpty());
     }
