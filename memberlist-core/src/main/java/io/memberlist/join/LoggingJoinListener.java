@@ -35,8 +35,15 @@ final class LoggingJoinListener implements JoinListener {
     }
     boolean mayWait = failure.alone() || clock.nanoTime() - startNanos < START_NANOS;
     var level = mayWait && failure.seedsMayBeStarting() ? Level.INFO : Level.WARN;
-    log.atLevel(level == lastLevel && reason.equals(lastReason) ? Level.DEBUG : level)
-        .log("Could not join the cluster, attempt {}: {}", attempt, reason);
+    var line = "Could not join the cluster, attempt {}: {}";
+    // Each level has its own call, because SLF4J 1.7 has no atLevel.
+    if (level == lastLevel && reason.equals(lastReason)) {
+      log.debug(line, attempt, reason);
+    } else if (level == Level.INFO) {
+      log.info(line, attempt, reason);
+    } else {
+      log.warn(line, attempt, reason);
+    }
     lastReason = reason;
     lastLevel = level;
   }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
+import org.slf4j.helpers.NOPLogger;
 
 /**
  * A logger for lines that peers can cause at will. It writes the same line at most once a minute,
@@ -39,13 +40,33 @@ public final class RateLimitedLog {
   /** Writes to SLF4J, with a line's attributes as key/value pairs. */
   record Process(Logger log) implements Sink {
 
+    private static final boolean FLUENT = hasFluentApi();
+
+    /**
+     * Returns false for SLF4J 1.7, which lacks the API for key/value pairs. It tries a call,
+     * because reflection would need a hint in a native image.
+     */
+    private static boolean hasFluentApi() {
+      try {
+        var unused = NOPLogger.NOP_LOGGER.atDebug();
+        return true;
+      } catch (NoSuchMethodError e) {
+        return false;
+      }
+    }
+
     private static org.slf4j.event.Level toSlf4j(Level level) {
       return org.slf4j.event.Level.valueOf(level.name());
     }
 
     @Override
     public boolean isEnabled(Level level) {
-      return log.isEnabledForLevel(toSlf4j(level));
+      return switch (level) {
+        case ERROR -> log.isErrorEnabled();
+        case WARN -> log.isWarnEnabled();
+        case INFO -> log.isInfoEnabled();
+        case DEBUG -> log.isDebugEnabled();
+      };
     }
 
     @Override
@@ -58,6 +79,16 @@ public final class RateLimitedLog {
         Level level, String line, @Nullable Throwable cause, Map<String, String> attributes) {
       if (!isEnabled(level)) {
         return; // saves the protocol thread a wait for the log's thread
+      }
+      if (!FLUENT) {
+        AsyncLog.write(
+            switch (level) {
+              case ERROR -> () -> log.error(line, cause);
+              case WARN -> () -> log.warn(line, cause);
+              case INFO -> () -> log.info(line, cause);
+              case DEBUG -> () -> log.debug(line, cause);
+            });
+        return;
       }
       var event = log.atLevel(toSlf4j(level)).setCause(cause);
       for (var attribute : attributes.entrySet()) {
