@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,12 @@ public final class Operations {
   private final NodeRuntime runtime;
   private final ProtocolRunner runner;
   private final PacketSender sender;
+
+  /** Numbers the calls of {@link #updateNode()}, before each reads the delegate's metadata. */
+  private final AtomicLong updates = new AtomicLong();
+
+  /** The highest number of a call that was announced. Only the protocol thread uses it. */
+  private long latestUpdate;
 
   Operations(LocalNode localNode) {
     this.localNode = localNode;
@@ -113,9 +120,16 @@ public final class Operations {
                 throw new IllegalStateException(
                     "node \"" + localNode.config().name() + "\" has left; join announces it again");
               }
+              long update = updates.incrementAndGet();
               var meta = nodeMeta(localNode.config());
               return runner.startCommand(
-                  (protocol, done, now) -> updateNode(protocol, meta, done, now));
+                  (protocol, done, now) -> {
+                    // If a later call has overtaken this one, repeat the current metadata. That
+                    // call has read this one's change too.
+                    var newest = update > latestUpdate ? meta : protocol.localMeta();
+                    updateNode(protocol, newest, done, now);
+                    latestUpdate = Math.max(update, latestUpdate);
+                  });
             });
   }
 
