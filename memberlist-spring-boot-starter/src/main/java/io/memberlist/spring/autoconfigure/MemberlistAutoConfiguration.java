@@ -16,6 +16,7 @@ import io.memberlist.spring.internal.delegate.DelegateBeans;
 import io.memberlist.spring.internal.lifecycle.KeepAlive;
 import io.memberlist.spring.internal.lifecycle.LastDisposable;
 import io.memberlist.spring.internal.lifecycle.LastLifecycle;
+import io.memberlist.spring.internal.lifecycle.OwnWiringWarnings;
 import io.memberlist.spring.internal.lifecycle.WorkerThreads;
 import io.memberlist.transport.TransportFactory;
 import org.jspecify.annotations.Nullable;
@@ -121,6 +122,8 @@ public final class MemberlistAutoConfiguration implements SmartInitializingSingl
 
   @Bean
   UnusedKeyWarning memberlistUnusedKeyWarning(ConfigurableApplicationContext context) {
+    // The related warnings get no bean of their own, because each bean delays every start.
+    context.addApplicationListener(new OwnWiringWarnings(context));
     return new UnusedKeyWarning(context);
   }
 

@@ -21,7 +21,7 @@ import org.springframework.cloud.bus.BusBridge;
 import org.springframework.cloud.bus.BusConsumer;
 import org.springframework.cloud.bus.BusProperties;
 import org.springframework.cloud.bus.ServiceMatcher;
-import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
@@ -52,7 +52,10 @@ public final class MemberlistBusAutoConfiguration {
   @ConditionalOnBean(MemberlistAutoConfiguration.class)
   @ConditionalOnSingleCandidate(Memberlist.class)
   MemberlistBusBridge memberlistBusBridge(
-      Memberlist node, BusConsumer consumer, ServiceMatcher matcher, ApplicationContext context) {
+      Memberlist node,
+      BusConsumer consumer,
+      ServiceMatcher matcher,
+      ConfigurableApplicationContext context) {
     if (!context.containsBean(CONVERTER)) {
       throw new IllegalStateException(
           "Spring Cloud Bus needs Jackson to send its events. Add spring-boot-starter-json");
@@ -65,8 +68,7 @@ public final class MemberlistBusAutoConfiguration {
             : JacksonClusterEventCodec.ofApplication(context);
     var codec = new BusCodec(json, context.getBean(CONVERTER, MessageConverter.class));
     var destination = context.getBean(BusProperties.class).getDestination();
-    return new MemberlistBusBridge(
-        node, context.getEnvironment(), destination, codec, consumer, matcher);
+    return new MemberlistBusBridge(node, context, destination, codec, consumer, matcher);
   }
 
   /** Spring Cloud Bus does not start without a bridge, so a disabled node gives a bus of one. */

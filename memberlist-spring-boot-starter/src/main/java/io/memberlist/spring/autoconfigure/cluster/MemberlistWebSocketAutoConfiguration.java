@@ -15,7 +15,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
-import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
@@ -37,7 +37,7 @@ public final class MemberlistWebSocketAutoConfiguration {
   @Bean
   @Lazy(false)
   @Nullable WebSocketRelay memberlistWebSocketRelay(
-      ApplicationContext context, MemberlistDiscoveryProperties discovery) {
+      ConfigurableApplicationContext context, MemberlistDiscoveryProperties discovery) {
     if (!context.getEnvironment().getProperty(FrozenSettings.WEBSOCKET, Boolean.class, true)) {
       return null;
     }

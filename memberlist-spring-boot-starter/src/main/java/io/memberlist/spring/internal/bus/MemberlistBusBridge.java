@@ -23,7 +23,7 @@ import org.springframework.cloud.bus.BusConsumer;
 import org.springframework.cloud.bus.ServiceMatcher;
 import org.springframework.cloud.bus.event.RemoteApplicationEvent;
 import org.springframework.cloud.bus.event.UnknownRemoteApplicationEvent;
-import org.springframework.core.env.Environment;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -49,7 +49,7 @@ public final class MemberlistBusBridge
   /** Opens the channel, or fails the start if anybody could send on it. */
   public MemberlistBusBridge(
       Memberlist node,
-      Environment environment,
+      ConfigurableApplicationContext context,
       String destination,
       BusCodec codec,
       BusConsumer consumer,
@@ -59,7 +59,7 @@ public final class MemberlistBusBridge
     this.codec = codec;
     this.consumer = consumer;
     this.matcher = matcher;
-    var key = KeyRequirement.check(node, environment, "change properties through Spring Cloud Bus");
+    var key = KeyRequirement.check(node, context, "change properties through Spring Cloud Bus");
     channel =
         new RelayChannel(node, channelOf(destination), member -> true, key, losses, this::received);
   }

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
 
 /**
@@ -44,16 +45,45 @@ public final class KeyRequirement {
    * @throws InvalidMemberlistPropertyException with the reason and the remedies
    */
   public static KeyRequirement check(Memberlist node, Environment environment, String risk) {
-    var requirement = new KeyRequirement(node, environment, risk);
-    var problem = requirement.problem();
+    return new KeyRequirement(node, environment, risk).orThrow();
+  }
+
+  /**
+   * Like {@link #check(Memberlist, Environment, String)}, for a failure that users read. If a key
+   * is set but the node lacks it, the failure says so, and names the beans that may leave it out.
+   */
+  public static KeyRequirement check(
+      Memberlist node, ConfigurableApplicationContext context, String risk) {
+    var requirement = new KeyRequirement(node, context.getEnvironment(), risk);
+    var unused =
+        requirement.waived || requirement.hasKey()
+            ? null
+            : UnusedKeyWarning.keyPropertyIn(context.getEnvironment());
+    if (unused == null) {
+      return requirement.orThrow();
+    }
+    var wiring = new ApplicationBeans(context.getBeanFactory()).describeWiring();
+    var remedy =
+        wiring.isEmpty()
+            ? "Check the form of the value, and whether a bean or a customizer leaves the key out"
+            : "Give the key to your " + wiring + ", or use a MemberlistConfigCustomizer instead";
+    var problem =
+        "whoever reaches the gossip port could %s, because the node has no key: %s is set, but does not reach the node. %s"
+            .formatted(risk, unused, remedy);
+    throw new InvalidMemberlistPropertyException(
+        List.of(new Violation(unused, "(hidden)", problem)));
+  }
+
+  private KeyRequirement orThrow() {
+    var problem = problem();
     if (problem != null) {
       throw new InvalidMemberlistPropertyException(
           List.of(
-              requirement.hasKey()
+              hasKey()
                   ? new Violation("memberlist.gossip-verify-incoming", "false", problem)
                   : new Violation("memberlist.secret-key", "(not set)", problem)));
     }
-    return requirement;
+    return this;
   }
 
   /**

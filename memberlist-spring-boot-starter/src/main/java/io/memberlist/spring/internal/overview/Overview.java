@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.core.env.Environment;
 
 /**
  * The view of all instances of this application, for the endpoint and the live page. Its answers
@@ -38,7 +37,7 @@ public final class Overview
   private static final int MAX_KEY_LENGTH = 1000;
 
   private final Memberlist node;
-  private final Environment environment;
+  private final ConfigurableApplicationContext context;
   private final Supplier<Optional<ManagedOwnership>> ownership;
   private final Advice advice;
   private final LocalReport local;
@@ -72,7 +71,7 @@ public final class Overview
     nameAtStart = name();
     knownToBeAlone =
         context.getBeanNamesForType(MemberlistEventPublisher.class, true, false).length > 0;
-    environment = context.getEnvironment();
+    this.context = context;
     this.ownership = ownership;
     advice = new Advice(node, context, unsharedCaches);
     local = new LocalReport(node, context, ownership);
@@ -206,7 +205,7 @@ public final class Overview
   /** Keys can change while the node runs, so this is asked for each question. */
   private @Nullable String distrust() {
     try {
-      KeyRequirement.check(node, environment, "read the jobs and settings of all instances");
+      KeyRequirement.check(node, context, "read the jobs and settings of all instances");
       return null;
     } catch (InvalidMemberlistPropertyException e) {
       return e.getViolations().get(0).reason();
@@ -227,7 +226,7 @@ public final class Overview
   private String application() {
     return node.node(name())
         .map(self -> self.tags().get(ServiceTags.APP))
-        .orElseGet(() -> ApplicationInstances.nameIn(environment));
+        .orElseGet(() -> ApplicationInstances.nameIn(context.getEnvironment()));
   }
 
   private boolean isOtherInstance(Node member) {

@@ -54,8 +54,7 @@ public final class NodeRequests implements NodeUser, AutoCloseable {
     var environment = context.getEnvironment();
     node = MockedNodes.orStandIn(memberlist);
     BooleanSupplier trusted =
-        KeyRequirement.check(memberlist, environment, "call the methods that answer requests")
-            ::isMet;
+        KeyRequirement.check(memberlist, context, "call the methods that answer requests")::isMet;
     this.limits = limits;
     payloads =
         new Payloads(

@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.messaging.Message;
 import org.springframework.messaging.MessageHandler;
 import org.springframework.messaging.simp.SimpMessageHeaderAccessor;
@@ -41,14 +41,14 @@ public final class WebSocketRelay
   private static final String NO_EFFECT =
       "memberlist.websocket.enabled is true, but has no effect: {}";
 
-  private final ApplicationContext context;
+  private final ConfigurableApplicationContext context;
   private final String application;
   private final Losses losses = new Losses("WebSocket");
   private @Nullable RelayChannel channel;
   private @Nullable Channel discarding;
 
   /** Creates a relay to the instances that have this application's name. */
-  public WebSocketRelay(ApplicationContext context, String application) {
+  public WebSocketRelay(ConfigurableApplicationContext context, String application) {
     this.context = context;
     this.application = application;
   }
@@ -83,7 +83,7 @@ public final class WebSocketRelay
   }
 
   private void connect(SimpleBrokerMessageHandler broker, Memberlist node) {
-    var key = KeyRequirement.check(node, context.getEnvironment(), "write to WebSocket clients");
+    var key = KeyRequirement.check(node, context, "write to WebSocket clients");
     var local = new LocalBroker(broker, context);
     PublishOrder.preserve(broker);
     // A member that announces no name gets the messages too, and decides for itself.

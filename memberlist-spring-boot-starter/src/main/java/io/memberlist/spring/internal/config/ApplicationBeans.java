@@ -1,0 +1,54 @@
+package io.memberlist.spring.internal.config;
+
+import io.memberlist.Config;
+import io.memberlist.Memberlist;
+import java.util.List;
+import java.util.stream.Stream;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+
+/** Names the beans that the application defines, as opposed to the starter. It creates no bean. */
+public final class ApplicationBeans {
+
+  private final ConfigurableListableBeanFactory beans;
+
+  public ApplicationBeans(ConfigurableListableBeanFactory beans) {
+    this.beans = beans;
+  }
+
+  /** Describes each of the application's beans of a type, as in "Config bean 'mine'". */
+  public List<String> describe(Class<?> type, Class<?>... except) {
+    var excluded = Stream.of(except).flatMap(this::namesOf).toList();
+    return namesOf(type)
+        .filter(name -> !excluded.contains(name))
+        .filter(name -> !ScopedProxyUtils.isScopedTarget(name) && !isOfStarter(name))
+        .map(name -> "%s bean '%s'".formatted(type.getSimpleName(), name))
+        .toList();
+  }
+
+  /** Describes the application's own nodes and configurations. The text is empty if it has none. */
+  public String describeWiring() {
+    return String.join(
+        " and ",
+        Stream.of(Memberlist.class, Config.class)
+            .flatMap(type -> describe(type).stream())
+            .toList());
+  }
+
+  private Stream<String> namesOf(Class<?> type) {
+    return Stream.of(beans.getBeanNamesForType(type, true, false));
+  }
+
+  /** Goes by the class that declares the bean, since an application may use the starter's names. */
+  private boolean isOfStarter(String name) {
+    var factory =
+        beans.containsBeanDefinition(name)
+            ? beans.getBeanDefinition(name).getFactoryBeanName()
+            : null;
+    var declaring = factory == null ? null : beans.getType(factory, false);
+    return declaring != null
+        && declaring.getName().startsWith("io.memberlist.spring.")
+        && declaring.getNestHost().isAnnotationPresent(AutoConfiguration.class);
+  }
+}
