@@ -26,6 +26,11 @@ class ChannelTest {
 
   private static final Pattern COMPLAINT = Pattern.compile("(?i)\\b(warn|err|error)\\b");
 
+  /** Matches the warnings that a busy machine or the blocked side causes, even without channels. */
+  private static final Pattern NOT_OF_CHANNELS =
+      Pattern.compile(
+          "process was paused|on the protocol thread|Refut\\w+ a suspect|Stream ping of|over TCP but");
+
   @RegisterExtension final Cluster cluster = new Cluster();
 
   /** Sends while one side is blocked, and waits until every message has come back. */
@@ -62,7 +67,7 @@ class ChannelTest {
 
   private void assertUntouched(ClusterNode other, boolean go, Refusal expected) throws IOException {
     for (var blocked : List.of(Side.TCP_OUT, Side.UDP_OUT)) {
-      var node = cluster.startJava(NodeSpec.named("ours-" + blocked));
+      var node = cluster.startJava(NodeSpec.named("ours-" + blocked).faults());
       node.join(other);
       assertRefused(node, blocked, expected);
       assertThat(isGoProgram(node, other.name())).isEqualTo(go);
@@ -73,7 +78,9 @@ class ChannelTest {
       Await.until("the leave", () -> other.members().size() == 1);
     }
     assertThat(other.messages()).hasSize(2);
-    assertThat(other.diary()).noneMatch(COMPLAINT.asPredicate());
+    assertThat(other.diary())
+        .filteredOn(NOT_OF_CHANNELS.asPredicate().negate())
+        .noneMatch(COMPLAINT.asPredicate());
   }
 
   @ParameterizedTest
@@ -102,7 +109,7 @@ class ChannelTest {
   @Test
   void serf() {
     try (var agent = new SerfAgent("serf")) {
-      var node = cluster.startJava(NodeSpec.named("ours").delegateVersions(2, 5, 5));
+      var node = cluster.startJava(NodeSpec.named("ours").delegateVersions(2, 5, 5).faults());
       node.tryJoin(agent.address());
       int before = agent.log().length();
 
@@ -115,7 +122,7 @@ class ChannelTest {
   @Test
   void alertmanager() {
     try (var manager = new Alertmanager()) {
-      var node = cluster.startJava(NodeSpec.named("ours"));
+      var node = cluster.startJava(NodeSpec.named("ours").faults());
       node.tryJoin(manager.address());
       int before = manager.log().length();
 

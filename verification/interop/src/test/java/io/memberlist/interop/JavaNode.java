@@ -21,10 +21,12 @@ final class JavaNode implements ClusterNode {
 
   private final Recorder recorder = new Recorder();
   private final Faults faults = new Faults();
+  private final boolean hasFaults;
   private final Memberlist memberlist;
   private final Node announced;
 
   JavaNode(NodeSpec spec) {
+    hasFaults = spec.faults;
     var config = config(spec);
     memberlist = Memberlist.of(config);
     recorder.queue = new TransmitLimitedQueue(config.retransmitMult(), memberlist::numMembers);
@@ -83,12 +85,20 @@ final class JavaNode implements ClusterNode {
 
   /** Has all dials refused from now on, as by a firewall that says so; only with faults. */
   void refuseStreams() {
-    faults.refuseStreams();
+    installedFaults().refuseStreams();
   }
 
   /** How many dials were refused. */
   int refusedStreams() {
-    return faults.refusedStreams();
+    return installedFaults().refusedStreams();
+  }
+
+  /** Throws if the node has a plain transport, on which a fault would have no effect. */
+  private Faults installedFaults() {
+    if (!hasFaults) {
+      throw new IllegalStateException("Start " + name() + " with NodeSpec.faults()");
+    }
+    return faults;
   }
 
   Recorder recorder() {
@@ -217,7 +227,7 @@ final class JavaNode implements ClusterNode {
 
   @Override
   public void drop(Side side, String addressOrStar) {
-    faults.drop(side, addressOrStar);
+    installedFaults().drop(side, addressOrStar);
   }
 
   @Override
