@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.memberlist.spring.ui.UiHub;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
@@ -145,8 +146,9 @@ class SlowClientTest {
   }
 
   /**
-   * The least of several looks: the storm goes on between a collection and the look. All stand
-   * still during a collection, so the page gets something between two.
+   * Returns the smallest heap that four collections leave, because the serial collector compacts
+   * fully only every fourth time. A collection pauses the server, so the page gets patches between
+   * two.
    */
   private static long heap(Browser browser) {
     var memory = ManagementFactory.getMemoryMXBean();
@@ -154,11 +156,19 @@ class SlowClientTest {
             () -> {
               awaitPatches(browser);
               memory.gc();
-              return memory.getHeapMemoryUsage().getUsed();
+              return usedAfterCollection();
             })
-        .limit(3)
+        .limit(4)
         .min()
         .orElseThrow();
+  }
+
+  /** Returns the heap's size after the last collection, without what was allocated since. */
+  private static long usedAfterCollection() {
+    return ManagementFactory.getMemoryPoolMXBeans().stream()
+        .filter(pool -> pool.getType() == MemoryType.HEAP)
+        .mapToLong(pool -> pool.getCollectionUsage().getUsed())
+        .sum();
   }
 
   private static long told(Browser browser, String what) {
