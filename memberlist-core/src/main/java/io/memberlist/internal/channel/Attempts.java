@@ -7,10 +7,10 @@ import io.memberlist.internal.channel.Frame.Status;
 import io.memberlist.internal.channel.Transmitter.Context;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the frames of links and takes their receipts, for packets and streams alike. */
+/** Builds the data frames of links and processes their receipts, for both packets and streams. */
 final class Attempts {
 
-  /** One frame on its way. It holds no payload, so that it may outlive the chunks. */
+  /** A frame in flight. The record omits the payload, so it keeps no dropped messages in memory. */
   record Attempt(
       Link link,
       SendWindow sendWindow,
@@ -44,9 +44,13 @@ final class Attempts {
         link.slice(offset, length));
   }
 
-  /** A relay that has been replaced by a program without channels answers for itself. */
+  /**
+   * Returns whether the receipt is an ack without a frame from the relay itself, which means that a
+   * program without channels has replaced the relay. If so, this also updates the relay's state.
+   */
   boolean isPlainAckOfRelay(Attempt attempt, Receipt receipt, long now) {
-    @SuppressWarnings("ReferenceEquality") // the same status in a frame is about the target
+    // A decoded receipt with this status describes the target, not the relay, so compare identity.
+    @SuppressWarnings("ReferenceEquality")
     boolean plainAck = receipt == Receipt.NO_CHANNELS;
     if (plainAck && attempt.relay != null && attempt.relay.identify(receipt, attempt.sentAt, now)) {
       context.identified(attempt.relay);

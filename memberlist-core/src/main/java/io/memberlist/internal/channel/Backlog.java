@@ -7,15 +7,15 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Bounds the chunks that a node keeps, by their total size and their age. The oldest go first, and
- * those are the ones that slow and silent members hold.
+ * Limits the total size and the age of the chunks (batches of messages) that a sender keeps. The
+ * oldest are dropped first; they are the ones that slow or unreachable members have not confirmed.
  *
  * <p>Recent chunks for all members or an audience stay in a <em>history</em> even when they are
  * confirmed, because the sender may not yet have heard of a member that has already joined.
  */
 final class Backlog {
 
-  /** What messages call the limit. */
+  /** The name of the size limit's setting, for log and exception messages. */
   static final String SETTING =
       "memberlist.channels.backlog-bytes (without Spring Boot, channels.backlogBytes)";
 
@@ -24,7 +24,7 @@ final class Backlog {
   /** The memory of a link's reference to a chunk, in a queue that may be half empty. */
   private static final int REFERENCE_BYTES = 8;
 
-  /** Is told of each chunk that a link has lost. */
+  /** Is notified when a chunk is dropped from a link before the peer has confirmed it. */
   @FunctionalInterface
   interface DropListener {
     void dropped(Link link, Chunk chunk, Metric reason);
@@ -44,7 +44,10 @@ final class Backlog {
     this.listener = listener;
   }
 
-  /** Returns the size of the largest message that cannot displace itself. */
+  /**
+   * Returns the maximum message size. It is well below the backlog's limit, so that a message is
+   * never dropped because of its own size alone.
+   */
   static int maxMessageBytes(int limit) {
     return limit / 4 * 3;
   }
@@ -128,7 +131,10 @@ final class Backlog {
     discardIfUnused(chunk);
   }
 
-  /** The oldest chunk of all is the first one wherever it is held. */
+  /**
+   * Drops the oldest chunk from the history and from all links. Their queues are ordered by age, so
+   * only the head of each has to be checked.
+   */
   private void dropOldest(Metric reason) {
     var chunk = chunks.iterator().next();
     if (chunk.inHistory) {

@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
 /** The sending side of one channel. It gathers messages into chunks, and hands those to links. */
 final class ChannelBuffer {
 
-  /** Small enough that a slow receiver frees memory steadily, and that a drop loses little. */
+  /**
+   * The size up to which messages are combined into one chunk. Chunks are freed and dropped whole,
+   * so small ones free memory steadily with a slow receiver, and lose few messages in a drop.
+   */
   private static final int MAX_CHUNK_BYTES = 64 * 1024;
 
   final String channel;
@@ -28,7 +31,10 @@ final class ChannelBuffer {
   private int messages;
   private @Nullable Recipients recipients;
 
-  /** When the newest message was sent that a member without a link may lack for good. */
+  /**
+   * The send time of the newest message that can no longer be replayed. A member that is discovered
+   * later, but was already running at that time, is told that it may have missed messages.
+   */
   private long forgottenAt = Link.NEVER;
 
   /** The number of the newest chunk that has left the history. */
@@ -51,7 +57,7 @@ final class ChannelBuffer {
     return links;
   }
 
-  /** Returns whether the message can join those that have been gathered. */
+  /** Returns whether the message can be added to the chunk that is being built. */
   boolean fits(Recipients to, byte[] message) {
     return messages == 0
         || (to.equals(recipients)
@@ -70,7 +76,10 @@ final class ChannelBuffer {
     messages++;
   }
 
-  /** Hands the gathered messages to their links, and returns how many they were. */
+  /**
+   * Turns the gathered messages into a chunk, appends it to the recipients' links, and returns the
+   * number of messages.
+   */
   int seal(long now) {
     int count = messages;
     if (count == 0) {
@@ -130,8 +139,8 @@ final class ChannelBuffer {
   }
 
   /**
-   * Offers the history to a member that the sender has only now heard of. How much of it was sent
-   * before that member started is found out when it answers.
+   * Queues the recent messages from the history for a newly discovered member. Messages from before
+   * that member's start are removed later, when its answer gives its uptime.
    */
   void welcome(Peer peer) {
     var missed = new ArrayList<Chunk>();
@@ -144,7 +153,8 @@ final class ChannelBuffer {
     }
     if (!missed.isEmpty() || forgottenAt != Link.NEVER) {
       var link = linkTo(peer);
-      // A gap can only precede a link's chunks, so those that are older than the gap must go.
+      // A link can signal lost messages only before its first chunk, so drop the chunks that are
+      // older than the newest chunk that the history has lost.
       for (var old = link.oldest();
           old != null && old.number < forgottenNumber;
           old = link.oldest()) {

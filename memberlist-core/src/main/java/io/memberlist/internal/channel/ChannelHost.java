@@ -24,7 +24,7 @@ public interface ChannelHost {
   /** Converts a value of {@link #uptime} to wall-clock time. */
   Instant instant(long uptime);
 
-  /** Runs a task on a worker, where it may block. Returns false if there is none to be had. */
+  /** Runs a task on a worker thread, where it may block. Returns false if the task is rejected. */
   boolean execute(Runnable task);
 
   /** Schedules an action that must not block. Returns null if the node is shut down. */
@@ -33,7 +33,10 @@ public interface ChannelHost {
   /** Blocks until the future completes. Returns false on a time-out, interrupt or shutdown. */
   boolean await(CompletableFuture<?> future, long timeoutNanos);
 
-  /** Has the node look at its handlers in a few seconds, and again while any of them is busy. */
+  /**
+   * Schedules the node's check for blocked or slow channel handlers. It runs in a few seconds, and
+   * repeats while any handler is busy.
+   */
   default void scheduleSelfCheck() {}
 
   /** Returns a future for when the node's event delegate has been told of all changes so far. */

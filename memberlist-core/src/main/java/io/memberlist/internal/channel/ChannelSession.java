@@ -16,15 +16,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The channels of a node from one start to the next shutdown. Its sender and receiver are created
- * when the first message needs them, so that a node without messages pays nothing.
+ * The state of a node's channels during one session, from start to shutdown. The sender and the
+ * receiver are created on first use, so a node without messages does not pay for them.
  */
 public final class ChannelSession {
 
-  /** The ping that has carried a frame. */
+  /** Identifies the sender of a frame by the source fields of the ping that carried it. */
   @FunctionalInterface
   public interface Origin {
-    /** Returns the ping's sender if it has that name and could become a member, or else null. */
+    /**
+     * Returns a {@code Node} for replying to a sender that is not in the member table. Returns null
+     * unless the ping came from that name and the sender would be allowed to join.
+     */
     @Nullable Node asStranger(String name);
   }
 
@@ -51,12 +54,12 @@ public final class ChannelSession {
     memberPolling = new MemberPolling(this);
   }
 
-  /** Makes this session one of several starts of a node. */
+  /** Sets the generator of this session's id, which all sessions of the node share. */
   synchronized void numberWith(SessionIds ofTheNode) {
     ids = ofTheNode;
   }
 
-  /** Returns the random number by which peers tell this start from others; never 0. */
+  /** Returns the random id by which peers tell this session from others; never 0. */
   synchronized long id() {
     if (id == 0) {
       id = Objects.requireNonNull(ids).next(host.random());
@@ -83,7 +86,7 @@ public final class ChannelSession {
     return sender;
   }
 
-  /** Returns the sender if it has been needed. */
+  /** Returns the sender, or null if it has not been created yet. */
   @Nullable Sender senderIfUsed() {
     return sender;
   }
@@ -106,7 +109,9 @@ public final class ChannelSession {
     return receiver;
   }
 
-  /** Returns whether this node has a link of its own from that sender on that channel. */
+  /**
+   * Returns whether this node has an inbound link with the report's sender, session and channel.
+   */
   boolean knows(LinkReport link) {
     var current = receiver;
     return current != null && current.knows(link);
@@ -122,7 +127,10 @@ public final class ChannelSession {
     return openHandlerQueues().stream().map(HandlerQueue::state).toList();
   }
 
-  /** Returns whether a link, other than a successor's, tells how the process behind a name ends. */
+  /**
+   * Returns whether an inbound link on the channel will report the sender's failure or shutdown, or
+   * recently has. See {@link Receiver#hasLinkFrom} for {@code successor}.
+   */
   boolean hasLinkFrom(String sender, String channel, long successor) {
     var current = receiver;
     return current != null && current.hasLinkFrom(sender, channel, successor);
@@ -159,7 +167,7 @@ public final class ChannelSession {
     return draining;
   }
 
-  /** Lets a channel receive on its handler queue. */
+  /** Registers an open channel, so that incoming messages are delivered to its handler queue. */
   void add(OpenChannel channel, HandlerQueue handlerQueue) {
     handlerQueues.put(handlerQueue.name, handlerQueue);
     channels.put(handlerQueue.name, channel);
@@ -179,7 +187,10 @@ public final class ChannelSession {
     handlerQueue.close();
   }
 
-  /** Takes a change of the member table. The first is the local node's own join. */
+  /**
+   * Handles a change of the member table. The first change is the local node's own join, which
+   * starts the handler queues.
+   */
   public void memberChanged(Node node) {
     if (!started) {
       started = true;
@@ -207,21 +218,21 @@ public final class ChannelSession {
     channels.values().forEach(OpenChannel::membersChanged);
   }
 
-  /** Notes that this node has been paused, or that others have missed it. */
+  /** Notes that this node was paused or unreachable, and so may have missed messages. */
   public void outOfTouch() {
     outOfTouchAt = host.uptime();
     channels.values().forEach(OpenChannel::outOfTouch);
     restarts.outOfTouch();
   }
 
-  /** Notes that this node hears another one again, after it has heard nobody for so long. */
+  /** Notes that this node hears another node again, after {@code silentNanos} of hearing none. */
   public void backInTouch(long silentNanos) {
     outOfTouch();
     long silentSince = host.uptime() - silentNanos;
     channels.values().forEach(channel -> channel.backInTouch(silentSince));
   }
 
-  /** Returns whether the answers on channels show that this node is short of CPU. Never blocks. */
+  /** Returns whether late receipts or timers show that this node is short of CPU. Never blocks. */
   public boolean isOverloaded() {
     var current = sender;
     return current != null && current.isOverloaded();
@@ -231,7 +242,10 @@ public final class ChannelSession {
     return outOfTouchAt;
   }
 
-  /** Lets the receiver know which session has answered for a name. */
+  /**
+   * Tells the receiver and the restart check which session of the named member answered a ping that
+   * was sent at {@code askedAt}, so that they can detect a restart.
+   */
   void sessionAnswered(String name, long session, long askedAt) {
     var current = receiver;
     if (current != null) {
@@ -272,7 +286,10 @@ public final class ChannelSession {
         frame instanceof Data data ? receive(data, origin).encode() : new byte[0]);
   }
 
-  /** A node that left before this one joined is in no table here, but awaits its answers. */
+  /**
+   * Handles a data frame and returns its receipt. A request may come from a node that left before
+   * this node joined, and so is not in the member table. Its address is then saved for the reply.
+   */
   private Receipt receive(Data data, Origin origin) {
     if (data.channel().equals(Channels.REQUESTS) && host.node(data.sender()).isEmpty()) {
       var asker = origin.asStranger(data.sender());
@@ -296,8 +313,8 @@ public final class ChannelSession {
   }
 
   /**
-   * Waits for what has been sent, as part of a leave. The shutdown may use the time that remains,
-   * for what is sent in between.
+   * Waits, as part of a leave, until members have confirmed the messages sent so far. The shutdown
+   * may use the remainder of the time-out for messages that are sent after this call.
    */
   public void drainForLeave(long timeoutNanos) {
     draining = true;
@@ -308,7 +325,9 @@ public final class ChannelSession {
     }
   }
 
-  /** Delivers what the node has accepted, in both directions, and ends its links. */
+  /**
+   * Gives pending outgoing and incoming messages time to be delivered, and then closes the links.
+   */
   public void drainForShutdown() {
     if (isRunning()) {
       draining = true;
@@ -322,7 +341,10 @@ public final class ChannelSession {
         .forEach(OpenChannel::stopping);
   }
 
-  /** Waits for a future, and cancels it if that fails, so that its source can forget it. */
+  /**
+   * Waits for a future, and returns whether it succeeded. An unfinished future is cancelled, so
+   * that its producer can discard it.
+   */
   boolean await(CompletableFuture<?> future, long timeoutNanos) {
     if (!future.isDone() && timeoutNanos > 0) {
       host.await(future, timeoutNanos);
@@ -331,7 +353,7 @@ public final class ChannelSession {
     return !future.isCompletedExceptionally();
   }
 
-  /** Stops at once. */
+  /** Stops sending and receiving immediately, and drops the pending messages. */
   public void close() {
     if (closed) {
       return;

@@ -16,7 +16,7 @@ public final class Channels {
 
   private static final int MAX_NAME_BYTES = 128;
 
-  /** The channel on which nodes ask each other. */
+  /** The channel that carries requests between nodes, and their answers. */
   static final String REQUESTS = "memberlist.requests";
 
   private static final Set<String> COORDINATION =
@@ -36,16 +36,17 @@ public final class Channels {
   private @Nullable ChannelSession session;
 
   /**
-   * Returns whether a channel is one of this library's features. Each of those knows what a gap or
-   * a delay means for the application, if anything, and reports that itself.
+   * Returns whether a channel belongs to one of this library's features. A feature knows what lost
+   * or delayed messages mean for the application, if anything, and reports that itself.
    */
   public static boolean belongsToAFeature(String name) {
     return name.startsWith("memberlist.");
   }
 
   /**
-   * Returns whether a channel carries a feature's own dialogue, not events or evictions. Such a
-   * feature warns if an answer or a run is missing, and no member needs its messages after a stop.
+   * Returns whether a channel carries a feature's control messages, as opposed to events or cache
+   * evictions. Dropping those at shutdown needs no warning: no member needs them afterwards, and
+   * the feature itself warns of a missing answer or job run.
    */
   static boolean isForCoordination(String name) {
     return COORDINATION.contains(name);

@@ -15,7 +15,7 @@ final class Chunk {
   /** The approximate memory of a chunk and its place in the backlog, without the messages. */
   private static final int OVERHEAD_BYTES = 160;
 
-  /** The memory of a named receiver, which stays in the list after it has confirmed. */
+  /** The memory of one entry of {@link #named}. An entry stays after its receiver has confirmed. */
   private static final int NAME_BYTES = 4;
 
   final ChannelBuffer channelBuffer;

@@ -6,21 +6,32 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Turns the end of a member into a gap on the channels where it has no link, if it may have taken
- * its first messages with it: it has failed, has been restarted while suspected, or has left or
- * been restarted while this node was out of touch.
+ * Reports possible message loss (a gap) when a member's process ends, on the channels that have no
+ * link from it, since its first messages may never have arrived. This applies if the member was
+ * declared dead, restarted while suspected, or left or restarted while this node was paused or
+ * unreachable.
  */
 final class DepartureGaps {
 
-  /** A node may hear of a change before it finds out that it has been out of touch. */
+  /**
+   * How long to wait after a member's leave or restart before checking whether this node was paused
+   * or unreachable. The node may learn of the change before it detects its own outage.
+   */
   static final long FIND_OUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** A leave that is heard of within this time after an absence may have happened during it. */
+  /**
+   * If this node learns of a leave within this time after being paused or unreachable, the member
+   * may have left during that outage.
+   */
   private static final long CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private DepartureGaps() {}
 
-  /** Takes a member that is dead or has left, after the receiver has. */
+  /**
+   * Reports possible message loss on the channels that have no link from a departed member: if it
+   * was declared dead, or if it left around a time when this node was paused or unreachable. Call
+   * this after {@link Receiver#memberChanged}.
+   */
   static void report(Node member, ChannelSession session) {
     var handlerQueues = withoutLink(member.name(), 0, session);
     if (member.state() == NodeState.DEAD) {
@@ -37,7 +48,12 @@ final class DepartureGaps {
     }
   }
 
-  /** Takes a member that was restarted while one of the two was absent, and its new session. */
+  /**
+   * Reports possible message loss from a member that restarted while it or this node was paused or
+   * unreachable. Channels on which a link reports that already are skipped.
+   *
+   * @param successor the id of the member's new session
+   */
   static void restarted(Node member, long successor, ChannelSession session) {
     var handlerQueues = withoutLink(member.name(), successor, session);
     tell(

@@ -13,27 +13,33 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sender's copy of the member table. It keeps nodes that are dead or have left for as long as
- * their messages last, so that one which returns misses nothing. A node that only listens copies
- * just the members that it asks or has news of, until it needs a relay.
+ * The sender's copy of the member table. Nodes that are dead or have left stay in it until their
+ * messages have expired, so that a node which returns misses nothing. Until the local node sends a
+ * message or needs a relay, only the members that it pings or that change are copied.
  */
 final class Destinations {
 
-  /** Outlasts every chunk that a peer may have got, so that the history repeats none. */
+  /**
+   * How long an unused peer is kept while it is not in the member list. This exceeds the maximum
+   * age of a message, so a peer that is removed and rediscovered gets no message twice.
+   */
   private static final long RETENTION_NANOS = Backlog.MAX_AGE_NANOS + TimeUnit.SECONDS.toNanos(10);
 
   private static final int RELAY_CANDIDATES = 3;
 
-  /** Others are asked only after this long. In a slow network, all would be asked otherwise. */
+  /**
+   * How long a relay candidate has to answer before another member is asked instead. Without this
+   * wait, a slow network would cause all members to be asked.
+   */
   private static final long CANDIDATE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-  /** Removing peers means looking at all of them, so it is done for many at a time. */
+  /** The minimum time between scans for expired peers, since each scan visits all peers. */
   private static final long EXPIRY_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** Stands for the local node, whatever its name. */
+  /** The peer for messages to the local node. It stays the same if the node changes its name. */
   final Peer local;
 
-  /** Is shared by the routes to all peers. */
+  /** Tracks whether this node is overloaded. The routes to all peers share it. */
   final LocalHealth health = new LocalHealth();
 
   private final ChannelHost host;
@@ -53,7 +59,7 @@ final class Destinations {
     local.listed = true;
   }
 
-  /** Grows whenever a filter might select other peers. */
+  /** Returns a counter of peer updates and removals, which invalidates cached filter results. */
   long version() {
     return version;
   }
@@ -74,7 +80,7 @@ final class Destinations {
     return find(name);
   }
 
-  /** Copies the rest of the member table, once. From then on, news keeps the copy complete. */
+  /** Copies the rest of the member table, once. After that, {@link #update} keeps it complete. */
   void copyAll(long now) {
     if (!copiedAll) {
       copiedAll = true;
@@ -106,12 +112,13 @@ final class Destinations {
     return peer;
   }
 
-  /** Takes news from the member table. */
+  /** Applies a change of the member table to a peer. */
   void update(Peer peer, Node node, long now) {
     version++;
     if (peer == local) {
       local.node = node;
-      var namesake = byName.get(node.name()); // after this node has taken another name
+      // If the local node has changed its name, a remote peer may exist under the new name.
+      var namesake = byName.get(node.name());
       if (namesake != null) {
         remove(namesake, now);
       }
@@ -153,11 +160,13 @@ final class Destinations {
   }
 
   /**
-   * Picks a member at random that can pass frames on to the target. If none is known, this returns
-   * null and names a few members to ask.
+   * Picks a random member that can forward frames to the target, or returns null if none is known.
+   * If few relays are known, some members are passed to {@code ask}, to find out whether they
+   * support channels.
    */
   @Nullable Peer pickRelay(Peer target, long now, Consumer<Peer> ask) {
-    if (candidatesAt != now) { // one scan serves all links of a round, of which thousands may ask
+    if (candidatesAt != now) {
+      // Scan only once per timestamp: thousands of links may need a relay in the same round.
       candidatesAt = now;
       findRelays(target, now, ask);
     }

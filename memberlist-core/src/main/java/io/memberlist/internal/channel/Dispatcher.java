@@ -16,17 +16,19 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what each link does next: wait for its peer, ask who the peer is, transmit, or hand its
- * messages to the local handler. It runs under the sender's lock.
+ * Decides what each link does next: wait for its peer, ask for the peer's session id, transmit, or
+ * hand its messages to the local handler. It runs under the sender's lock.
  */
 final class Dispatcher implements Transmitter.Context {
 
   private static final long NOT_DUE = Long.MAX_VALUE;
 
-  /** After this long without messages, the receiver is told to expect none. */
+  /** After this long without messages, a link tells its receiver that it is idle. */
   private static final long REST_AFTER_NANOS = MILLISECONDS.toNanos(2000);
 
-  /** Tells receivers that a node which has left has not yet stopped. */
+  /**
+   * The interval of the keep-alive frames by which a node that has left shows that it still runs.
+   */
   private static final long KEEP_ALIVE_NANOS = MILLISECONDS.toNanos(500);
 
   /** A peer without channels is asked again after this long, since it may have been upgraded. */
@@ -64,7 +66,10 @@ final class Dispatcher implements Transmitter.Context {
     introducer = new Introducer(session, this);
   }
 
-  /** Notes whether the local node has left the cluster, or waits for its members before a stop. */
+  /**
+   * Records whether the local node has left the cluster or is draining its messages before it
+   * stops. If that has changed, all links to other nodes are processed again.
+   */
   void update(boolean hasLeft) {
     boolean stopping = hasLeft || session.isDraining();
     if (left != hasLeft || destinations.health.stopping != stopping) {
@@ -74,13 +79,15 @@ final class Dispatcher implements Transmitter.Context {
     }
   }
 
-  /** Makes all links tell their receivers that they end. */
+  /** Makes all links tell their receivers that they are closed. */
   void closeLinks() {
     closing = true;
     destinations.others().forEach(this::changed);
   }
 
-  /** Serves the links that have changed or are due, and returns when to call again. */
+  /**
+   * Processes the links that have changed or whose timer is due, and returns when to call again.
+   */
   long dispatch(long now) {
     if (nextDue <= now) {
       nextDue = NOT_DUE;
@@ -146,13 +153,16 @@ final class Dispatcher implements Transmitter.Context {
     return restAt(link);
   }
 
-  /** Returns when a link has to say that it rests, or its receiver would report a gap. */
+  /**
+   * Returns when the link has to announce that it is idle, or {@code NOT_DUE}. Without that
+   * announcement, the receiver would treat the silence as a failure and report message loss.
+   */
   private static long restAt(Link link) {
     boolean willRest = link.peerSession != 0 && link.isInUse() && link.announced == Activity.ACTIVE;
     return willRest ? link.lastMessageAt + REST_AFTER_NANOS : NOT_DUE;
   }
 
-  /** Has a peer asked for its session, at the given time or earlier. */
+  /** Schedules a ping that asks the peer for its session id, unless an earlier one is scheduled. */
   void ask(Peer peer, long at) {
     if (at < peer.helloAt) {
       peer.helloAt = at;
@@ -195,20 +205,28 @@ final class Dispatcher implements Transmitter.Context {
     return now - link.lastMessageAt >= REST_AFTER_NANOS ? Activity.RESTING : Activity.ACTIVE;
   }
 
-  /** Returns the messages for a peer without channels, except those from before it was listed. */
+  /**
+   * Hands the messages for a peer without channels back to the local handler as refused. Messages
+   * from before the peer entered the member list are dropped. Returns when to call again.
+   */
   private long refuseAll(Link link, long now) {
     var peer = link.peer;
     link.peerSession = 0;
     for (var old = link.oldest(); old != null && old.sentAt < peer.listedAt; old = link.oldest()) {
       link.dropOldest();
     }
-    if (link.lastMessageAt > peer.askedAt) { // if it was upgraded since, it must be told of a gap
+    // Ask again later: if the peer has been upgraded since its last answer, it must be told that it
+    // has missed these messages.
+    if (link.lastMessageAt > peer.askedAt) {
       ask(peer, peer.answeredAt + PLAIN_ACK_VALID_NANOS);
     }
     return handBack(link, link.end, Refusal.NO_CHANNELS) ? NOT_DUE : retryQueue(link, now);
   }
 
-  /** Returns the chunks before the offset to the handler, or false if its handler queue is full. */
+  /**
+   * Hands the chunks before the offset back to the local handler as refused. Returns false if the
+   * handler queue fills up first.
+   */
   private boolean handBack(Link link, long offset, Refusal reason) {
     var handlerQueue = handlerQueues.get(link.channel);
     for (var chunk = link.oldest(); chunk != null && link.first < offset; chunk = link.oldest()) {
@@ -250,7 +268,10 @@ final class Dispatcher implements Transmitter.Context {
     return NOT_DUE;
   }
 
-  /** Asks the less often the longer the messages have waited, since the handler may be stuck. */
+  /**
+   * Returns when to retry a link whose local handler queue is full. The delay grows with the age of
+   * the messages, since the handler may be stuck.
+   */
   private long retryQueue(Link link, long now) {
     setUnsettled(link, true);
     var oldest = link.oldest();

@@ -5,19 +5,25 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Divides the time of a stopping node between its members and its handlers. */
+/**
+ * Does the time-limited waiting of a leave or shutdown: for members to confirm the outgoing
+ * messages, and for local handlers to process the incoming ones.
+ */
 record Drain(ChannelSession session) {
 
-  /** How long a shutdown waits for members, unless a leave has left more of its time. */
+  /**
+   * How long a shutdown waits for members to confirm messages. If more than this remains of a
+   * preceding leave's time-out, that remainder applies instead.
+   */
   private static final long MIN_DRAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** How long a shutdown waits for members to confirm the end of their links. */
+  /** How long a shutdown waits for members to confirm that the links are closed. */
   private static final long CLOSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   /** How long a shutdown waits for handlers, like for the node's other delegates. */
   private static final long HANDLER_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  /** Waits for what has been sent, and returns the time that remains. */
+  /** Waits for members to confirm the messages sent so far, and returns the time that remains. */
   long forLeave(long timeoutNanos) {
     long start = session.host.uptime();
     var sender = session.senderIfUsed();
@@ -27,7 +33,10 @@ record Drain(ChannelSession session) {
     return timeoutNanos - (session.host.uptime() - start);
   }
 
-  /** Handlers get time before and after the members, because they may still send and receive. */
+  /**
+   * Waits for the local handlers, for the members' confirmations and for the handlers again, and
+   * then closes the links. Handlers get two waits because they may still send and receive.
+   */
   void forShutdown(Collection<OpenChannel> channels, long leftOfLeaveNanos) {
     long nanos = Math.max(MIN_DRAIN_NANOS, leftOfLeaveNanos);
     long start = session.host.uptime();
@@ -46,8 +55,8 @@ record Drain(ChannelSession session) {
   }
 
   /**
-   * Waits until no handler has anything to do, and returns the time that remains. One round is not
-   * enough, because a call may queue further ones, such as the next batch of a backlog.
+   * Waits until all handlers are idle, and returns the time that remains. One pass over them is not
+   * enough, because a handler's call may queue further calls.
    */
   long untilHandlersAreIdle(long timeoutNanos) {
     long end = session.host.uptime() + timeoutNanos;
@@ -59,7 +68,10 @@ record Drain(ChannelSession session) {
     return Math.max(0, end - session.host.uptime());
   }
 
-  /** Spares the shutdown a wait for the handlers that are busy now, and returns their channels. */
+  /**
+   * Excludes the handlers that are busy now from the shutdown's waits, and returns the names of
+   * their channels.
+   */
   List<String> giveUpOnBusyHandlers() {
     var busy = busyHandlers();
     busy.forEach(HandlerQueue::markOverdue);

@@ -19,8 +19,9 @@ final class Drops {
   }
 
   /**
-   * A message for a node that is gone is no loss unless that node returns, and then it says so. One
-   * for a name that no member has had is, because the name may be a mistake.
+   * Records a dropped chunk as lost if its receiver has been in the member list since it was sent,
+   * or was never a member, because the name may then be a mistake. A chunk for a departed member is
+   * not counted: that member reports the loss itself if it returns.
    */
   void add(Link link, Chunk chunk, Metric reason) {
     var peer = link.peer;
@@ -56,8 +57,9 @@ final class Drops {
   }
 
   /**
-   * Features also answer a stopping node that was never a member here, and a node that stops does
-   * not know who else has stopped.
+   * Returns whether a drop is routine and needs no warning. That holds for the library's control
+   * messages in two cases: the receiver was never in the member table, as with a reply to a node
+   * that had left already; or this node is stopping, and so cannot know who else has stopped.
    */
   private static boolean isExpected(Link link, Metric reason) {
     boolean neverListed = reason == Metric.CHANNEL_DROPPED_EXPIRED && link.peer.node == null;

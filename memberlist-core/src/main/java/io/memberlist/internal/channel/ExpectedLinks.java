@@ -9,27 +9,39 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Waits for the first frame of links that other members have announced to this node. For a link
- * that is said to have ended, it is enough that its sender answers: the witness was cut off itself.
+ * Waits for the first frame of a link that another member has reported to this node, and runs a
+ * callback if none arrives in time. If the link was reported as ended, the wait is also cancelled
+ * when its sender still answers pings, since the reporting member was then the unreachable one.
  */
 final class ExpectedLinks {
 
-  /** A link beyond this many is given up at once, which reports its gap. */
+  /** The maximum number of awaited links. A further link times out at once, as possible loss. */
   static final int MAX_LINKS = 1024;
 
-  /** Time is counted in ticks, which stand still while this node pauses. */
+  /**
+   * The timer's interval. Time-outs count ticks, so that they do not run while this node is paused.
+   */
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-  /** A sender that is still listed may be slow, or may have been restarted without a verdict. */
+  /**
+   * How many ticks (10 s) to wait for a sender that is still in the member list. It may just be
+   * slow, or it may have restarted without being declared dead.
+   */
   private static final int MAX_TICKS = 40;
 
-  /** A sender that lives, though it has left or was taken for dead, tries twice a second. */
+  /**
+   * How many ticks (1 s) to wait once the sender has left or been declared dead. If it is in fact
+   * still running, it retransmits twice a second.
+   */
   private static final int MAX_TICKS_IF_GONE = 4;
 
-  /** The sender of an ended link is asked at once, and has to answer by this tick. */
+  /** If a link is reported as ended, its sender is pinged at once and must answer by this tick. */
   private static final int ANSWER_TICK = 2;
 
-  /** It is then asked again, because one that was closing its links answers no more by now. */
+  /**
+   * The tick at which the sender of a link that was reported as ended is pinged a second time. A
+   * sender that answered the first ping while shutting down has stopped by then.
+   */
   private static final int ASK_AGAIN_TICK = 3;
 
   private static final class Expected {

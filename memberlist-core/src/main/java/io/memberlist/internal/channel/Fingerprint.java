@@ -5,8 +5,9 @@ import io.memberlist.channel.Channel;
 import java.io.IOException;
 
 /**
- * Tells Go programs from releases of this library that have no channels. Go compresses every
- * message on a stream, even an ack that grows by it, which no release of this library does.
+ * Distinguishes members that run the Go memberlist from releases of this library without channels.
+ * Go compresses every message on a stream, even an ack that becomes larger; this library never does
+ * that.
  */
 @FunctionalInterface
 public interface Fingerprint {
@@ -19,7 +20,9 @@ public interface Fingerprint {
    */
   boolean isGoProgram(Node member) throws IOException;
 
-  /** Returns the fingerprint of a channel's node. A mock of a channel recognises nobody. */
+  /**
+   * Returns a fingerprint that pings from the channel's node. For a mock, it always answers false.
+   */
   static Fingerprint of(Channel channel) {
     return channel instanceof OpenChannel open ? open::isGoProgram : member -> false;
   }

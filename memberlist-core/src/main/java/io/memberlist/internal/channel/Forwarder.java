@@ -11,12 +11,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes frames on for two members that cannot reach each other. It sends only to addresses from
- * its own member table, and by the means that the frame came.
+ * Relays frames between two members that cannot reach each other. It sends only to addresses from
+ * its own member table, and forwards a packet as a packet and a stream as a stream.
  */
 final class Forwarder {
 
-  /** Leaves most of the node's 64 outgoing streams to probes, push/pulls and its own messages. */
+  /**
+   * The maximum number of streams that are relayed at a time. It leaves most of the node's 64
+   * outgoing streams to probes, push/pulls and the node's own messages.
+   */
   static final int MAX_STREAMS = 8;
 
   private final ChannelHost host;

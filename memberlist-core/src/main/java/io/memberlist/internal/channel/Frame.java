@@ -19,11 +19,11 @@ public sealed interface Frame {
   /** The largest offset, which leaves room to add any length to it. */
   long MAX_OFFSET = Long.MAX_VALUE / 2;
 
-  /** What the sender says about the bytes after {@link Data#end}. */
+  /** Tells the receiver whether to expect more messages after {@link Data#end}. */
   enum Activity {
     /** More may follow soon. */
     ACTIVE,
-    /** The sender has had nothing to send for a while. */
+    /** The link is idle: the sender has had nothing to send for a while. */
     RESTING,
     /** The sender is shutting down. */
     CLOSED
@@ -36,15 +36,18 @@ public sealed interface Frame {
     BUSY,
     /** The channel is not open, so everything before {@link Receipt#next} was skipped. */
     NOT_OPEN,
-    /** Comes from a relay: the target answered with a plain ack. */
+    /**
+     * The target answered with an ack without a frame. Only a relay puts this status on the wire.
+     */
     NO_CHANNELS
   }
 
   /**
-   * A part of a link's byte stream. Without a channel name, it only asks for the peer's session.
+   * A part of a link's byte stream. Without a channel name, it only asks for the peer's session id.
    *
-   * @param session identifies this start of the sender
-   * @param peerSession the receiver's session as the sender knows it; any other ignores the data
+   * @param session the id of the sender's session
+   * @param peerSession the receiver's session id as the sender knows it; a receiver with another id
+   *     ignores the data
    * @param confirmed the offset up to which the sender has receipts
    * @param first the offset of the oldest message that the sender still has
    * @param end the offset after the sender's newest message
@@ -118,15 +121,15 @@ public sealed interface Frame {
   /**
    * The answer to a data frame.
    *
-   * @param session identifies this start of the receiver
-   * @param uptime the nanoseconds since that start
+   * @param session the id of the receiver's session
+   * @param uptime the nanoseconds since that session began
    * @param next the offset up to which the receiver needs nothing more
    */
   record Receipt(Status status, long session, long uptime, long link, long next) implements Frame {
 
     private static final byte TYPE = 2;
 
-    /** Stands for a plain ack. */
+    /** Represents an ack without a frame, which is how a peer without channels answers. */
     static final Receipt NO_CHANNELS = new Receipt(Status.NO_CHANNELS, 0, 0, 0, 0);
 
     @Override

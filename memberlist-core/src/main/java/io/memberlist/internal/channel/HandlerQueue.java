@@ -22,20 +22,27 @@ import org.jspecify.annotations.Nullable;
  */
 final class HandlerQueue {
 
-  /** Gaps cannot make their cause wait as messages do, so further ones are merged. */
+  /**
+   * The maximum number of queued gaps (notices of message loss). Unlike messages, gaps have no
+   * back-pressure, so further ones are merged into a single gap for all senders.
+   */
   static final int MAX_GAPS = 4096;
 
   /** The approximate memory of a queued call without its messages. */
   private static final int CALL_BYTES = 128;
 
   /**
-   * A sender with at most this much to send gets in beside one that keeps the handler queue full.
+   * A sender with at most this many bytes waiting may exceed the queue's capacity by half, so that
+   * a sender which keeps the queue full cannot starve it.
    */
   private static final int SMALL_BACKLOG_BYTES = 2048;
 
   private static final long WORKER_RETRY_NANOS = 100_000_000;
 
-  /** Reading the clock costs as much as a quick handler, so a run of those shares one reading. */
+  /**
+   * While the handler is fast, the clock is read only once per this many messages, because a
+   * reading costs as much as a fast handler call.
+   */
   private static final int MESSAGES_PER_READING = 8;
 
   private static final long QUICK_NANOS = 100_000;
@@ -75,7 +82,9 @@ final class HandlerQueue {
     capacity = host.backlogBytes() / 4;
   }
 
-  /** Returns whether a sender that has so many bytes waiting may add some of them. */
+  /**
+   * Returns whether the queue accepts messages from a sender that has {@code waitingBytes} to send.
+   */
   synchronized boolean hasRoom(long waitingBytes) {
     return bytes < (waitingBytes <= SMALL_BACKLOG_BYTES ? capacity + capacity / 2 : capacity);
   }
@@ -121,13 +130,17 @@ final class HandlerQueue {
 
   /** Queues a gap, which is logged and counted when the handler is told. */
   void addGap(Gap gap, Level level, String reason) {
-    // Introductions that an absence has outlasted are repeated when it ends.
+    // Loss on this internal channel needs no report: other members send its messages again when
+    // this node becomes reachable again.
     if (!name.equals(LossReporter.INTRODUCTIONS)) {
       addGap(() -> tell(gap, level, reason));
     }
   }
 
-  /** Queues a gap for a gone member that has no link here, if the handler says it may send. */
+  /**
+   * Queues a notice of possible message loss for a departed member that has no link to this node.
+   * The notice is skipped if the handler says that the member does not send on this channel.
+   */
   void addDeparture(Node member, String reason) {
     addGap(
         () -> {
@@ -138,12 +151,15 @@ final class HandlerQueue {
         });
   }
 
-  /** Queues the end of a sender's link, which is bounded as gaps are. */
+  /** Queues the notice that a sender has closed its link. It counts towards {@link #MAX_GAPS}. */
   void addStop(String sender) {
     addGap(() -> handler.senderStopped(sender));
   }
 
-  /** Asks the handler, which only a task of this handler queue may do. */
+  /**
+   * Asks the handler whether the member may send on this channel. Call this only from a task on
+   * this queue, since calls to the handler must not overlap.
+   */
   boolean maySend(Node member) {
     return handler.maySend(member);
   }
@@ -187,7 +203,7 @@ final class HandlerQueue {
     add(task, 0, 0);
   }
 
-  /** Queues a task and starts it in its turn. */
+  /** Queues a task behind the waiting calls, and starts a worker if necessary. */
   void run(Runnable task) {
     addTask(task);
     wake();
@@ -205,13 +221,16 @@ final class HandlerQueue {
     return drained;
   }
 
-  /** Returns whether calls are running or queued. A handler cannot wait for itself. */
+  /**
+   * Returns whether there are running or queued calls to wait for. Returns false while the queue is
+   * marked overdue, and on the handler's own thread, which cannot wait for itself.
+   */
   synchronized boolean needsWaitingFor() {
     boolean busy = !closed && (draining || !calls.isEmpty());
     return busy && !overdue && worker != Thread.currentThread();
   }
 
-  /** Lets nobody wait for this handler until it has made the calls that it has now. */
+  /** Makes {@link #needsWaitingFor} return false until the calls queued so far have finished. */
   void markOverdue() {
     overdue = true;
     run(() -> overdue = false);
@@ -244,7 +263,9 @@ final class HandlerQueue {
     return calls.stream().filter(call -> call.messages > 0).findFirst().orElse(null);
   }
 
-  /** Lets calls begin, once the node can answer what a handler may ask of it. */
+  /**
+   * Allows the queued calls to run. They wait for the node's start, as handlers may use the node.
+   */
   void start() {
     synchronized (this) {
       started = true;

@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param thread the thread that is in a call, or null
  * @param runningNanos how long that call has taken so far
- * @param holdsUpOthers false if the channel only lends its thread, and nothing waits for it
- * @param calls the tasks and other calls that wait, without the messages
+ * @param holdsUpOthers false if a slow call delays nothing, because the channel has no handler and
+ *     only runs tasks, and no call is queued
+ * @param calls the number of queued tasks and other calls, not counting messages
  */
 public record HandlerState(
     String channel,

@@ -8,7 +8,7 @@ import io.memberlist.internal.channel.Frame.Status;
 import io.memberlist.internal.log.LogEvent.Level;
 import java.util.List;
 
-/** The receiving end of a link: what has arrived from one start of one sender on one channel. */
+/** The receiving end of a link: what has arrived from one session of one sender on one channel. */
 final class InboundLink {
 
   final String sender;
@@ -22,16 +22,25 @@ final class InboundLink {
   private long lastMessageAt;
   long heardAt;
 
-  /** Whether another session than the link's was the last to answer for the sender's name. */
+  /**
+   * Whether the sender seems to have restarted: the latest answer from its name had a session id
+   * other than {@link #senderSession}.
+   */
   boolean superseded;
 
-  /** The channels on which this link's first frame has ended a link of another session. */
+  /**
+   * The channels on which another session of the sender still had open links when this link began.
+   * Those links were ended then, so these channels already know of the restart.
+   */
   List<String> endedChannels = List.of();
 
-  /** Counts the receiver's ticks without a frame, which stand still while the receiver pauses. */
+  /** The number of timer ticks since the last frame. No ticks pass while this node is paused. */
   int quietTicks;
 
-  /** When the link was closed or reported, unless its sender has been announced or heard since. */
+  /**
+   * When the link was closed or its sender was reported as failed. It is reset to {@code NEVER}
+   * when the sender announces itself as alive, or sends a frame after the reported failure.
+   */
   long endedAt = Link.NEVER;
 
   InboundLink(Data first, Reassembly.Budget budget) {
@@ -45,7 +54,7 @@ final class InboundLink {
     return reassembly.next();
   }
 
-  /** Takes a frame, and adds the messages and gaps that result to the handler queue. */
+  /** Handles a frame, and adds the resulting messages and gaps to the handler queue. */
   Status receive(Data data, HandlerQueue handlerQueue, long now) {
     heard(data, now);
     reportSkipped(handlerQueue);
@@ -68,7 +77,7 @@ final class InboundLink {
     return room ? Status.ACCEPTED : Status.BUSY;
   }
 
-  /** Skips all that the sender has, because the channel is not open. */
+  /** Handles a frame for a channel that is not open here, by skipping all messages sent so far. */
   Status refuse(Data data, long now) {
     heard(data, now);
     if (end > next()) {
@@ -119,7 +128,10 @@ final class InboundLink {
     }
   }
 
-  /** Returns whether the sender could still lose messages that this node would not know of. */
+  /**
+   * Returns whether the link is neither closed nor reported as failed. If the sender disappears in
+   * this state, messages may have been lost.
+   */
   boolean isOpenEnded() {
     return activity != Activity.CLOSED && !failureReported;
   }
@@ -128,12 +140,12 @@ final class InboundLink {
     return new LinkReport(senderSession, sender, channel, lastMessageAt, LinkReport.ANYBODY);
   }
 
-  /** Returns whether the sender has to be heard again soon, if only to say that it rests. */
+  /** Returns whether another frame is due soon: either more data, or the notice of being idle. */
   boolean expectsMore() {
     return activity == Activity.ACTIVE && !failureReported;
   }
 
-  /** Reports that the sender is gone, and frees what was waiting for its next frames. */
+  /** Reports possible message loss because the sender is gone, and frees the incomplete data. */
   void reportFailure(HandlerQueue handlerQueue, String reason, long now) {
     var level = activity == Activity.ACTIVE ? Level.WARN : Level.INFO;
     handlerQueue.addGap(new Gap(sender, Cause.SENDER_FAILED), level, reason);
@@ -142,7 +154,7 @@ final class InboundLink {
     reassembly.release();
   }
 
-  /** Frees the memory of a link whose channel has been closed. */
+  /** Closes the link and frees its buffers, without notifying a handler. */
   void abandon() {
     skippedWhileNotOpen |= end > next();
     activity = Activity.CLOSED;

@@ -7,18 +7,24 @@ import io.memberlist.internal.channel.Recipients.Named;
 import java.util.List;
 
 /**
- * Asks other members to tell a receiver that a link has messages for it, if the link may never have
- * got through to it. The receiver then notices if this node ends first. It runs under the sender's
- * lock.
+ * Sends introductions: if a link's frames may never have reached the receiver, another member is
+ * asked to tell the receiver that the link has messages for it. The receiver can then report their
+ * loss if this node stops before delivering them. This class runs under the sender's lock.
  */
 final class Introducer {
 
   private static final long CHECK_NANOS = MILLISECONDS.toNanos(100);
 
-  /** A receiver that knew a link, and is then silent for this long, may have been replaced. */
+  /**
+   * How long to wait for a receipt from a receiver that has answered on the link before. After
+   * that, the receiver may have been replaced by a process that does not know the link.
+   */
   private static final long DOUBT_NANOS = MILLISECONDS.toNanos(1000);
 
-  /** The member that was asked may end too, so others are asked, at growing intervals. */
+  /**
+   * The initial delay before a member is asked again to tell the receiver of the link, since the
+   * member that was asked first may stop too. The delay doubles each time.
+   */
   private static final long FIRST_PAUSE_NANOS = MILLISECONDS.toNanos(500);
 
   private static final long LONGEST_PAUSE_NANOS = MILLISECONDS.toNanos(8000);
@@ -31,7 +37,10 @@ final class Introducer {
     this.context = context;
   }
 
-  /** Introduces a link if that is due, and returns when to call again. */
+  /**
+   * Asks another member to tell the peer of this link, if the peer seems unreachable and messages
+   * are waiting for it. Returns when to call again.
+   */
   long serve(Link link, long now) {
     var peer = link.peer;
     var oldest = link.oldest();

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Serves a node that goes on sending while its application ends. The application needs some steps
- * of the shutdown before then. All methods do nothing for a node that is stopped, or a mock.
+ * Runs single steps of a node's shutdown early, for an application that keeps its node sending
+ * while the application itself shuts down. All methods do nothing for a stopped node or a mock.
  */
 public final class LateShutdown {
 
@@ -38,14 +38,20 @@ public final class LateShutdown {
         .orElse(timeout);
   }
 
-  /** Spares the shutdown a wait for the handlers that are busy now, and returns their channels. */
+  /**
+   * Excludes the handlers that are busy now from the shutdown's waits, and returns the names of
+   * their channels.
+   */
   public static List<String> giveUpOnBusyHandlers(Memberlist node) {
     return sessionOf(node)
         .map(session -> new Drain(session).giveUpOnBusyHandlers())
         .orElse(List.of());
   }
 
-  /** Goes through a channel, because that also reaches a node behind a decorator. */
+  /**
+   * Returns the node's running session, if any. It is found through a temporary channel, because
+   * that also works if the node is wrapped in a decorator.
+   */
   private static Optional<ChannelSession> sessionOf(Memberlist node) {
     try (var channel = node.channel("memberlist.shutdown", ChannelHandler.NONE)) {
       return Optional.ofNullable(

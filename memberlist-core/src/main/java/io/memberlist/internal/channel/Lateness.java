@@ -3,16 +3,22 @@ package io.memberlist.internal.channel;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 /**
- * How long packets have lately waited in queues. One prompt answer shows that the queues are empty,
- * while one late answer may come from a single pause. So it falls at once and rises slowly. Any
- * thread may read it.
+ * An estimate of how long packets have recently waited in queues. It falls at once and rises
+ * slowly, because one prompt answer shows that the queues are empty, while one late answer may come
+ * from a single pause. Any thread may read it.
  */
 final class Lateness {
 
-  /** A path that breaks brings no prompt answer that would end the lateness. */
+  /**
+   * The estimate returns to 0 after this long without a sample. Otherwise it would stay high on a
+   * broken network path, where no answer arrives to lower it.
+   */
   private static final long FORGET_AFTER_NANOS = SECONDS.toNanos(5);
 
-  /** Lets a route lose its patience long before the backlog drops its messages. */
+  /**
+   * The upper limit of the estimate. A sender waits for a multiple of the estimate before it tries
+   * a relay or a stream, and that wait must end long before the messages expire.
+   */
   private static final long MAX_NANOS = SECONDS.toNanos(8);
 
   private volatile long nanos;

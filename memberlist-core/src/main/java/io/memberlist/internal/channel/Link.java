@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Link {
 
-  /** A receiver reports a gap if the first offset of a link is not 0. */
+  /**
+   * The offset at which a link starts if earlier messages were lost. The receiver reports a gap if
+   * the first offset is not 0.
+   */
   private static final long OFFSET_AFTER_GAP = 1;
 
   /** A time before all others. */
@@ -26,44 +29,50 @@ final class Link {
   private final Backlog backlog;
   private final ArrayDeque<Chunk> chunks = new ArrayDeque<>(2);
 
-  /** Identifies the numbering, which starts anew for each session of the peer. */
+  /** The link's random id. Each session of the peer gets a new id, and the offsets start over. */
   long id;
 
-  /** The session that the numbering is for, or 0 if there is none yet. */
+  /** The id of the peer's session to which the offsets apply, or 0 if there is none yet. */
   long peerSession;
 
   long confirmed;
   long first;
   long end;
 
-  /** The offset up to which bytes have been on their way at least once. */
+  /** The offset up to which bytes have been transmitted at least once. */
   long transmitted;
 
   /** The offset up to which the peer has skipped bytes because its channel is not open. */
   long refused;
 
-  /** When the newest message that the peer may lack for good was sent. */
+  /** The send time of the newest message that was dropped without the peer having confirmed it. */
   long lostAt = NEVER;
 
   long lastMessageAt;
 
-  /** What the peer has confirmed about the bytes after {@link #end}. */
+  /** The state of this link (active, idle or closed) that the peer has confirmed. */
   Activity announced = Activity.ACTIVE;
 
   SendWindow sendWindow = new SendWindow();
 
-  /** When a member was last asked to tell the peer of this link, and the pause until the next. */
+  /**
+   * When another member was last asked to tell the peer that this link exists. The next such
+   * request waits for {@link #introductionPause}.
+   */
   long introducedAt = NEVER;
 
   long introductionPause;
 
-  /** Whether the peer may have been told to expect this link, even if it is owed no message. */
+  /**
+   * Whether another member may have told the peer to expect this link. The peer must then get a
+   * frame even if there is no message for it, or it would report a loss.
+   */
   private boolean expected;
 
-  /** When the link has to be looked at again. */
+  /** When the dispatcher has to process this link again. */
   long dueAt = Long.MAX_VALUE;
 
-  /** Whether the peer has yet to confirm anything, be it only a gap or the link's end. */
+  /** Whether the peer has yet to confirm messages, a gap, or that the link is idle or closed. */
   boolean unsettled;
 
   Link(Peer peer, String channel, Backlog backlog) {
@@ -123,9 +132,10 @@ final class Link {
   }
 
   /**
-   * Starts the numbering for the peer's current session. That session gets what was sent since it
-   * began, and is told of a gap if some of that is gone. Its start is known only within a round
-   * trip; a chunk from that time which its predecessor may have got is dropped, not repeated.
+   * Restarts the link's offsets for the peer's current session. That session gets the messages sent
+   * since it began, and is told of a gap if some of them are gone. Its start time is known only to
+   * within a round trip, so a chunk from that interval is dropped if the peer's previous session
+   * may have received it.
    */
   void bind(long newId) {
     for (var chunk = oldest(); chunk != null; chunk = oldest()) {
@@ -149,7 +159,10 @@ final class Link {
     sendWindow = new SendWindow();
   }
 
-  /** Returns whether the peer has to hear of this link, and so of its rest and its end. */
+  /**
+   * Returns whether the link has had anything to send, or the peer expects it. Only then must the
+   * peer be told when the link becomes idle or is closed.
+   */
   boolean isInUse() {
     return end > 0 || expected;
   }

@@ -9,22 +9,29 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Says that a sender has had messages on a channel, to a member that may know nothing of them.
+ * A notice that a sender has sent messages on a channel. It reaches a member through a third
+ * member, so that the loss can be detected even if no frame of the sender ever arrived.
  *
- * @param session identifies the start of the sender
+ * @param session the id of the sender's session
  * @param lastMessageAt the uptime of the local node at the last message
  * @param receiver the member that the messages are for, or {@link #ANYBODY}
  */
 public record LinkReport(
     long session, String sender, String channel, long lastMessageAt, String receiver) {
 
-  /** A witness does not know who else the messages that it got were for. */
+  /**
+   * The receiver in the report of an ended link. The reporting member received the messages itself,
+   * and does not know who else they were for.
+   */
   static final String ANYBODY = "";
 
-  /** Identifies a report, whenever it was made. */
+  /** Identifies a report regardless of its timestamp. */
   record Key(long session, String channel, String receiver) {}
 
-  /** Tells the report of an ended link from an introduction. */
+  /**
+   * Returns true if this reports a link that has ended, and false if it announces a link that is
+   * still trying to reach the named receiver.
+   */
   public boolean hasEnded() {
     return receiver.equals(ANYBODY);
   }
@@ -33,7 +40,7 @@ public record LinkReport(
     return new Key(session, channel, receiver);
   }
 
-  /** Writes the time as an age, since each node has its own clock. */
+  /** Encodes the report. The time is written as an age, since each node has its own clock. */
   byte[] encode(long now) {
     var names = new byte[][] {bytes(sender), bytes(channel), bytes(receiver)};
     int length = 2 * Long.BYTES + 3 * Short.BYTES;
@@ -69,8 +76,9 @@ public record LinkReport(
   }
 
   /**
-   * Returns the reports with which a frame's payload begins, as read at uptime 0. A frame does not
-   * say where a message begins, so this stops at the first bytes that are not a whole report.
+   * Returns the reports at the start of a frame's payload, with {@code lastMessageAt} set to minus
+   * their age. A frame does not say where a message begins, so this stops at the first bytes that
+   * are not a whole report.
    */
   public static List<LinkReport> in(Frame.Data frame) {
     var reports = new ArrayList<LinkReport>();

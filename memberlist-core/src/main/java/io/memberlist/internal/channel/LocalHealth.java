@@ -4,20 +4,28 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether this node keeps up with its work. One that is short of CPU reads all answers late, and
- * must not take that for broken paths, because the repairs would use up the CPU that it lacks.
- * Unlike Lifeguard's score, this ignores lost packets, so a node that is cut off stays healthy. The
- * sender's lock guards it, except for {@link #isOverloaded}.
+ * Tracks whether this node keeps up with its work. A node that is short of CPU reads all answers
+ * late, and must not mistake that for network failures, because retransmissions would cost even
+ * more CPU. Unlike the failure detector's health score, this ignores lost packets, so a network
+ * outage does not count. The sender's lock guards it, except for {@link #isOverloaded}.
  */
 final class LocalHealth {
 
-  /** A healthy node's own burst to a large cluster makes it less late than this. */
+  /**
+   * The delay of answers or timers above which the node counts as overloaded. A healthy node stays
+   * below it even when it sends a burst to a large cluster.
+   */
   private static final long OVERLOADED_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-  /** While the queues drain, a burst at each dip of the lateness would fill them again. */
+  /**
+   * For this long after an overload, even a small delay still counts as overload. Otherwise each
+   * dip in the delay would release a burst of packets that refills the queues.
+   */
   private static final long RECOVERY_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  /** Whether the node has left or is shutting down, and so has no time to be patient. */
+  /**
+   * Whether the node has left or is shutting down. It then retries without allowing for overload.
+   */
   boolean stopping;
 
   private final Lateness lateness = new Lateness();
@@ -27,7 +35,10 @@ final class LocalHealth {
   private long lastTimerLateBy;
   private volatile long veryLateAt = Link.NEVER;
 
-  /** One slow peer says nothing about this node, so it takes late answers from two in a row. */
+  /**
+   * Records how late an answer was. One slow peer says nothing about this node, so the sample is
+   * the smaller of the delays of the last two different peers.
+   */
   void answered(Route route, long lateBy, long now) {
     if (route != lastRoute) {
       lastRoute = route;
@@ -38,7 +49,10 @@ final class LocalHealth {
     noteOverload(now);
   }
 
-  /** Timers show a lack of CPU before the answers do. A single late one is only a pause. */
+  /**
+   * Records how late a timer fired, which shows a lack of CPU sooner than answers do. The smaller
+   * of the last two delays counts, because a single late timer only indicates a pause.
+   */
   void timerFired(long lateBy, long now) {
     long twiceLateBy = Math.min(lateBy, lastTimerLateBy);
     lastTimerLateBy = lateBy;
@@ -58,7 +72,9 @@ final class LocalHealth {
     return lateness.get(now);
   }
 
-  /** Returns whether the node is late, and has recently been very late. */
+  /**
+   * Returns whether the node's delay exceeds 20 ms now, and has exceeded 250 ms in the last 30 s.
+   */
   boolean isOverloaded(long now) {
     return veryLateAt > now - RECOVERY_NANOS && lateness.get(now) > Route.MIN_TIMEOUT_NANOS;
   }

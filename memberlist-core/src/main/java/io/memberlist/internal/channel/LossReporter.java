@@ -14,22 +14,26 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tells members of senders that they may never have heard. A member that was out of a sender's
- * reach from its first message to its end has no link that could end in a gap.
+ * Tells members about senders whose messages they may have missed entirely. A member that a sender
+ * never reached has no inbound link on which it could detect the loss.
  *
- * <p>A witness passes on the introductions of senders that cannot reach a member. To a member that
- * returns, it repeats those, and reports its own links that have ended meanwhile.
+ * <p>This node forwards introductions, in which a sender says that it has messages for a member
+ * that it cannot reach. When a suspected or dead member returns, this node repeats the
+ * introductions for it, and reports which of its own inbound links have ended meanwhile.
  */
 final class LossReporter {
 
   static final String REPORTS = "memberlist.witness";
   static final String INTRODUCTIONS = "memberlist.introductions";
 
-  /** How many absences, and how many links, are remembered. The oldest are forgotten first. */
+  /**
+   * How many member outages, and how many links, are remembered. The oldest are forgotten first.
+   */
   static final int MOST_REMEMBERED = 1024;
 
   /**
-   * A member is out of reach before it is suspected, and not every sender sees it return at once.
+   * Extends the period in which a member was suspected or dead, at both ends. A member is
+   * unreachable before it is suspected, and not every sender sees it return at once.
    */
   private static final long MARGIN_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -56,12 +60,18 @@ final class LossReporter {
     expected = new ExpectedLinks(session);
   }
 
-  /** Returns whether a channel carries reports. The end of its senders means nothing. */
+  /**
+   * Returns whether the channel is one of the two internal channels for link reports. On those, a
+   * sender's failure or shutdown is not reported.
+   */
   static boolean owns(String channel) {
     return channel.equals(REPORTS) || channel.equals(INTRODUCTIONS);
   }
 
-  /** Notes that a member is suspected or dead, or reports to one that no longer is. */
+  /**
+   * Records when a member becomes suspected or dead. When it is alive again, sends it reports of
+   * the links whose messages it may have missed.
+   */
   void memberChanged(Node node) {
     var missed = new ArrayList<LinkReport>();
     long now = host.uptime();
@@ -78,12 +88,16 @@ final class LossReporter {
       }
     }
     logIfForgot();
-    if (!missed.isEmpty()) { // The caller is the protocol thread, which takes no sender's lock.
+    // Send from a worker: the caller is the protocol thread, which must not take the sender's lock.
+    if (!missed.isEmpty()) {
       host.execute(() -> missed.forEach(link -> report(link, node.name())));
     }
   }
 
-  /** Notes the end of a link, and reports it to the members that have just returned. */
+  /**
+   * Records that an inbound link has ended, and reports it to the members that are alive again but
+   * were suspected or dead around the time of its last message.
+   */
   void linkEnded(LinkReport link) {
     var returned = new ArrayList<String>();
     synchronized (this) {
@@ -111,7 +125,10 @@ final class LossReporter {
     }
   }
 
-  /** Takes a witness's report, or a sender's request to pass an introduction on. */
+  /**
+   * Handles a link report from another member. The report says that a link has ended, or that a
+   * sender cannot reach this node, or asks this node to forward it to an unreachable receiver.
+   */
   void reported(String from, byte[] report) {
     LinkReport link;
     try {
@@ -131,7 +148,11 @@ final class LossReporter {
     logIfForgot();
   }
 
-  /** A witness that was cut off has taken all senders for dead, so a listed one is asked first. */
+  /**
+   * Handles the report that a link has ended. If its sender is still in the member list, it is
+   * pinged before a loss is reported: the reporting member may have had a network outage itself,
+   * and declared all senders dead.
+   */
   private void ended(LinkReport link, String reason) {
     var state = host.node(link.sender()).map(Node::state).orElse(NodeState.DEAD);
     if ((state == NodeState.ALIVE || state == NodeState.SUSPECT) && !session.knows(link)) {
@@ -142,8 +163,9 @@ final class LossReporter {
   }
 
   /**
-   * A receiver that is not in the member table may have been away since before this node started.
-   * It is told when it appears, because a message for each name that a peer makes up has no bound.
+   * Forwards a sender's report to the receiver that it names. A receiver that is not in the member
+   * table may have been unreachable since before this node started, and gets the report when it
+   * appears. Queuing a message at once would let a peer use unlimited memory with made-up names.
    */
   private void passOn(LinkReport link) {
     var receiver = link.receiver();
@@ -156,12 +178,16 @@ final class LossReporter {
         remember(absences, receiver, new Absence(from, STILL_AWAY));
       }
     }
-    if (!unknown || host.node(receiver).isPresent()) { // It may have appeared meanwhile.
+    // The receiver is looked up again because it may have appeared meanwhile.
+    if (!unknown || host.node(receiver).isPresent()) {
       report(link, receiver);
     }
   }
 
-  /** Reports a gap, if the link is news here and has had a message since this node started. */
+  /**
+   * Reports possible message loss to the channel's handler, unless this node has the link itself,
+   * has reported it before, or started after its last message.
+   */
   private void missed(LinkReport link, String reason) {
     var handlerQueue = session.handlerQueues.get(link.channel());
     if (handlerQueue != null && link.lastMessageAt() >= 0 && !session.knows(link) && isNew(link)) {
@@ -189,7 +215,7 @@ final class LossReporter {
     }
   }
 
-  /** Logs once the lock has been released. */
+  /** Logs if {@link #remember} has evicted an entry. Call this without holding the lock. */
   private void logIfForgot() {
     if (forgot) {
       forgot = false;

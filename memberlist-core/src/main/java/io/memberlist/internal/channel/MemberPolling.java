@@ -11,17 +11,20 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Keeps the member table of a node that has left up to date. Nobody gossips to such a node, but its
- * application may go on sending while it finishes its work, and a member that joins meanwhile is
- * owed those messages. The history has them once the member is known.
+ * Polls other members for their member tables after this node has left. Nobody gossips to such a
+ * node, but its application may go on sending while it finishes its work, and a member that joins
+ * meanwhile must get those messages. They are replayed to it once it has been discovered.
  */
 final class MemberPolling {
   private static final long INTERVAL_NANOS = MILLISECONDS.toNanos(500);
 
-  /** Keeps the cost of large tables down. */
+  /** The polling interval is at least this long per known node, since large tables cost more. */
   private static final long NANOS_PER_NODE = MILLISECONDS.toNanos(5);
 
-  /** A node may stay for hours after its leave, so polling rests this long after a message. */
+  /**
+   * Polling stops this long after the leave or the last broadcast message, because a node may keep
+   * running for hours after it has left.
+   */
   private static final long REST_AFTER_NANOS = SECONDS.toNanos(60);
 
   /** How many members a stopping node tries, and how long it waits for each. */
@@ -37,7 +40,7 @@ final class MemberPolling {
   private volatile long restAt;
   private volatile boolean mayRest = true;
 
-  /** Whether a message has been sent since the node left. */
+  /** Whether a message has been broadcast since the node left. */
   private volatile boolean sent;
 
   MemberPolling(ChannelSession session) {
@@ -45,7 +48,10 @@ final class MemberPolling {
     host = session.host;
   }
 
-  /** Takes a change of the local node. */
+  /**
+   * Records whether the local node has left. A leave starts the polling if a channel is open, or if
+   * {@link #neverRest} was called.
+   */
   void setLeft(boolean hasLeft) {
     left = hasLeft;
     sent = false;
@@ -54,7 +60,10 @@ final class MemberPolling {
     }
   }
 
-  /** Polls from the leave until the shutdown, which is known to follow soon. */
+  /**
+   * Makes polling continue from the leave until the shutdown, even if nothing is sent. This is for
+   * callers that know that the shutdown follows soon.
+   */
   void neverRest() {
     mayRest = false;
     if (left) {
@@ -62,7 +71,9 @@ final class MemberPolling {
     }
   }
 
-  /** Notes a message for all members or an audience. */
+  /**
+   * Notes a message for all members or a filtered group. After a leave, this keeps polling going.
+   */
   void messageSent() {
     if (left) {
       sent = true;
@@ -88,7 +99,9 @@ final class MemberPolling {
     }
   }
 
-  /** Takes the members in turn, so that a silent one costs only its own poll. */
+  /**
+   * Picks the next alive member round-robin, so that an unresponsive member fails only one poll.
+   */
   private Optional<Node> nextMember() {
     var alive = host.allNodes().stream().filter(node -> node.state() == NodeState.ALIVE).toList();
     if (alive.isEmpty()) {
@@ -98,7 +111,10 @@ final class MemberPolling {
     return Optional.of(alive.get(Math.floorMod(first + turn.getAndIncrement(), alive.size())));
   }
 
-  /** Returns whether the table is current. One that turns out to have left may have an old one. */
+  /**
+   * Fetches and merges a member's table. The result is true if that succeeded and the member is
+   * still alive; a member that turns out to have left may have sent an outdated table.
+   */
   private CompletableFuture<Boolean> poll(Node member) {
     var current = new CompletableFuture<Boolean>();
     Runnable pull =
@@ -115,7 +131,10 @@ final class MemberPolling {
     return host.node(member.name()).filter(node -> node.state() == NodeState.ALIVE).isPresent();
   }
 
-  /** Finds the members that are owed the last messages of a node that is shutting down. */
+  /**
+   * Refreshes the member table once more if this node has broadcast messages since its leave, so
+   * that members which have just joined get them before the shutdown.
+   */
   void pollBeforeShutdown(long timeoutNanos) {
     long end = host.uptime() + timeoutNanos;
     for (int i = 0; sent && i < LAST_ATTEMPTS && host.uptime() < end; i++) {

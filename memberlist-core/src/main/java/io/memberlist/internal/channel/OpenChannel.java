@@ -25,15 +25,15 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link Channel} that an application holds. It gets a new handler queue with each start of the
- * node.
+ * The {@link Channel} that an application holds. It gets a new handler queue for each session of
+ * the node.
  */
 final class OpenChannel implements Channel {
 
   /** Longer delays are cut to this, so that adding one to the node's time cannot overflow. */
   private static final Duration LONGEST_DELAY = Duration.ofDays(36_500);
 
-  /** Says that no silence waits to be told. */
+  /** The value of {@code silentSince} while no {@link #backInTouch} notification is queued. */
   private static final long NO_SILENCE = Long.MAX_VALUE;
 
   private record Attachment(
@@ -115,7 +115,10 @@ final class OpenChannel implements Channel {
     }
   }
 
-  /** Tells the watcher of a silence, or adds it to the one that waits behind a slow handler. */
+  /**
+   * Tells the watcher that this node hears other nodes again, and for how long it heard none. If
+   * such a notification is still queued, the two are merged and the earlier start time applies.
+   */
   void backInTouch(long silentSince) {
     var current = attachment;
     if (watcher != null
@@ -129,7 +132,10 @@ final class OpenChannel implements Channel {
     }
   }
 
-  /** Lets one call stand for several, so that they cannot pile up behind a slow handler. */
+  /**
+   * Queues a call to the watcher unless the flag shows that one is queued already, so that calls
+   * cannot pile up behind a slow handler.
+   */
   private void tellWatcherUnless(AtomicBoolean queued, Consumer<NodeWatcher> call) {
     if (queued.compareAndSet(false, true)) {
       tellWatcher(
@@ -217,7 +223,10 @@ final class OpenChannel implements Channel {
     return message -> send(recipients, message);
   }
 
-  /** Logs later, because filters run under the sender's lock. */
+  /**
+   * Applies the application's filter, and treats an exception as no match. The exception is logged
+   * later, because filters run under the sender's lock.
+   */
   private boolean matches(Predicate<Node> filter, Node node) {
     try {
       return filter.test(node);

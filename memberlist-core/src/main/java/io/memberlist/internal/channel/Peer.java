@@ -16,16 +16,25 @@ final class Peer {
   /** How long a node that is dead or has left is still sent to after it was last heard. */
   private static final long IN_TOUCH_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** A first answer that took longer says too little about when its session began. */
+  /**
+   * The initial value of {@link #patience}. A peer's start time is computed from the uptime in its
+   * answer, so it is only as exact as the round trip. If a new session's first answer takes longer
+   * than this, the sender waits for a faster one.
+   */
   private static final long PROMPT_ANSWER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** Two clocks are taken to differ in speed by at most one part in this many. */
   private static final int DRIFT_DIVISOR = 500;
 
-  /** A process that has left, and then answers nothing for this long, has stopped. */
+  /**
+   * A process that has left, and then answers nothing for this long, is assumed to have stopped.
+   */
   private static final long STOPPED_AFTER_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-  /** Another process takes at least this long to start under the name of one that has left. */
+  /**
+   * A new process is assumed to need at least this long to start under the name of a process that
+   * has left and stopped.
+   */
   private static final long FASTEST_START_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   /** Whether a peer has channels. */
@@ -35,19 +44,25 @@ final class Peer {
     NONE
   }
 
-  /** The session that has answered a ping, when that was sent, and its earliest start. */
+  /**
+   * A peer's answer to a ping.
+   *
+   * @param session the peer's session id
+   * @param askedAt when the ping was sent
+   * @param startedAfter the earliest time at which that session can have begun
+   */
   record Answer(long session, long askedAt, long startedAfter) {}
 
   final String name;
   final Map<ChannelBuffer, Link> links = new LinkedHashMap<>();
 
-  /** Carries the question for the peer's session, and no messages. */
+  /** A link without messages, whose frames only ask the peer for its session id. */
   final Link hello;
 
-  /** Is null while the name has only been addressed, and has never been in the member table. */
+  /** The peer's entry in the member table, or null if the name has never been in that table. */
   volatile @Nullable Node node;
 
-  /** Where answers go while the name has never been in the member table, if it has asked. */
+  /** The reply address of a peer that has sent a request but has never been in the member table. */
   volatile @Nullable Node stranger;
 
   volatile boolean listed;
@@ -60,16 +75,19 @@ final class Peer {
   /** When the peer last announced that it is alive, as a new process does. */
   long aliveAt = Link.NEVER;
 
-  /** The latest time that the peer was listed, heard or addressed by name. */
+  /** When the peer last changed in the member table, was heard, or was addressed by name. */
   long usedAt;
 
-  /** When the peer was last asked for its session in the search for a relay. */
+  /** When the peer was last pinged to find out whether it can serve as a relay. */
   long candidateAt = Link.NEVER;
 
-  /** When to ask for the peer's session. */
+  /** When to ask the peer for its session id, or {@code Long.MAX_VALUE} if there is no need. */
   long helloAt = Long.MAX_VALUE;
 
-  /** When the session was last doubted, until a ping from that time or later is answered. */
+  /**
+   * When a check for a restart of the peer was last requested. It is reset to {@code NEVER} once
+   * the peer answers a ping that was sent at that time or later.
+   */
   long doubtedAt = Link.NEVER;
 
   /** When the ping whose answer decided {@link #support} was sent, and when the answer came. */
@@ -83,23 +101,32 @@ final class Peer {
 
   long startedBefore;
 
-  /** The latest time at which the previous session can have got a message. */
+  /** The latest time at which the peer's previous session can have received a message. */
   long predecessorEndedBefore;
 
   private volatile @Nullable Answer lastAnswer;
   private boolean sessionLeft;
   private long receiptAt;
 
-  /** When the member table last had news of the name. */
+  /** When the peer's entry in the member table last changed. */
   private long newsAt = Link.NEVER;
 
-  /** When a slow answer from a new session was ignored, if no better one has come since. */
+  /**
+   * When an answer from a new session was ignored as too slow to give its start time. It is reset
+   * to {@code Long.MAX_VALUE} when an answer is accepted, or a ping sent since then is answered.
+   */
   private long ignoredAt = Long.MAX_VALUE;
 
-  /** How long an answer may take. It doubles with each round trip that took longer. */
+  /**
+   * The longest round trip for which a new session's first answer is accepted. The limit doubles
+   * after each round trip that exceeds it, so that a slow peer is accepted eventually.
+   */
   private long patience = PROMPT_ANSWER_NANOS;
 
-  /** The latest ignored answer, which still counts if the next one is even slower. */
+  /**
+   * The latest answer that was ignored as too slow. Its bound on the session's start time is still
+   * used if it is tighter than that of a later answer.
+   */
   private @Nullable Answer slowAnswer;
 
   Peer(String name, Backlog backlog, LocalHealth health) {
@@ -113,7 +140,10 @@ final class Peer {
     return Objects.requireNonNull(node != null ? node : stranger);
   }
 
-  /** Takes news from the member table. Another process may now be behind the name. */
+  /**
+   * Applies a change of the peer's entry in the member table. If the change suggests a new process
+   * under the same name, its support for channels has to be determined again.
+   */
   void update(Node current, long now) {
     boolean wasListed = listed;
     boolean moved = node == null || !node.addressText().equals(current.addressText());
@@ -137,12 +167,18 @@ final class Peer {
     }
   }
 
-  /** A node that has left is in touch for as long as it drains its requests. */
+  /**
+   * Returns whether frames should be sent to the peer: its address is known, and it is in the
+   * member list or was heard recently. A node that has left may still be finishing its requests.
+   */
   boolean isReachable(long now) {
     return (node != null || stranger != null) && (listed || heardAt > now - IN_TOUCH_NANOS);
   }
 
-  /** Returns whether a stopping node waits for the peer. A restarted one answers before gossip. */
+  /**
+   * Returns whether a flush, leave or shutdown waits for this peer's confirmations. That includes a
+   * restarted peer that has answered before gossip has put it back into the member list.
+   */
   boolean isAwaited(long now) {
     return listed
         || (node != null
@@ -151,7 +187,10 @@ final class Peer {
             && isReachable(now));
   }
 
-  /** Returns whether a session has answered a ping from that time or later. Needs no lock. */
+  /**
+   * Returns whether the latest answer came from the given session, for a ping that was sent at
+   * {@code since} or later. The caller need not hold the sender's lock.
+   */
   boolean hasAnswered(long bySession, long since) {
     var answer = lastAnswer;
     return answer != null && answer.session == bySession && answer.askedAt >= since;
@@ -162,17 +201,25 @@ final class Peer {
     return ignoredAt != Long.MAX_VALUE;
   }
 
-  /** Needs no lock. */
+  /**
+   * Returns the latest accepted answer that gave a session id, or null. The caller need not hold
+   * the sender's lock.
+   */
   @Nullable Answer lastAnswer() {
     return lastAnswer;
   }
 
-  /** Takes what a receipt says about the peer, and returns whether that is news or ends a doubt. */
+  /**
+   * Updates the peer's session id, start time and support for channels from a receipt. Returns
+   * false if the receipt is ignored, or only confirms the known session without completing a
+   * requested check for a restart.
+   */
   boolean identify(Receipt receipt, long sentAt, long now) {
     boolean plain = receipt.status() == Status.NO_CHANNELS;
     boolean sameSession = !plain && receipt.session() == session;
     if (!sameSession && sentAt < answeredAt) {
-      return false; // the answer may be from the predecessor of the process that answered since
+      // This delayed answer may come from a process that the known one has since replaced.
+      return false;
     }
     long drift = receipt.uptime() / DRIFT_DIVISOR;
     long earliestStart = sentAt - receipt.uptime() - drift;
@@ -187,12 +234,16 @@ final class Peer {
     if (!sameSession && !plain && now - sentAt > patience) {
       slowAnswer = new Answer(receipt.session(), sentAt, earliestStart);
       ignoredAt = Math.min(ignoredAt, now);
-      return false; // one of the two may have paused, so the next ping gets a chance to do better
+      // The answer is too slow to give the session's start time. Either node may have been paused,
+      // so the next ping may be faster.
+      return false;
     }
     ignoredAt = Long.MAX_VALUE;
     patience = PROMPT_ANSWER_NANOS;
     boolean endsDoubt = doubtedAt != Link.NEVER && sentAt >= doubtedAt;
-    if (sentAt >= doubtedAt) { // an earlier ping may have reached a process that is gone by now
+    // Only a ping sent since the restart check was requested completes that check. An earlier ping
+    // may have reached a process that is gone by now.
+    if (sentAt >= doubtedAt) {
       doubtedAt = Link.NEVER;
       helloAt = Long.MAX_VALUE;
     }
@@ -201,7 +252,8 @@ final class Peer {
     receiptAt = now;
     boolean firstHeardAfterNews = session == 0 && now - receipt.uptime() + drift < newsAt;
     boolean isNewProcess = !sameSession && !firstHeardAfterNews;
-    if (listed || isNewProcess) { // a node that has left may join again
+    if (listed || isNewProcess) {
+      // An earlier leave no longer applies: the peer has joined again, or is a new process.
       sessionLeft = false;
     }
     if (!plain) {
@@ -219,7 +271,8 @@ final class Peer {
       session = receipt.session();
       startedAfter = earliestStart;
       startedBefore = now - receipt.uptime() + drift;
-      // Silence alone proves little, since receipts can be lost, so it counts only near the start.
+      // Estimate when the previous process stopped from its last receipt. Later receipts may have
+      // been lost, so the estimate is at most STOPPED_AFTER_NANOS before the new session's start.
       long endedBefore = Math.max(stoppedAt, startedBefore - STOPPED_AFTER_NANOS);
       predecessorEndedBefore =
           handedOver ? Math.min(startedBefore - FASTEST_START_NANOS, endedBefore) : startedBefore;

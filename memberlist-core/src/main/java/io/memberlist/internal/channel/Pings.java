@@ -18,10 +18,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class Pings {
 
-  /** Forgetting a ping is like losing its ack: the sender repeats the frame. */
+  /**
+   * The maximum number of pings that await an ack; beyond it, the oldest is forgotten. That is as
+   * harmless as a lost ack, because the sender retransmits the frame.
+   */
   private static final int MAX_UNANSWERED = 16_384;
 
-  /** In an overloaded cluster answers take many seconds, and each that is ignored adds work. */
+  /**
+   * The age at which an unanswered ping may be forgotten. It is long because acks take many seconds
+   * in an overloaded cluster, where each ignored ack causes more retransmissions.
+   */
   private static final long FORGET_AFTER_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private record Unanswered(long sentAt, Consumer<Receipt> onReceipt) {}
@@ -32,7 +38,8 @@ final class Pings {
 
   Pings(ChannelHost host) {
     this.host = host;
-    sequence = host.random().nextInt(); // acks for an earlier start must not match
+    // Start at a random number, so that acks from before a restart of this node do not match.
+    sequence = host.random().nextInt();
   }
 
   private synchronized int nextSeqNo() {

@@ -5,7 +5,9 @@ import java.nio.ByteBuffer;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the parts of one link's byte stream, in any order and repeated, into whole messages. */
+/**
+ * Reassembles whole messages from parts of a link's bytes, which may be reordered or duplicated.
+ */
 final class Reassembly {
 
   /** How far beyond the first missing byte a sender may go with packets. */
@@ -18,7 +20,7 @@ final class Reassembly {
   interface Sink {
     void messages(Messages messages);
 
-    /** Stands for a message that is skipped because it exceeds the memory budget. */
+    /** Is called in place of {@link #messages} for a message that is skipped as too large. */
     void tooLarge(long length);
   }
 
@@ -55,10 +57,12 @@ final class Reassembly {
     return next;
   }
 
-  /** Takes a part, or returns false if the budget has no room for it. */
+  /** Processes or buffers a part of the byte stream. Returns false if there is no room for it. */
   boolean accept(long offset, ByteBuffer part, Sink sink) {
     if (!prefix.hasRemaining() && !beginMessage(part, sink)) {
-      return false; // also for an empty part, so that the sender waits instead of sending in vain
+      // There is still no memory for the next message. Refuse even an empty part, so that the
+      // sender keeps waiting instead of sending bytes that would be discarded.
+      return false;
     }
     if (offset > next) {
       return keep(offset, part);
@@ -70,7 +74,8 @@ final class Reassembly {
       room = consume(first.getKey(), first.getValue(), sink);
     }
     if (!room) {
-      dropEarlyParts(); // they may be what the next message lacks room for
+      // The out-of-order parts may hold the very memory that the next message needs.
+      dropEarlyParts();
     }
     return room;
   }
@@ -99,7 +104,8 @@ final class Reassembly {
         room = consumeSome(part, sink);
       }
       return room;
-    } finally { // also out of memory, so that nothing is delivered twice
+    } finally {
+      // Advance even after an OutOfMemoryError, so that no message is delivered twice.
       next += part.position() - start;
     }
   }

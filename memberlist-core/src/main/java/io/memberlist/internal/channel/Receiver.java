@@ -27,24 +27,35 @@ final class Receiver {
 
   static final int MAX_LINKS = 16_384;
 
-  /** A sender repeats nothing after a minute, so a link that is forgotten causes no duplicate. */
+  /**
+   * A link may be forgotten after this long without a frame. That causes no duplicates, because a
+   * sender retransmits a message for at most a minute.
+   */
   private static final long FORGET_AFTER_NANOS = TimeUnit.MINUTES.toNanos(10);
 
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-  /** An active sender rests after 2 s, so 10 s of silence mean that its process is gone. */
+  /**
+   * After this many ticks (10 s) without an expected frame, the sender counts as failed. A running
+   * sender would have sent more data, or announced after 2 s that the link is idle.
+   */
   private static final int MAX_QUIET_TICKS = 40;
 
   /**
-   * A live sender whose join this node has missed is listed by a state exchange within a minute.
+   * The time-out (60 s) for an idle link whose sender is not in the member table. If the sender is
+   * alive and this node only missed its join, a state exchange adds it within that time.
    */
   private static final int MAX_QUIET_TICKS_IF_UNKNOWN = 240;
 
-  /** A sender that has left is heard twice a second until it closes its links. */
+  /**
+   * The time-out (1.75 s) for a sender that has left the cluster. Such a sender sends a keep-alive
+   * twice a second until it closes its links.
+   */
   private static final int MAX_QUIET_TICKS_AFTER_LEAVE = 7;
 
   /**
-   * A death that is declared later after a link's end is that of a successor that nobody noticed.
+   * For up to this long after a link has ended, news that its sender is gone causes no further gap
+   * on that channel. Later news is assumed to be about a new process with the same name.
    */
   private static final long VERDICT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -54,10 +65,15 @@ final class Receiver {
   private final Reassembly.Budget budget;
   private final Map<Long, InboundLink> links = new LinkedHashMap<>();
 
-  /** The links of each sender's latest start, and earlier ones that a frame has revived. */
+  /**
+   * The links by sender name: those of the sender's latest session, and those of earlier sessions
+   * that a delayed frame has reopened.
+   */
   private final Map<String, Set<InboundLink>> bySender = new HashMap<>();
 
-  /** The links that owe a frame, each with whether its sender has left. */
+  /**
+   * The links that are checked for a time-out at each tick. The value is true if the sender left.
+   */
   private final Map<InboundLink, Boolean> awaited = new LinkedHashMap<>();
 
   private final Set<HandlerQueue> queuesToWake = new LinkedHashSet<>();
@@ -82,7 +98,7 @@ final class Receiver {
     budget = new Reassembly.Budget(host.backlogBytes());
   }
 
-  /** Takes a data frame, and returns its receipt. */
+  /** Handles a data frame, and returns its receipt. */
   Receipt receive(Data data) {
     long now = host.uptime();
     if (data.peerSession() != session || data.channel().isEmpty()) {
@@ -130,8 +146,9 @@ final class Receiver {
   }
 
   /**
-   * A stalled relay may deliver the frame that begins or revives a link long after its sender has
-   * been replaced. The link must then end in a gap, and only an answer tells whether that is so.
+   * Registers a new or reopened link, and has its sender asked for its current session id. A
+   * stalled relay may deliver a frame long after the sender has restarted. The link must then be
+   * reported as failed, and only the sender's answer can show that.
    */
   private void verifySender(InboundLink link) {
     bySender.computeIfAbsent(link.sender, sender -> new LinkedHashSet<>()).add(link);
@@ -170,7 +187,11 @@ final class Receiver {
     return link;
   }
 
-  /** Keeps the links of resting senders while there is room, so that their failure is reported. */
+  /**
+   * Removes the links that have had no frame for a long time. Links that are still open are kept
+   * unless {@link #MAX_LINKS} is reached, so that a later failure of their sender is still
+   * reported.
+   */
   private void forgetIdleLinks(long now) {
     boolean full = links.size() >= MAX_LINKS;
     Predicate<InboundLink> idle =
@@ -180,7 +201,9 @@ final class Receiver {
     bySender.values().removeIf(Set::isEmpty);
   }
 
-  /** Tells a channel that has just been opened of the messages that came before. */
+  /**
+   * Reports a gap to a newly opened channel for the messages that were skipped before it opened.
+   */
   void opened(HandlerQueue handlerQueue) {
     synchronized (this) {
       for (var link : links.values()) {
@@ -192,7 +215,11 @@ final class Receiver {
     handlerQueue.wake();
   }
 
-  /** Returns whether another process may have replaced a sender that has not closed its link. */
+  /**
+   * Applies a member's new state to its inbound links; they fail if it was declared dead. Returns
+   * true if the member announced itself as alive while it has an open link, so that the caller must
+   * check whether it has restarted.
+   */
   boolean memberChanged(Node node) {
     boolean inDoubt = false;
     synchronized (this) {
@@ -216,7 +243,9 @@ final class Receiver {
     return inDoubt;
   }
 
-  /** Returns whether this node has a link of its own from that sender on that channel. */
+  /**
+   * Returns whether this node has an inbound link with the report's sender, session and channel.
+   */
   synchronized boolean knows(LinkReport other) {
     return bySender.getOrDefault(other.sender(), Set.of()).stream()
         .anyMatch(
@@ -224,9 +253,11 @@ final class Receiver {
   }
 
   /**
-   * Returns whether a link tells, or has just told, how the process behind a name ends.
+   * Returns whether the sender has a link on the channel that is open or has ended recently. Such a
+   * link tells the handler of the sender's failure or shutdown, so no other report is needed.
    *
-   * @param successor a session whose links count only for those that they have ended, or 0
+   * @param successor the sender's new session id after a restart, or 0. A link of that session
+   *     counts only if its first frame ended an older link on the channel.
    */
   synchronized boolean hasLinkFrom(String sender, String channel, long successor) {
     long since = host.uptime() - VERDICT_NANOS;
@@ -238,7 +269,10 @@ final class Receiver {
                     : link.channel.equals(channel) && (link.isOpenEnded() || link.endedAt > since));
   }
 
-  /** Notes which session answered for a name, to a ping that was sent at the given time. */
+  /**
+   * Handles a member's answer with its current session id, to a ping sent at {@code askedAt}. Links
+   * of its other sessions fail at once, or are left to time out if they have had a frame since.
+   */
   void sessionAnswered(String name, long current, long askedAt) {
     synchronized (this) {
       for (var link : bySender.getOrDefault(name, Set.of())) {
@@ -281,12 +315,18 @@ final class Receiver {
     if (++link.quietTicks < (senderLeft ? MAX_QUIET_TICKS_AFTER_LEAVE : limit)) {
       return true;
     }
-    link.superseded = false; // A later frame is no late one, so the answer was outdated.
+    // A frame that arrives after this time-out suggests that the link's session still runs, so
+    // forget the answer that said otherwise.
+    link.superseded = false;
     fail(link, senderLeft ? "it left without confirming its last message" : "it has fallen silent");
     return false;
   }
 
-  /** A late packet may revive a link and put it to rest, after which no verdict would end it. */
+  /**
+   * Returns whether the link's sender has restarted, is dead or is unknown. Such a link must time
+   * out even if it is idle: a delayed packet may have reopened it after the sender was declared
+   * dead, and no further membership change would end it.
+   */
   private boolean outlivesItsSender(InboundLink link) {
     return link.superseded
         || host.node(link.sender).map(Node::state).orElse(NodeState.DEAD) == NodeState.DEAD;

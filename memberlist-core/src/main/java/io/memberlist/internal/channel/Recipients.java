@@ -17,7 +17,10 @@ sealed interface Recipients {
     final boolean includesLocal;
     List<Link> links = List.of();
 
-    /** The channel buffer and the version of its peers for which {@link #links} holds. */
+    /**
+     * The buffer for which {@link #links} was computed. The cached links are valid only for this
+     * buffer, and while {@link #version} equals {@link Destinations#version()}.
+     */
     @Nullable ChannelBuffer channelBuffer;
 
     long version;

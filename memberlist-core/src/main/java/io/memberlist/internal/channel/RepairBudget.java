@@ -5,9 +5,10 @@ import io.memberlist.metrics.Metric;
 import java.util.ArrayDeque;
 
 /**
- * Limits how many repairs of one kind a node has on trial at once, for all peers together. A trial
- * lasts for as long as this node may take to read its answer, so a healthy node makes thousands a
- * second, and an overloaded one a few. The sender's lock guards it.
+ * Limits the rate of one kind of transmission (such as retransmissions, or attempts through a
+ * relay) for all peers together. Each attempt occupies a slot for as long as this node may take to
+ * read the answer, so a healthy node makes thousands a second, and an overloaded node a few. The
+ * sender's lock guards it.
  */
 final class RepairBudget {
 
@@ -27,7 +28,7 @@ final class RepairBudget {
     this.repairs = repairs;
   }
 
-  /** Starts a trial, or returns false if it has to wait. */
+  /** Returns whether an attempt may start now, and counts it. A stopping node has no limit. */
   boolean tryStart(long now) {
     var health = context.health();
     if (health.stopping) {

@@ -10,35 +10,47 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the members that were restarted under their names while this node was out of touch or
- * suspected them. The member list shows no end of the old process, which may have had messages for
- * this node.
+ * Detects members that restarted under the same name while this node was paused or unreachable, or
+ * suspected them. The member list does not show that the old process ended, although its last
+ * messages for this node may have been lost.
  */
 final class RestartCheck {
 
-  /** A pause and the accusations that it causes are noticed together, and need one check. */
+  /**
+   * The minimum time between checks of all members. After a pause, this node notices both the pause
+   * and the suspicions against it, and one check covers them all.
+   */
   private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** A successor that starts later than this after an absence follows a leave or a verdict. */
+  /**
+   * A restart is attributed to this node's outage only if the new session began less than this long
+   * after the check. For a later restart, this node sees the old process leave or be declared dead.
+   */
   private static final long LATEST_START_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private static final long STILL_SUSPECTED = Long.MAX_VALUE;
 
-  /** A check that waits on a handler queue, of one member or, if that is null, of all. */
+  /** A restart check that is queued on a handler queue. A null member means all members. */
   private record Check(HandlerQueue handlerQueue, @Nullable String member) {}
 
   private final ChannelSession session;
 
-  /** A time by which each listed member had started. It is kept only once a channel is open. */
+  /**
+   * For each member in the member list, a time by which it was running; a session that began later
+   * reveals a restart. The map is filled only once a channel is open.
+   */
   private final Map<String, Long> startedBy = new ConcurrentHashMap<>();
 
-  /** When the latest suspicion of a listed member ended. */
+  /** For each member, when its latest suspicion ended, or {@code STILL_SUSPECTED}. */
   private final Map<String, Long> suspectedUntil = new ConcurrentHashMap<>();
 
-  /** The session of a listed member that was last reported for having replaced a suspect. */
+  /**
+   * For each member that restarted while suspected, the new session id that has been reported
+   * already. This prevents duplicate reports.
+   */
   private final Map<String, Long> reportedSuccessors = new ConcurrentHashMap<>();
 
-  /** Keeps checks from piling up behind a slow handler. */
+  /** The checks that are queued, so that duplicates do not pile up behind a slow handler. */
   private final Set<Check> waiting = ConcurrentHashMap.newKeySet();
 
   private volatile long checkedAt = Link.NEVER;
@@ -65,8 +77,8 @@ final class RestartCheck {
   }
 
   /**
-   * Notes the members that were there before. Each is looked up again while its entry is locked,
-   * because the node's thread may have reported a change since the list was read.
+   * Records the current members in {@link #startedBy}. Each is looked up again while its entry is
+   * locked, because the protocol thread may have reported a change since the list was read.
    */
   void channelOpened() {
     for (var member : session.host.allNodes()) {
@@ -80,7 +92,10 @@ final class RestartCheck {
     }
   }
 
-  /** Asks the members that may send on any channel who they are. */
+  /**
+   * Asks the members that may send on any channel for their session id and uptime, after this node
+   * was paused or unreachable.
+   */
   void outOfTouch() {
     long now = session.host.uptime();
     if (checkedAt <= now - INTERVAL_NANOS) {
@@ -114,7 +129,10 @@ final class RestartCheck {
     }
   }
 
-  /** Takes a new answer of a member, which may show that it has been restarted. */
+  /**
+   * Checks a member's latest answer for a restart. Reports possible message loss if the member
+   * restarted while it was suspected, or while this node was paused or unreachable.
+   */
   void answered(String name) {
     var known = startedBy.get(name);
     var peer = session.sender().peer(name);
@@ -123,7 +141,9 @@ final class RestartCheck {
       return;
     }
     if (!wasAbsent(answer) && reportIfSuspected(name, answer)) {
-      return; // startedBy stays, because some handlers care only once an absence is found out too
+      // Keep startedBy, so that the restart is reported again if this node turns out to have been
+      // paused or unreachable itself. Some handlers act on the report only in that case.
+      return;
     }
     long now = session.host.uptime();
     if (startedBy.replace(name, known, now) && !reportIfUnseen(name, answer)) {

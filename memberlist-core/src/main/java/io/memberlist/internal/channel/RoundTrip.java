@@ -3,14 +3,16 @@ package io.memberlist.internal.channel;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 /**
- * The round trip to one peer, by the estimator of RFC 6298. Each repetition of a packet has its own
+ * Estimates the round-trip time to one peer as in RFC 6298. Each retransmission has its own
  * sequence number, so every answer is a valid sample.
  */
 final class RoundTrip {
 
   private static final long FIRST_GUESS_NANOS = MILLISECONDS.toNanos(10);
 
-  /** What an answer takes beyond this is put down to queues, not to distance. */
+  /**
+   * The longest round trip that distance alone can explain. Any excess counts as queueing delay.
+   */
   private static final long LONGEST_PATH_NANOS = MILLISECONDS.toNanos(300);
 
   private static final long MAX_LOW_NANOS = MILLISECONDS.toNanos(1000);
@@ -21,9 +23,12 @@ final class RoundTrip {
   private long fastest = LONGEST_PATH_NANOS;
   private long low = FIRST_GUESS_NANOS;
 
-  /** Takes a sample, and returns how much later than on an idle path its answer came. */
+  /**
+   * Adds a measured round trip, and returns its queueing delay: the excess over {@link #fastest}.
+   */
   long add(long sample) {
-    // Without a fresh start, one pause of the peer would slow the next thirty repairs.
+    // Reset the estimate when a fast answer follows very slow ones. Otherwise one pause of the peer
+    // would inflate the time-out for about the next thirty samples.
     boolean queuesHaveDrained = high() > LONGEST_PATH_NANOS && sample < smoothed / 8;
     if (!measured || queuesHaveDrained) {
       measured = true;
@@ -42,12 +47,12 @@ final class RoundTrip {
     return smoothed;
   }
 
-  /** Returns a time that few answers exceed. */
+  /** Returns an upper estimate of the round-trip time, which few answers exceed. */
   long high() {
     return smoothed + 4 * variation;
   }
 
-  /** Returns an estimate that falls at once and rises slowly. */
+  /** Returns a lower estimate of the round-trip time, which falls at once and rises slowly. */
   long low() {
     return low;
   }

@@ -7,25 +7,36 @@ import org.jspecify.annotations.Nullable;
 /**
  * How one peer is reached at present: by packets or streams, directly or through a relay.
  *
- * <p>A packet without an answer is either lost or waits in a queue. The first calls for repairs,
- * which make the second worse. So a route is patient for as long as answers come late, be it those
- * of its peer or all that this node gets. Silence alone never makes it patient.
+ * <p>An unanswered packet is either lost or waiting in a queue. Retransmissions and relays help
+ * against loss, but make queues longer. So a route waits longer while answers arrive late, whether
+ * from this peer or from all peers. Missing answers alone never count as a sign of queueing.
  */
 final class Route {
 
-  /** A new attempt is as good as TCP's own repetition of a lost request to connect. */
+  /**
+   * The minimum connect time-out. It can be short, because a new connection attempt is as good as
+   * waiting for TCP to retransmit a lost SYN.
+   */
   static final long CONNECT_TIMEOUT_NANOS = MILLISECONDS.toNanos(1000);
 
-  /** A packet may still be in a queue until it is this many times as late as recent answers. */
+  /**
+   * An unanswered packet counts as possibly queued for this multiple of the recent queueing delay.
+   */
   static final int PATIENCE_FACTOR = 4;
 
   static final long MIN_TIMEOUT_NANOS = MILLISECONDS.toNanos(20);
   static final long MAX_TIMEOUT_NANOS = MILLISECONDS.toNanos(1000);
 
-  /** With its jitter this is under 3 s, while a receiver reports a gap after 10 s of silence. */
+  /**
+   * The maximum retransmission time-out while answers arrive late. With jitter it stays under 3 s,
+   * well below the 10 s of silence after which a receiver reports message loss.
+   */
   private static final long MAX_PATIENT_TIMEOUT_NANOS = MILLISECONDS.toNanos(2400);
 
-  /** More would only delay the first packet after a short cut. */
+  /**
+   * How often the retransmission time-out of a packet may double. A higher limit would only delay
+   * recovery after a brief network outage.
+   */
   private static final int MAX_DOUBLINGS = 2;
 
   private static final long MAX_BACKOFF_NANOS = MILLISECONDS.toNanos(500);
@@ -42,7 +53,7 @@ final class Route {
   private long directSentAt = Link.NEVER;
   private long directAnswerAt = Link.NEVER;
 
-  /** The member through which packets are answered, or null if they go directly. */
+  /** The member that relays packets to the peer, or null if they go directly. */
   @Nullable Peer packetRelay;
 
   /** The member through which streams go, or null if they go directly. */
@@ -56,7 +67,10 @@ final class Route {
     this.health = health;
   }
 
-  /** Returns the time-out of a route without queues, which a stopping node always keeps. */
+  /**
+   * Returns the retransmission time-out without any allowance for queueing delay. A stopping node
+   * never adds such an allowance.
+   */
   private long shortestTimeout() {
     return Math.min(MIN_TIMEOUT_NANOS + 2 * roundTrip.low(), MAX_TIMEOUT_NANOS);
   }
@@ -71,7 +85,7 @@ final class Route {
     return health.stopping ? shortestTimeout() : Math.max(shortestTimeout(), measured);
   }
 
-  /** Returns for how long a packet may be waiting in a queue. */
+  /** Returns how long an unanswered packet may still be in a queue, judging by recent delays. */
   private long patience(long now) {
     long lateBy = Math.max(lateness.get(now), health.lateness(now));
     return health.stopping ? 0 : PATIENCE_FACTOR * lateBy;
@@ -82,8 +96,8 @@ final class Route {
   }
 
   /**
-   * Returns how long to wait for a receipt, which grows with the repetitions of the packet and with
-   * the peer's silence.
+   * Returns how long to wait for a receipt before retransmitting. The time grows with the packet's
+   * retransmissions and with how long the peer has not answered.
    *
    * @param jitter a random number from 0 to 1
    */
@@ -128,7 +142,10 @@ final class Route {
     return isMute(now) && !lastStreamSucceeded;
   }
 
-  /** Notes that a packet is sent, and returns whether it goes directly, if only as a trial. */
+  /**
+   * Notes that a packet is being sent, and returns whether to send it directly. While a relay is in
+   * use, an occasional packet also goes directly, to test whether that path works again.
+   */
   boolean sendsDirectly(long now) {
     if (isSilent(now)) {
       packetRelay = null;

@@ -10,12 +10,15 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a sender's rounds on a worker, one at a time: when it is woken, and when one is due. */
+/**
+ * Runs the sender's processing step (a round) on a worker, never concurrently: after {@link #wake},
+ * and at the time that the previous round has asked for.
+ */
 final class SendLoop {
 
   private static final long RETRY_NANOS = 100_000_000;
 
-  /** What other threads have for the next round. */
+  /** The actions that other threads have queued for the next round. */
   final Queue<Runnable> inputs = new ConcurrentLinkedQueue<>();
 
   private final ChannelHost host;
@@ -25,7 +28,9 @@ final class SendLoop {
   private volatile long timerAt = Long.MAX_VALUE;
   private @Nullable Future<?> timer;
 
-  /** Takes the round, which returns when the next one is due. */
+  /**
+   * Creates a loop that calls {@code round}, which returns the uptime at which to call it again.
+   */
   SendLoop(ChannelHost host, LongSupplier round) {
     this.host = host;
     this.round = round;
@@ -36,7 +41,10 @@ final class SendLoop {
     wake();
   }
 
-  /** A running round may be about to change what is urgent, so it is asked for another. */
+  /**
+   * Queues an action, and wakes the loop if the action is urgent. If the loop is running, another
+   * round is always requested, because the current one may be changing what {@code urgent} reads.
+   */
   void submit(Runnable input, BooleanSupplier urgent) {
     inputs.add(input);
     if (running.get() || urgent.getAsBoolean()) {

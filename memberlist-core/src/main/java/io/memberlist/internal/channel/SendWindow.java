@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** What one link has on its way, and when it may send more. */
+/** Tracks the packets and the stream that one link has in flight, and when it may send more. */
 final class SendWindow {
 
   private static final long MIN_BUSY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
@@ -17,12 +17,12 @@ final class SendWindow {
     final long firstSentAt;
     long sentAt;
 
-    /** When the packet was last sent, or its repetition was postponed. */
+    /** When the packet was last sent, or its retransmission was postponed. */
     long waitsSince;
 
     int repetitions;
 
-    /** Keeps packets that were repeated together from staying in step. It is from 0 to 1. */
+    /** A random number from 0 to 1 that varies the time-out, to spread out retransmissions. */
     double jitter;
 
     Segment(long offset, int length, long firstSentAt) {
@@ -41,20 +41,29 @@ final class SendWindow {
   /** When the latest receipt came. */
   long answeredAt = Link.NEVER;
 
-  /** Whether the receiver has confirmed an active frame last, and so takes silence for a gap. */
+  /**
+   * Whether the latest receipt was for a frame marked {@code ACTIVE}. The receiver then expects
+   * further frames, and reports message loss if none arrive.
+   */
   boolean receiverExpectsMore;
 
-  /** Whether bytes wait for a receipt to make way. The threads that take receipts read this. */
+  /**
+   * Whether the link may have unsent bytes, so that a receipt must wake the send loop at once. The
+   * threads that receive receipts read this without the lock.
+   */
   volatile boolean holdsBack;
 
   boolean streaming;
   long nextStreamAt;
   boolean lastStreamFailed;
 
-  /** Until this time, packets leave the bytes to the stream that carries them. */
+  /** Until this time no packets are sent, to let a stream deliver the bytes first. */
   long packetsHeldUntil;
 
-  /** The same for a stream that has connected, and is therefore more likely slow than blocked. */
+  /**
+   * Replaces {@link #packetsHeldUntil} once the stream has connected, since the stream is then more
+   * likely slow than blocked.
+   */
   long packetsHeldIfConnected;
 
   /** When the running stream connected. Its worker sets this. */
@@ -76,9 +85,9 @@ final class SendWindow {
   }
 
   /**
-   * Takes what a receipt says about the receiver's room. A busy receiver keeps nothing that it has
-   * not confirmed, so the link starts over after a pause. Receipts for what was sent before that
-   * pause do not count: each of them would start over again, and the packets would multiply.
+   * Records a receipt, and whether it says that the receiver is busy. A busy receiver discards
+   * unconfirmed bytes, so the link sends them again after a pause. The status is ignored for frames
+   * sent before the end of that pause, or each of their receipts would cause another resend.
    */
   void answered(boolean busy, long sentAt, long now) {
     answeredAt = now;
@@ -94,7 +103,7 @@ final class SendWindow {
     }
   }
 
-  /** Returns for how long the oldest unconfirmed packet has been repeated. */
+  /** Returns the time since the oldest unconfirmed packet was first sent, or 0 if there is none. */
   long oldestPacketAge(long now) {
     return segments.isEmpty() ? 0 : now - segments.get(0).firstSentAt;
   }
@@ -107,7 +116,9 @@ final class SendWindow {
   void advanceTo(long needed) {
     segments.removeIf(segment -> segment.length > 0 && segment.offset + segment.length <= needed);
     if (segments.isEmpty() || unsent < needed) {
-      unsent = needed; // with nothing on its way, the receiver has lost what it kept beyond
+      // Continue at the first byte that the receiver needs. With no packet in flight this may move
+      // backwards, because the receiver has discarded bytes that it had buffered out of order.
+      unsent = needed;
     }
   }
 }

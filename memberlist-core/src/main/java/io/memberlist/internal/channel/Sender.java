@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Sender {
 
-  /** A peer that sends a flood of frames is noted only this often. */
+  /**
+   * The minimum time between updates by {@link #heardFrom(String)} for one peer, so that a flood of
+   * frames does not flood the send loop.
+   */
   private static final long NEWS_INTERVAL_NANOS = 100_000_000;
 
   private final ChannelHost host;
@@ -50,7 +53,7 @@ final class Sender {
     drops = new Drops(host, destinations.local);
   }
 
-  /** Accepts a message, or returns false if the links have been ended. */
+  /** Accepts a message, or returns false if the links are closing or closed. */
   boolean send(String channel, Recipients to, byte[] message) {
     synchronized (this) {
       if (closing || closed) {
@@ -72,7 +75,10 @@ final class Sender {
     return true;
   }
 
-  /** Brings the peers up to date first, so that a message reaches every member the caller saw. */
+  /**
+   * Hands the buffer's gathered messages to their links. The peers are updated first, so that a
+   * message reaches every member that the application could see when it sent the message.
+   */
   private void seal(ChannelBuffer channelBuffer, long now) {
     destinations.copyAll(now);
     updatePeers(now);
@@ -83,13 +89,15 @@ final class Sender {
     synchronized (changedMembers) {
       var earlier = changedMembers.put(node.name(), node);
       if (earlier != null && earlier.state() != node.state()) {
-        sendLoop.inputs.add(() -> doubtSupport(node.name())); // it may have gone and returned
+        // Only the latest change is kept, which may hide that the member was gone and has returned
+        // as a new process. So check again whether it supports channels.
+        sendLoop.inputs.add(() -> doubtSupport(node.name()));
       }
     }
     sendLoop.wake();
   }
 
-  /** Finds out which session is behind a member's name, by whatever way reaches it. */
+  /** Asks a member for its current session id, by packet, stream or relay, to detect a restart. */
   void askForSession(String name) {
     sendLoop.submit(
         () -> {
@@ -127,7 +135,10 @@ final class Sender {
     }
   }
 
-  /** Lets messages that name a node reach it, although the member table has never had it. */
+  /**
+   * Saves the address of a node that has sent a request but has never been in the member table, so
+   * that replies addressed to its name can reach it.
+   */
   void askedByStranger(Node asker) {
     sendLoop.submit(
         () -> {
@@ -151,7 +162,9 @@ final class Sender {
 
   private void updatePeers(long now) {
     var name = host.localName();
-    if (!name.equals(localName)) { // The member table has had the new name first.
+    // The member table gets a new local name before localName() returns it, so that change may have
+    // been applied to a remote peer. Apply it to the local peer now.
+    if (!name.equals(localName)) {
       host.node(name).ifPresent(node -> updatePeer(node, now));
     }
     localName = name;
@@ -181,7 +194,11 @@ final class Sender {
     drops.add(link, chunk, reason);
   }
 
-  /** Has waiting receipts taken, so that a caller who polls does not wait for the next timer. */
+  /**
+   * Returns the bytes that the slowest member has yet to confirm on the channel. This also wakes
+   * the send loop for queued receipts, so that a polling caller sees progress before the next
+   * timer.
+   */
   long backlog(String channel) {
     if (!sendLoop.inputs.isEmpty()) {
       sendLoop.wake();
@@ -213,8 +230,8 @@ final class Sender {
   }
 
   /**
-   * Ends all links, and returns a future for the confirmation of that. No more messages are
-   * accepted, because a receiver that has confirmed the end would not notice their loss.
+   * Closes all links, and returns a future that completes when the receivers have confirmed that.
+   * No more messages are accepted, because a receiver would not notice a loss on a closed link.
    */
   CompletableFuture<@Nullable Void> closeLinks() {
     closing = true;
@@ -274,7 +291,9 @@ final class Sender {
     return due;
   }
 
-  /** Returns when the next round is due. */
+  /**
+   * Runs the queued actions and decides what each link sends. Returns when the next round is due.
+   */
   private long decide() {
     updatePeers(host.uptime());
     for (var input = sendLoop.inputs.poll(); input != null; input = sendLoop.inputs.poll()) {

@@ -3,8 +3,8 @@ package io.memberlist.internal.channel;
 import java.util.random.RandomGenerator;
 
 /**
- * Numbers the starts of one node. The numbers share their upper half, so that a peer can tell a
- * node that was started again, whose handlers remember what they got, from a new process.
+ * Generates the ids of one node's sessions. The ids share their upper 32 bits, so that a peer can
+ * distinguish a new process from a restarted node object, whose handlers remember what they got.
  */
 final class SessionIds {
 
@@ -12,7 +12,7 @@ final class SessionIds {
 
   private long latest;
 
-  /** Returns a random number for the next start, which is never 0. */
+  /** Returns a random id for the next session, which is never 0. */
   synchronized long next(RandomGenerator random) {
     long drawn = random.nextLong() | 1;
     latest = latest == 0 ? drawn : (latest >>> HALF << HALF) | (drawn << HALF >>> HALF);

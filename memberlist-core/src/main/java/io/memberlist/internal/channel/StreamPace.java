@@ -3,9 +3,9 @@ package io.memberlist.internal.channel;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 /**
- * How long streams to one peer take. A sender cannot tell a slow stream from a blocked one, except
- * by those before it. So batches begin small, and grow as far as they have been seen to get
- * through.
+ * Estimates how long streams to one peer take, and sizes their batches. Only the duration of
+ * earlier streams lets a sender tell a slow stream from a blocked one, so batches begin small and
+ * grow while they are delivered quickly.
  */
 final class StreamPace {
 
@@ -13,11 +13,12 @@ final class StreamPace {
   private static final int FIRST_BATCH_BYTES = 32 * 1024;
   private static final int MIN_BATCH_BYTES = 16 * 1024;
 
-  /** What a stream may always take before packets join in. */
+  /** The minimum time that a stream gets before its bytes are also sent in packets. */
   private static final long HEAD_START_NANOS = MILLISECONDS.toNanos(200);
 
   /**
-   * A batch should take about this long at most, since a blocked one is waited for twice as long.
+   * The target duration of a batch. It is short because a blocked stream holds back packets for
+   * twice the expected duration.
    */
   private static final long BATCH_NANOS = MILLISECONDS.toNanos(1000);
 
@@ -26,14 +27,17 @@ final class StreamPace {
   private int batchBytes = FIRST_BATCH_BYTES;
   private long connectNanos;
 
-  /** The time for a full batch. Both estimates rise at once and fall slowly. */
+  /**
+   * The estimated time for a full batch. Like {@link #connectNanos}, it rises at once and falls
+   * slowly.
+   */
   private long batchNanos;
 
   int batchBytes() {
     return batchBytes;
   }
 
-  /** Returns for how long after its start a stream has its bytes to itself. */
+  /** Returns how long to wait after a stream's start before its bytes are also sent in packets. */
   long headStart(boolean connected) {
     long expected = connected ? batchNanos : connectNanos;
     return HEAD_START_NANOS + 2 * Math.min(expected, MAX_EXPECTED_NANOS);
@@ -46,7 +50,8 @@ final class StreamPace {
     if (bytes < batchBytes) {
       return;
     }
-    // Over a long distance it is the round trips that take the time, which larger batches save.
+    // Allow more time on a high-latency path: round trips dominate there, and larger batches need
+    // fewer of them.
     long target = Math.max(BATCH_NANOS, 16 * nanosToConnect);
     if (2 * nanos <= target && batchBytes < MAX_BATCH_BYTES) {
       batchBytes *= 2;
@@ -56,7 +61,10 @@ final class StreamPace {
     }
   }
 
-  /** Also follows a failure, in case the network is too slow for a batch in {@code tcpTimeout}. */
+  /**
+   * Halves the batch size. This is also called after a failed stream, in case the network is too
+   * slow to carry a batch within {@code tcpTimeout}.
+   */
   void shrink() {
     batchBytes = Math.max(batchBytes / 2, MIN_BATCH_BYTES);
   }

@@ -12,15 +12,21 @@ import org.jspecify.annotations.Nullable;
 /** Sends the bytes of links over streams, of which the node may use only a few at a time. */
 final class StreamSender {
 
-  /** Each stream leaves a closed connection behind in the system, so partial batches are paced. */
+  /**
+   * The minimum time between a link's streams unless a full batch is waiting, because each stream
+   * leaves a closed connection behind in the operating system.
+   */
   private static final long STREAM_INTERVAL_NANOS = MILLISECONDS.toNanos(10);
 
   private static final long STREAM_RETRY_NANOS = MILLISECONDS.toNanos(250);
 
-  /** Leaves half of the node's outgoing streams to probes, push/pulls and relaying. */
+  /**
+   * The maximum number of concurrent streams. It leaves half of the node's outgoing streams to
+   * probes, push/pulls and relaying.
+   */
   private static final int MAX_STREAMS = 32;
 
-  /** Peers that may be gone get few streams, so that they cannot starve the others. */
+  /** The maximum number of streams to unresponsive peers, so that they cannot starve the others. */
   private static final int MAX_DOUBTFUL_STREAMS = 12;
 
   private static final int MAX_STREAM_BYTES = 8 * 1024 * 1024;
@@ -59,7 +65,8 @@ final class StreamSender {
       return now + (doubtful ? STREAM_RETRY_NANOS : STREAM_INTERVAL_NANOS);
     }
     if (!bulk && !route.streamsWork() && !trials.tryStart(now)) {
-      return Long.MAX_VALUE; // The link asks again when its packet is due.
+      // No timer is needed: this is called again when the link's packet is due for retransmission.
+      return Long.MAX_VALUE;
     }
     if (bulk && !sendWindow.lastStreamFailed) {
       sendWindow.packetsHeldUntil = now + route.pace.headStart(false);

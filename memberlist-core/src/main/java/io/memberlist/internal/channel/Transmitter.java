@@ -17,32 +17,43 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves the bytes of links to their peers. A few bytes go in packets, which are repeated until they
- * are confirmed. Many go in a batch over a stream, while the next batch gathers. If one of the two
- * does not get through, the other joins in, and both then try a relay.
+ * Transmits the bytes of links to their peers. Small amounts go in packets, which are retransmitted
+ * until confirmed. Large amounts go in batches over streams, while the next batch accumulates. If
+ * one transport does not get through, the other is used as well, and both then try a relay.
  */
 final class Transmitter {
 
-  /** More unsent bytes than this are worth a stream. */
+  /** A link with more unsent bytes than this uses a stream instead of packets. */
   private static final int BULK_BYTES = 8 * 1024;
 
-  /** Bounds the unconfirmed packets, so that they and their acks leave the sockets to probes. */
+  /**
+   * The approximate limit on unconfirmed packets of all links, so that they and their acks do not
+   * crowd the failure detector's probes out of the socket buffers.
+   */
   private static final int MAX_PACKETS = 1024;
 
   private static final int MAX_PACKETS_PER_LINK = 32;
   private static final int MIN_PACKETS_PER_LINK = 2;
   private static final int MIN_SEGMENT_BYTES = 64;
 
-  /** With one more wait this is under 6 s, while a receiver reports a gap after 10 s of silence. */
+  /**
+   * How long a retransmission may be postponed while the receiver expects more frames. With one
+   * more time-out this is under 6 s, and a receiver reports message loss after 10 s of silence.
+   */
   private static final long MAX_POSTPONED_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  /** An overloaded node with this many busy links also has a budget for first transmissions. */
+  /** An overloaded node with at least this many busy links also rate-limits first transmissions. */
   private static final int MANY_LINKS = 64;
 
-  /** How often the links that wait for that budget try again, all in one round. */
+  /**
+   * The interval at which links retry a rate-limited first transmission, all at the same moment.
+   */
   private static final long HOLD_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-  /** A message stops waiting for that budget 10 s before the backlog would drop it. */
+  /**
+   * The age at which a message is exempt from the rate limit on first transmissions. That is 10 s
+   * before the backlog would drop it.
+   */
   private static final long MAX_HELD_NANOS = TimeUnit.SECONDS.toNanos(50);
 
   /** What the transmitter needs from the sender, under whose lock it runs. */
@@ -55,22 +66,24 @@ final class Transmitter {
       submit(action, () -> true);
     }
 
-    /** Runs an action in the next round, and starts one if the action is urgent. */
+    /**
+     * Queues an action for the send loop's next round, and wakes the loop if the action is urgent.
+     */
     void submit(Runnable action, BooleanSupplier urgent);
 
-    /** Has a link looked at again. */
+    /** Marks a link as changed, so that the sender processes it again. */
     void changed(Link link);
 
-    /** Has all links of a peer looked at again. */
+    /** Marks all links of a peer as changed, so that the sender processes them again. */
     void changed(Peer peer);
 
-    /** Says that a receipt has brought news of a peer's session or its support for channels. */
+    /** Signals that a receipt has established a peer's session id or its support for channels. */
     void identified(Peer peer);
 
     /** Returns how many links have something to send, from 1 to {@code max}. */
     int busyLinks(int max);
 
-    /** Returns what a link says about the bytes after its end. */
+    /** Returns the state (active, idle or closed) that the link's frames should announce now. */
     Activity activity(Link link, long now);
 
     @Nullable Peer pickRelay(Peer target, long now);
@@ -100,7 +113,7 @@ final class Transmitter {
     firstPackets = new RepairBudget(host, context, "packets", Metric.CHANNEL_POSTPONED_PACKET);
   }
 
-  /** Sends what is due on a link that has something to say, and returns when to call again. */
+  /** Sends the packets or the stream that are due on a link, and returns when to call again. */
   long transmit(Link link, long now) {
     var sendWindow = link.sendWindow;
     sendWindow.holdsBack = true;
@@ -121,13 +134,19 @@ final class Transmitter {
     return Math.min(streamDue, sendPackets(link, end, now));
   }
 
-  /** A path may drop one large packet for ever, while it lets the small ones through. */
+  /**
+   * Returns whether packets fail, so that a stream should be tried. The oldest packet is checked
+   * separately, because a path may always drop a large packet while it lets small ones through.
+   */
   private static boolean packetsFail(Link link, long now) {
     var route = link.peer.route;
     return route.isMute(now) || link.sendWindow.oldestPacketAge(now) > route.muteAfter(now);
   }
 
-  /** Repeats overdue packets and sends new ones. A silent peer gets only the oldest. */
+  /**
+   * Retransmits overdue packets, sends new ones, and returns when to call again. A peer that does
+   * not answer gets only the oldest packet.
+   */
   private long sendPackets(Link link, long end, long now) {
     var sendWindow = link.sendWindow;
     var segments = sendWindow.segments;
@@ -150,7 +169,8 @@ final class Transmitter {
         && sendWindow.unsent - link.needed() < Reassembly.WINDOW_BYTES) {
       int room = segmentBytes(link);
       if (end - sendWindow.unsent < room && segments.size() >= MIN_PACKETS_PER_LINK) {
-        break; // the next receipt makes way, and more messages share the packet
+        // Delay this partly filled packet until the next receipt, so more messages can share it.
+        break;
       }
       startSegment(link, (int) Math.min(room, end - sendWindow.unsent), now);
     }
@@ -162,9 +182,10 @@ final class Transmitter {
   }
 
   /**
-   * Returns whether a link is about to send a new packet that can wait. If overloaded nodes sent to
-   * all their peers at once, the queues would grow until no receipt came in time, and the
-   * repetitions would keep them full. A receiver that expects more would take the wait for a gap.
+   * Returns whether the link's next new packet is subject to the rate limit of an overloaded node.
+   * If such nodes sent to all peers at once, the queues would grow until no receipt came in time,
+   * and retransmissions would keep them full. The first packet is exempt if the receiver expects
+   * more frames, because it would report the delay as message loss.
    */
   private boolean needsBudget(Link link, long end, boolean silent, long now) {
     if (!context.health().isOverloaded(now) || context.busyLinks(MANY_LINKS) < MANY_LINKS) {
@@ -182,7 +203,8 @@ final class Transmitter {
 
   private static long dueAt(Peer peer, Segment segment, long now) {
     long wait = peer.route.retransmitAfter(segment.repetitions, segment.jitter, now);
-    // Otherwise a slow answer would date the new session, and it might get earlier messages.
+    // Cap the time-out while a fast answer is needed to compute when the peer started. A slow
+    // answer gives an imprecise time, so the peer might get messages from before its start.
     return segment.waitsSince
         + (peer.awaitsPromptAnswer() ? Math.min(wait, Route.MAX_TIMEOUT_NANOS) : wait);
   }
@@ -200,8 +222,9 @@ final class Transmitter {
   }
 
   /**
-   * Returns whether a repetition has to keep the receiver from reporting a gap. A node that reads
-   * everything seconds late is about to be declared dead, and more packets would only hasten that.
+   * Returns whether a retransmission must bypass the rate limit, so that the receiver does not time
+   * out and report a loss. That does not apply if this node reads everything seconds late: it is
+   * then about to be declared dead, and more packets would only hasten that.
    */
   private boolean isUrgent(Link link, Segment segment, long now) {
     return link.sendWindow.receiverExpectsMore
@@ -214,7 +237,10 @@ final class Transmitter {
     return Math.min(share, MAX_PACKETS_PER_LINK);
   }
 
-  /** Leaves room for a relay whose name is no longer than the peer's, or than 32 bytes. */
+  /**
+   * Returns the maximum payload of a packet on this link. It leaves room to send the packet through
+   * a relay whose name is up to 32 bytes longer than the peer's.
+   */
   private int segmentBytes(Link link) {
     int names = (host.localName() + link.channel + link.peer.name).getBytes(UTF_8).length;
     int room = host.packetRoom(link.peer.name) - Data.HEADER_BYTES - Forward.HEADER_BYTES - 32;
@@ -264,8 +290,8 @@ final class Transmitter {
   }
 
   /**
-   * Returns whether a receipt says no more than that a packet has arrived. It need not wake a
-   * worker then: the round that would repeat the packet takes the receipt first.
+   * Returns whether a receipt only confirms that this packet has arrived. Such a receipt need not
+   * wake the send loop, which processes queued receipts before it retransmits anything.
    */
   private static boolean confirms(Receipt receipt, long session, long link, Segment segment) {
     return receipt.status() == Status.ACCEPTED

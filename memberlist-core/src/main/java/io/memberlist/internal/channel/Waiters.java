@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 /** The callers that wait for members to confirm something. It runs under the sender's lock. */
 final class Waiters {
 
-  /** Completes when no link of an awaited peer matches. */
+  /**
+   * A caller's wait. {@code done} is completed once {@code pending} matches no link of the peers
+   * that the sender waits for.
+   */
   private record Waiter(Predicate<Link> pending, CompletableFuture<@Nullable Void> done) {}
 
   private final List<Waiter> waiters = new ArrayList<>();
@@ -22,7 +25,10 @@ final class Waiters {
     return any;
   }
 
-  /** Waits for the chunks up to a number, on one channel or on all. */
+  /**
+   * Registers a future that completes when the chunks numbered up to {@code last} are no longer
+   * pending on the channel, or on all channels if it is null.
+   */
   void forChunks(@Nullable String channel, long last, CompletableFuture<@Nullable Void> done) {
     Predicate<Link> pending =
         link -> (channel == null || channel.equals(link.channel)) && lacks(link, last);
@@ -35,12 +41,14 @@ final class Waiters {
         || (link.unsettled && link.hasUnreportedGap());
   }
 
-  /** Waits until no link has anything to say, not even its end. */
+  /** Registers a future that completes when no link has unconfirmed messages or state changes. */
   void forAllLinks(CompletableFuture<@Nullable Void> done) {
     waiters.add(new Waiter(link -> link.unsettled, done));
   }
 
-  /** Has the futures of those completed who need wait no longer. */
+  /**
+   * Removes the waiters that are finished, and completes their futures once the lock is released.
+   */
   void release(Collection<ChannelBuffer> channelBuffers, long now, Consumer<Runnable> afterUnlock) {
     for (var each = waiters.iterator(); each.hasNext(); ) {
       var waiter = each.next();
