@@ -12,18 +12,28 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes on due times from before this instance's scheduler began, so that they outlive the
- * instances that saw them. Only their names travel, so the application is asked for the work.
+ * Lets this instance adopt scheduled runs that were due before its own scheduler started, so that
+ * they are not lost when the instances that saw them stop. A peer sends only the job name and the
+ * due time, so the application is asked for the code to run.
  */
 final class AdoptedRuns {
 
-  /** An application that is still starting does not know its jobs yet, so it is asked again. */
+  /**
+   * How often to repeat the request to the application to run an adopted due time. An application
+   * that is still starting does not know its jobs yet.
+   */
   private static final long ASK_AGAIN_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /** How long an application that has the job may take to supply the work. */
+  /**
+   * How long to wait for the application to supply the code for an adopted due time. The time
+   * counts only once the application has reported some due time of that job.
+   */
   private static final long PATIENCE_NANOS = Duration.ofSeconds(5).toNanos();
 
-  /** The due times of a job that are new to this instance lie between these two. */
+  /**
+   * The range in which a job's due times may be adopted from peers: after the last one that was
+   * skipped here, and before the first one that the local application reported.
+   */
   private static final class Unseen {
     long lastSkipped = Long.MIN_VALUE;
     long firstSeen = Long.MAX_VALUE;
@@ -65,7 +75,10 @@ final class AdoptedRuns {
     return jobs.computeIfAbsent(job, name -> new Unseen());
   }
 
-  /** Asks the application for the work, and returns false once there is no more hope of it. */
+  /**
+   * Asks the application to supply the code to run for a due time, at most once a second. Returns
+   * false if the caller should give up: there is no callback, it threw, or the wait has timed out.
+   */
   boolean askFor(DueTime time) {
     if (application == null) {
       return false;

@@ -17,37 +17,53 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The other instances, and how this one compares with them. */
+/**
+ * Tracks the other instances of the application (the peers), and the start time and readiness by
+ * which this instance is ranked against them.
+ */
 final class Candidates {
 
   /**
-   * Says whether instances have gone away without a word.
+   * Describes peers that went away before this instance received any status from them, so that it
+   * does not know what they ran.
    *
-   * @param ofHolder whether one of them may have had a duty while this instance was settled
+   * @param any whether there is such a peer
+   * @param ofHolder whether one of them may have held a duty, because it was already a member
+   *     before this instance received its first status from any peer
    * @param agoNanos for how long the last of them has been known to be gone
    */
   record UnheardLoss(boolean any, boolean ofHolder, long agoNanos) {}
 
-  /** An instance that is not listed here, with the time of its last question and its last word. */
+  /**
+   * An instance that requested this one's status while it was not in the local member list, with
+   * the time of its latest request and its latest status.
+   */
   private record Stranger(long askedAt, Status status) {}
 
-  /** Uptimes that differ by less, or by less than clocks drift, do not tell who was first. */
+  /**
+   * The margin by which a peer's uptime must exceed this instance's to prove that the peer started
+   * first. An allowance for clock drift is added to it.
+   */
   private static final long UPTIME_MARGIN_NANOS = Duration.ofMillis(100).toNanos();
 
   private static final int DRIFT_DIVISOR = 400;
   private static final long STRANGER_NANOS = Duration.ofSeconds(5).toNanos();
 
   /**
-   * An instance that has just joined is listed within this time, unless its name is still taken.
+   * An instance that has just joined is expected in the others' member lists within this time,
+   * unless they still have its name at an old address.
    */
   private static final long LISTING_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /** A status is taken to be no older than this when it arrives. */
+  /** The longest time that a status message is assumed to spend in transit. */
   private static final long TRANSIT_NANOS = Duration.ofMillis(500).toNanos();
 
   private static final int MOST_STRANGERS = 100;
 
-  /** For this long after its start, an instance distrusts its own clock more than another's. */
+  /**
+   * For this long after it starts, an instance that finds a future start time in the metadata of a
+   * peer without a status assumes that its own clock is wrong, and ranks itself behind that peer.
+   */
   private static final long NEWCOMER_NANOS = Duration.ofSeconds(10).toNanos();
 
   private final Memberlist node;
@@ -56,12 +72,16 @@ final class Candidates {
   private final Map<String, Peer> candidates = new TreeMap<>();
 
   /**
-   * The instances that have asked before they were listed here. A restarted instance knows this one
-   * sooner than this one knows it, and must not miss what happens then.
+   * The instances that requested this one's status before they were in the local member list, by
+   * name. They get broadcasts too: a restarted instance learns of this one before this one learns
+   * of it, and must not miss messages in between.
    */
   private final Map<String, Stranger> strangers = new TreeMap<>();
 
-  /** The instances that have gone away without a word. That of a leave may still be under way. */
+  /**
+   * The peers that dropped out of the member list before any status arrived from them. If a peer
+   * left gracefully, its final status may still be in transit.
+   */
   private final List<Peer> goneUnheard = new ArrayList<>();
 
   private List<String> counted = List.of();
@@ -80,7 +100,7 @@ final class Candidates {
     this.roster = roster;
   }
 
-  /** Begins anew for a start of the node, which may have been running for a while. */
+  /** Resets the state for a new session of the node, which may have started a while ago. */
   void reset(Node local, boolean ready) {
     readiness = new Readiness(ready);
     olderVersion = false;
@@ -106,7 +126,10 @@ final class Candidates {
     return sinceLastChange(local, member -> member.state().deadOrLeft());
   }
 
-  /** Returns the nanoseconds since this instance or one of the matching ones changed its state. */
+  /**
+   * Returns the nanoseconds since the latest state change of the local member or of any instance
+   * that matches the filter.
+   */
   long sinceLastChange(Node local, Predicate<Node> filter) {
     return node.allNodes().stream()
         .filter(member -> filter.test(member) && roster.includes(local, member))
@@ -114,7 +137,9 @@ final class Candidates {
         .reduce(age(local), Math::min);
   }
 
-  /** Follows the member list, and returns the instances that are new or have changed. */
+  /**
+   * Updates the peers from the member list, and returns those that are new or may have restarted.
+   */
   List<Peer> refresh(Node local) {
     long now = channel.nanoTime();
     var changed = new ArrayList<Peer>();
@@ -139,7 +164,8 @@ final class Candidates {
     for (var member : listed.values()) {
       long announced = roster.start(member);
       var peer = candidates.get(member.name());
-      // A process that was replaced under the same name shows only in its incarnation and start.
+      // A quick restart under the same name never removes the member from the list, so treat a new
+      // incarnation, address or start time as a possible restart.
       if (peer == null
           || peer.node.incarnation() != member.incarnation()
           || !peer.node.address().equals(member.address())
@@ -157,7 +183,10 @@ final class Candidates {
     return changed;
   }
 
-  /** Notes a status, and returns the peer, which is a new one if the sender has been restarted. */
+  /**
+   * Stores a peer's status. Returns the peer, or a new {@link Peer} if the status shows that the
+   * sender has restarted.
+   */
   Peer heard(Peer sender, Status status) {
     var peer = sender;
     if (peer.status != null && peer.status.startId() != status.startId()) {
@@ -177,8 +206,9 @@ final class Candidates {
   }
 
   /**
-   * A process that is younger than its entry has replaced the one that was listed. A slow status
-   * also seems too young, so the start in the metadata decides where there is one.
+   * Returns whether the peer has restarted since it entered the member list, which shows in an
+   * uptime shorter than its time in the list. A delayed status looks the same, so a start time that
+   * matches the original metadata rules out a restart.
    */
   private boolean isFromALaterProcess(Status status, Peer peer) {
     boolean sameStart = peer.listedStart > Roster.BY_NAME && status.start() == peer.listedStart;
@@ -186,7 +216,11 @@ final class Candidates {
     return !sameStart && status.uptimeNanos() < listedFor - TRANSIT_NANOS;
   }
 
-  /** Notes a refusal. Returns a peer that must be asked again, as the refusal may be outdated. */
+  /**
+   * Records that a peer has refused a message on the coordinator's channel. If the peer has sent a
+   * status before, the refusal may be outdated, so this returns a new peer whose status must be
+   * requested again.
+   */
   Optional<Peer> refused(Peer peer, Refusal reason) {
     if (peer.status != null) {
       return Optional.of(replace(peer));
@@ -215,7 +249,9 @@ final class Candidates {
   }
 
   /**
-   * Follows the readiness of all. A coordinator that becomes ready moves nothing, so needs no wait.
+   * Updates the readiness of this instance and its peers. A change counts once it has lasted 3 s.
+   * If this instance is the coordinator, becoming ready counts at once, as it keeps the role
+   * anyway.
    */
   void observeReadiness(boolean ready, boolean coordinator, long now) {
     readiness = ready && coordinator ? new Readiness(true) : readiness;
@@ -227,7 +263,10 @@ final class Candidates {
     return readiness.isReady();
   }
 
-  /** Moves this instance behind a peer that has clearly been running longer. */
+  /**
+   * Corrects for clock skew: if a peer has clearly been running longer but has a later start time,
+   * moves this instance's start time to just after the peer's. Returns whether it did.
+   */
   boolean queueBehind(Peer peer) {
     long uptime = uptimeNanos();
     boolean older =
@@ -264,12 +303,15 @@ final class Candidates {
     return counted;
   }
 
-  /** Returns whether the instance that went away last said goodbye. */
+  /** Returns whether the peer that was last removed from the member list left gracefully. */
   boolean lastOneLeft() {
     return lastOneLeft;
   }
 
-  /** Sends a message to the peers that take part. */
+  /**
+   * Sends a message to the peers that take part in the election, and to instances outside the
+   * member list that have recently requested this one's status.
+   */
   void tell(CoordinatorMessage message) {
     long now = channel.nanoTime();
     strangers.keySet().removeAll(candidates.keySet());
@@ -279,7 +321,10 @@ final class Candidates {
     tell(names, message);
   }
 
-  /** Notes a status of an instance that is not listed here, or was not when it last asked. */
+  /**
+   * Remembers an instance that requests this one's status while it is not in the local member list.
+   * Any other status only updates the sender's entry, if it has one.
+   */
   void followStranger(String name, Status status) {
     boolean hasRoom = strangers.size() < MOST_STRANGERS || strangers.containsKey(name);
     if (status.question() != 0 && !candidates.containsKey(name) && hasRoom) {
@@ -289,13 +334,17 @@ final class Candidates {
     }
   }
 
-  /** Returns whether an instance has just asked, and is about to be listed. */
+  /**
+   * Returns whether an instance that is not in the member list has requested this one's status
+   * within the last second, and so is probably about to be added.
+   */
   boolean expectsStranger() {
     return anyStranger(LISTING_NANOS, status -> true);
   }
 
   /**
-   * Returns whether an instance that is not listed here has lately asked, and said such a thing.
+   * Returns whether an instance that is not in the member list has recently requested this one's
+   * status, and its own latest status matches the filter.
    */
   boolean anyStranger(Predicate<Status> filter) {
     return anyStranger(STRANGER_NANOS, filter);
@@ -309,12 +358,18 @@ final class Candidates {
         .anyMatch(each -> now - each.askedAt < withinNanos && filter.test(each.status));
   }
 
-  /** Returns whether a peer still does not list this instance, although it has had the time. */
+  /**
+   * Returns whether a peer's member list still lacks this instance at its current address, although
+   * the peer has been in the local member list for at least a second.
+   */
   boolean keepsOverlooking(Peer peer) {
     return peer.overlooksLocal && channel.nanoTime() - peer.listedAt >= LISTING_NANOS;
   }
 
-  /** Returns what has been lost since the last call. */
+  /**
+   * Reports and then forgets the peers that went away or restarted without ever sending a status. A
+   * peer that left gracefully is reported only once its final status has had time to arrive.
+   */
   UnheardLoss takeUnheardLoss() {
     long now = channel.nanoTime();
     var silent =
@@ -328,12 +383,18 @@ final class Candidates {
     return new UnheardLoss(ofHolder || !silent.isEmpty(), ofHolder, ago);
   }
 
-  /** Notes the last status of an instance, which the news of its leave may have overtaken. */
+  /**
+   * Records that an instance's final status has arrived, so that it is not reported as gone without
+   * one. The gossip about its leave can arrive before that status.
+   */
   void retired(String name) {
     goneUnheard.removeIf(peer -> peer.name().equals(name));
   }
 
-  /** Returns whether an instance that may have, or have had, the role has yet to be heard. */
+  /**
+   * Returns whether a peer that may hold a duty, or may have held one before it went away, has not
+   * sent any status yet.
+   */
   boolean awaitsFirstWord() {
     return any(Peer::mayHoldUnheard) || goneUnheard.stream().anyMatch(peer -> peer.found);
   }

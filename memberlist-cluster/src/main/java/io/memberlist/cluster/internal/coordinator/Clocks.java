@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 /** The time of day on this instance, and how the clocks of the others compare with it. */
 final class Clocks {
 
-  /** Clocks that differ by more have no due times in common. */
+  /**
+   * The largest tolerated clock skew. Beyond it, two instances are treated as having different due
+   * times for the same job.
+   */
   private static final long TOLERANCE_MILLIS = 60_000;
 
   private final Channel channel;
@@ -19,7 +22,10 @@ final class Clocks {
   /** The time of day minus the node's monotonic time. It changes only when the clock is set. */
   private long offset;
 
-  /** The same by the due times that the application has reported, since those have come. */
+  /**
+   * Like {@link #offset}, but raised if the application reports a due time that is still in the
+   * future by this clock, since the scheduler's clock must have reached that time.
+   */
   private long reportedOffset;
 
   Clocks(Channel channel, @Nullable InstantSource schedulerClock) {
@@ -41,7 +47,10 @@ final class Clocks {
     reportedOffset = offset;
   }
 
-  /** Returns whether the clock has been set since the last call, so the others must be told. */
+  /**
+   * Returns whether the wall clock has jumped since the last call, in which case the peers must be
+   * told the new time.
+   */
   boolean takeJump() {
     boolean jumped = Math.abs(millis() - monotonicMillis() - offset) > TOLERANCE_MILLIS / 10;
     if (jumped) {
@@ -54,20 +63,30 @@ final class Clocks {
     reportedOffset = Math.max(reportedOffset, due - monotonicMillis());
   }
 
-  /** Returns whether only a clock that is ahead of this one can have reached the due time. */
+  /**
+   * Returns whether a due time is further in the future than the tolerated clock skew, so that it
+   * must come from a clock that is ahead of this one.
+   */
   boolean isEarly(long due) {
     return due > Math.max(millis(), monotonicMillis() + reportedOffset) + TOLERANCE_MILLIS;
   }
 
-  /** Notes the clock in a status. A slow message makes it seem behind, but never ahead. */
+  /**
+   * Records how far a peer's clock is ahead, from the time in its status. Network delay can make
+   * the peer's clock seem behind, but never ahead.
+   */
   void heard(Peer peer, long itsMillis) {
     long lead = itsMillis - millis();
     warnIfAhead(peer, lead);
-    // The node's own clock is not the scheduler's, so it is good for a warning only.
+    // Without the scheduler's clock, the lead was measured with the node's clock. Due times need
+    // not follow that clock, so the lead is used only for the warning above.
     peer.clockLead = schedulerClock == null ? 0 : lead;
   }
 
-  /** Notes an announcement, which is all that tells of the clock of an older version. */
+  /**
+   * Checks whether a peer has announced a run far in the future, which means that its clock is
+   * ahead. Older versions do not send their time, so this is the only way to detect their skew.
+   */
   void announced(Peer peer, Run run) {
     peer.announcesEarly = isEarly(run.due());
     if (peer.announcesEarly) {

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What instances tell each other. Unknown types and trailing bytes are left to later versions. */
+/**
+ * A message on the coordinator's channel. Unknown types and trailing bytes are ignored, so that
+ * later versions can extend the format.
+ */
 interface CoordinatorMessage {
 
   byte STATUS = 1;
@@ -23,19 +26,23 @@ interface CoordinatorMessage {
   byte UNFINISHED = 5;
 
   /**
-   * The state of an instance.
+   * The state of the sending instance. A status can also request the receiver's status, or answer
+   * such a request.
    *
-   * @param startId a random number for this start of the node
-   * @param start its place in line, in milliseconds since 1970
-   * @param released whether it knows of a hand-over, and has seen no coordinator since
-   * @param question asks for the receiver's status, unless it is 0
-   * @param answer the question that this status answers, or 0
-   * @param informedNanos for how long it has been in a position to hear every announcement
-   * @param listedAs in a question or an answer, the address at which it lists the receiver, if any
-   * @param runs the latest run of each job, as far as the instance knows
-   * @param adopts whether it can run due times that it has not seen
-   * @param waiting due times that have not run. The first version ends before these two fields.
-   * @param profile null from an older version, which ends before it
+   * @param startId a random number that identifies the session of the sender's node
+   * @param start the start time by which the sender is ranked, in milliseconds since 1970
+   * @param released whether the sender knows that the coordinator role was handed over, and has
+   *     seen no coordinator since
+   * @param question the ID of a request for the receiver's status, or 0 for no request
+   * @param answer the ID of the request that this status answers, or 0
+   * @param informedNanos for how long the sender has been able to receive every run announcement
+   * @param listedAs in a request or an answer, the receiver's address in the sender's member list;
+   *     empty if there is none
+   * @param runs the latest run of each job, as far as the sender knows
+   * @param adopts whether the sender can run due times that its own scheduler has not reported
+   * @param waiting due times that have not run. The first version of the format ends before {@code
+   *     adopts} and this field.
+   * @param profile null if the sender is an older version, whose status ends before this field
    */
   record Status(
       long startId,
@@ -53,7 +60,7 @@ interface CoordinatorMessage {
       @Nullable Profile profile)
       implements CoordinatorMessage {
 
-    /** Creates the status of an older version. */
+    /** Creates a status without a profile, as older versions send it. */
     Status(
         long startId,
         long start,
@@ -87,7 +94,7 @@ interface CoordinatorMessage {
       return new Claim("", role, released);
     }
 
-    /** Returns what the sender says about a job, or null if it has not added it. */
+    /** Returns the sender's state for a job, or null if the status does not include that job. */
     @Nullable Claim claim(String job) {
       return profile == null ? null : profile.jobs().get(job);
     }
@@ -156,10 +163,10 @@ interface CoordinatorMessage {
   }
 
   /**
-   * What sets an instance apart from others of its application.
+   * The part of a status that carries the sender's readiness, clock and jobs.
    *
-   * @param clock its time of day, in milliseconds since 1970
-   * @param jobs the jobs that it has added, by name
+   * @param clock the sender's time of day, in milliseconds since 1970
+   * @param jobs the sender's state for each job that it has added, by name
    */
   record Profile(boolean ready, long clock, Map<String, Claim> jobs) {
 
@@ -186,19 +193,26 @@ interface CoordinatorMessage {
     }
   }
 
-  /** What an instance says about one duty, in the terms in which its status speaks of the role. */
+  /**
+   * An instance's published state in one duty, which is a job or the coordinator role.
+   *
+   * @param schedule the job's schedule, or empty for the coordinator role
+   * @param released whether the instance knows that the duty was handed over, and has seen no
+   *     holder since
+   */
   record Claim(String schedule, Role role, boolean released) {
     static final Claim NONE = new Claim("", Role.WAITING, false);
   }
 
   /**
-   * How the latest run of a job has ended. Instants are in milliseconds since 1970.
+   * The result of the latest run of a job. Instants are in milliseconds since 1970.
    *
-   * @param schedule what the job was added with, or empty
-   * @param version is higher than that of any earlier run that its instance knew of
+   * @param schedule the schedule that the job was added with, or empty
+   * @param version orders the outcomes of a job: the end time of the run, raised if necessary to
+   *     exceed the previous version known to the instance that ran it
    * @param failure the class of the exception, or empty
    * @param succeeded when the latest successful run ended, or 0
-   * @param ageNanos the time since the end, which holds whatever the clocks say
+   * @param ageNanos the time since the run ended, which clock skew does not affect
    */
   record Outcome(
       String job,
@@ -250,7 +264,7 @@ interface CoordinatorMessage {
     }
   }
 
-  /** Tells of runs that have ended. */
+  /** Reports the results of runs that have ended. */
   record Outcomes(List<Outcome> all) implements CoordinatorMessage {
     @Override
     public void write(DataOutputStream out) throws IOException {
@@ -279,10 +293,11 @@ interface CoordinatorMessage {
   }
 
   /**
-   * A due time that waits for a coordinator.
+   * A scheduled run that is due and has not started, sent in a status so that the receiver can
+   * adopt it.
    *
    * @param due in milliseconds since 1970
-   * @param overlapped whether it came during an earlier run of its job
+   * @param overlapped whether it became due during an earlier run of its job
    */
   record Waiting(String job, long due, long ageNanos, boolean overlapped) {
 
@@ -299,10 +314,10 @@ interface CoordinatorMessage {
   }
 
   /**
-   * Announces a due time before it starts, or reports its end.
+   * Announces that a scheduled run is about to start, or reports that it has ended.
    *
-   * @param due in milliseconds since 1970
-   * @param startId identifies the instance that runs it
+   * @param due the scheduled time, in milliseconds since 1970
+   * @param startId identifies the session of the instance that runs the job
    */
   record Run(String job, long due, long startId, boolean ended) implements CoordinatorMessage {
 
@@ -349,9 +364,9 @@ interface CoordinatorMessage {
   }
 
   /**
-   * Tells of a job that a stopping instance has given up while it was running.
+   * Reports that a stopping instance has handed over a job that it was still running.
    *
-   * @param waitNanos for how much longer no instance is to start it
+   * @param waitNanos for how much longer no instance may start the job
    */
   record Unfinished(String job, long waitNanos) implements CoordinatorMessage {
     @Override

@@ -7,7 +7,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The settings of a coordinator, which its builder explains. */
+/** The settings of a coordinator. {@code Coordinator.Builder} documents them. */
 public record CoordinatorSettings(
     String name,
     Duration settleTime,
@@ -20,7 +20,10 @@ public record CoordinatorSettings(
     BooleanSupplier ready,
     @Nullable InstantSource clock) {
 
-  /** A longer time means "never", and sums of such times could overflow in nanoseconds. */
+  /**
+   * The cap on configured durations. Anything longer means "never" in practice, and could overflow
+   * when durations are added in nanoseconds.
+   */
   private static final Duration LONGEST = Duration.ofDays(3650);
 
   static long nanos(Duration time) {

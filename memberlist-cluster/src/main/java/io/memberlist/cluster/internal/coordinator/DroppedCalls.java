@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Warns of calls that no instance makes, once for each name and vacancy. A failure takes time to be
- * noticed, so that includes those which were left to the failed instance. Thread-safe.
+ * Warns of coordinator-only calls that ran on no instance, once per name in each period without a
+ * coordinator. A failure takes time to detect, so this includes calls that were recently left to a
+ * coordinator that turns out to have failed. Thread-safe.
  */
 final class DroppedCalls {
 
@@ -19,7 +20,10 @@ final class DroppedCalls {
 
   private final Skips skips;
 
-  /** When each call was last left to another instance, the oldest first. */
+  /**
+   * For each call name, when this instance last dropped the call because another instance was
+   * responsible for it. The oldest entry is first.
+   */
   private final Map<String, Long> leftToOthers = new LinkedHashMap<>();
 
   private final Set<String> warned = new HashSet<>();
@@ -38,7 +42,10 @@ final class DroppedCalls {
     }
   }
 
-  /** Warns, once, that the coordinator cannot make the call because it has no guarded work. */
+  /**
+   * Warns, once, that a call runs nowhere because the elected instance has no coordinator-only work
+   * of its own.
+   */
   synchronized void leftToIdle(String call) {
     if (!warnedOfIdle) {
       warnedOfIdle = true;
@@ -50,7 +57,12 @@ final class DroppedCalls {
     }
   }
 
-  /** Reports the calls that were left to an instance which was last seen at {@code aliveAt}. */
+  /**
+   * Reports as dropped the calls that were left to a failed instance when it may already have been
+   * down.
+   *
+   * @param aliveAt when that instance was last seen alive and not suspected
+   */
   synchronized void holderFailed(long aliveAt) {
     leftToOthers.forEach(
         (call, at) -> {

@@ -9,62 +9,85 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A due time that this instance knows of, and that no other instance is known to have run. */
+/**
+ * One scheduled run of a job that has become due, and that no other instance is known to have
+ * started.
+ */
 final class DueTime {
 
-  /** How far this instance has got with running it. */
+  /** This instance's progress towards starting the run. */
   enum State {
     WAITING,
-    /** The application has been asked for the work. */
+    /** The code to run is missing, and the application has been asked to supply it. */
     ASKED_FOR,
-    /** The others have been told that it is about to start. */
+    /** The other instances have been told that the run is about to start. */
     ANNOUNCED,
-    /** It is announced, and an instance has answered that it knows of another announcement. */
+    /** This instance has announced the run, but a peer knows of a conflicting announcement. */
     DISPUTED,
-    /** It was started after its caller had stopped waiting. */
+    /**
+     * The run was started through the {@code later} callback, as the caller had stopped waiting.
+     */
     STARTED_LATE
   }
 
   final String job;
   final long due;
 
-  /** The caller that would run the job on its own thread; done once it has stopped waiting. */
+  /**
+   * Gives the caller that reported this due time the permission to run the job on its own thread.
+   * The future is done once the caller has stopped waiting.
+   */
   final CompletableFuture<Optional<Turn>> caller;
 
-  /** Runs the job. It is null while the application has not reported this due time itself. */
+  /**
+   * Runs the job if the caller is no longer waiting. Null until the application supplies the code,
+   * as for a due time that was adopted from a peer or left out by the scheduler.
+   */
   @Nullable Consumer<Turn> later;
 
   State state = State.WAITING;
   long since;
 
-  /** The phase of the duty when it came. */
+  /** The phase of the job's duty when this due time was queued. */
   Phase cameIn = Phase.STARTING;
 
-  /** The other instance that had the duty when it came. */
+  /** The peer that was responsible for the job when this due time was queued, if any. */
   @Nullable Peer cameUnder;
 
   /**
-   * Whether the scheduler left it out while no other instance had the duty, or it came while its
-   * job was catching up too slowly. It never runs.
+   * Whether this run is to be skipped: the local scheduler left it out while no other instance held
+   * the job, or due times piled up behind a catch-up run of the job.
    */
   boolean leftOut;
 
-  /** Whether it has been sent to an instance that takes it on. */
+  /** Whether this due time has been sent to a peer that can adopt it and run it instead. */
   boolean passedOn;
 
   long askedAt;
   long expectedSince;
 
-  /** Whether it came during an earlier run of its job. Schedulers leave such due times out. */
+  /**
+   * Whether this run became due while an earlier run of its job was, or may have been, in progress.
+   * Schedulers leave such runs out.
+   */
   boolean overlapped;
 
-  /** Whether it was waiting while another instance had the duty and was not handing it over. */
+  /**
+   * Whether this due time was in the queue while another instance held the job and was not handing
+   * it over.
+   */
   boolean leftToHolder;
 
-  /** Whether it was waiting while this instance had no majority. It then never runs. */
+  /**
+   * Whether this due time was in the queue while this instance was cut off from the majority. If
+   * so, it never runs here.
+   */
   boolean cutOff;
 
-  /** Whether the instance that had the job when it came has another schedule for it. */
+  /**
+   * Whether the peer that held the job while this due time was in the queue has a different
+   * schedule for the job.
+   */
   boolean offSchedule;
 
   boolean warnedOfDelay;
@@ -73,7 +96,7 @@ final class DueTime {
   long announcedAt;
   final Set<String> confirmedBy = new HashSet<>();
 
-  /** Creates a due time that comes without its work. */
+  /** Creates a due time that has no waiting caller and no code to run yet. */
   DueTime(String job, long due) {
     this(job, due, CompletableFuture.completedFuture(Optional.empty()), null);
   }

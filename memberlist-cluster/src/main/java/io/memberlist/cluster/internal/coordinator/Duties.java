@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
-/** The duties for which this instance is in line. Thread-safe. */
+/**
+ * The duties that this instance can be elected for: the coordinator role, and each job that the
+ * application has added. Thread-safe.
+ */
 final class Duties {
 
   private final Shared shared;
@@ -39,7 +42,10 @@ final class Duties {
     }
   }
 
-  /** The duty stays, because it must still be handed over. */
+  /**
+   * Marks a job as removed. Its {@link Duty} is kept, because it may still have to be handed over
+   * to another instance.
+   */
   void remove(String job) {
     var duty = jobs.get(job);
     if (duty != null) {
@@ -51,7 +57,7 @@ final class Duties {
     return role;
   }
 
-  /** Returns the duty that a job is part of. */
+  /** Returns the job's own duty, or the coordinator's duty if the job was never added here. */
   Duty of(String job) {
     return jobs.getOrDefault(job, role);
   }
@@ -60,7 +66,7 @@ final class Duties {
     return jobs.get(job);
   }
 
-  /** Returns the role, and then the jobs. */
+  /** Returns all duties: the coordinator role first, and then the jobs. */
   List<Duty> all() {
     return all;
   }

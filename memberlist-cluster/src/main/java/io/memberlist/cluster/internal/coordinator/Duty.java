@@ -10,10 +10,15 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What one instance at a time does: be the coordinator, or run one job. */
+/**
+ * A responsibility that one instance at a time holds: being the coordinator, or running one job.
+ */
 final class Duty {
 
-  /** How long an instance puts off its retirement for due times that no successor has seen. */
+  /**
+   * The longest that a stopping instance stays eligible for the duty, in order to start pending
+   * runs that no other instance could take over.
+   */
   private static final long LAST_RUNS_NANOS = Duration.ofSeconds(1).toNanos();
 
   final Line line;
@@ -34,15 +39,21 @@ final class Duty {
   private volatile boolean removed;
   private volatile @Nullable String named;
 
-  /** Whether another instance is finishing its work, and when one last was. */
+  /**
+   * Whether another instance has stepped down from this duty and is still finishing its work. The
+   * next field is the time when that was last true.
+   */
   private volatile boolean drainingElsewhere;
 
   private volatile @Nullable Long drainedElsewhereAt;
 
-  /** What the others were last told. */
+  /** This instance's state in the duty, as last published to its peers. */
   private Claim declared = Claim.NONE;
 
-  /** Creates the duty of a job, or of the role if that is null. Any thread may do so. */
+  /**
+   * Creates the duty for a job, or for the coordinator role if {@code job} is null. May be called
+   * from any thread.
+   */
   Duty(Shared shared, @Nullable String job, Runnable askAll) {
     this.shared = shared;
     this.askAll = askAll;
@@ -57,7 +68,13 @@ final class Duty {
     return begun;
   }
 
-  /** Gets in line, when no instance has been lost for {@code quietNanos}. */
+  /**
+   * Enters the election for this duty. Unless the duty is handed over, this instance waits for the
+   * rest of the settle time before taking it.
+   *
+   * @param quietNanos the part of the settle time that has already passed: the time since this
+   *     instance started or another one went away
+   */
   void begin(long now, long quietNanos) {
     begun = true;
     retired = false;
@@ -66,7 +83,10 @@ final class Duty {
     succession = new Succession(shared, line, askAll, notBefore);
   }
 
-  /** Forgets all but the job itself, when the node stops. */
+  /**
+   * Resets the election state and discards the pending due times when the node stops. The job stays
+   * registered.
+   */
   void end() {
     begun = false;
     named = null;
@@ -78,7 +98,11 @@ final class Duty {
     vacancy.reset();
   }
 
-  /** Leaves the line, after running the due times that would otherwise be lost. */
+  /**
+   * Withdraws from the election for this duty. If {@code mayStay} is set and the duty is free, this
+   * instance may first take it for up to a second, to start pending runs that would otherwise be
+   * lost.
+   */
   void retire(long now, boolean mayStay) {
     if (!retired) {
       boolean stays = mayStay && hasUnsharedRuns() && succession.claimBeforeStop(now);
@@ -100,7 +124,10 @@ final class Duty {
     return removed;
   }
 
-  /** A predecessor that has not added the job may have run it as the coordinator. */
+  /**
+   * Checks whether a peer's status hands this duty over. A peer that has not added the job may
+   * still have run it as the coordinator, so its release of the coordinator role counts instead.
+   */
   void heard(String sender, Status status, long now) {
     var claim = Objects.requireNonNullElse(line.claimIn(status), status.claimOfRole());
     if (claim.released() && !claim.role().occupies() && succession.releasedBy(sender, now)) {
@@ -108,7 +135,7 @@ final class Duty {
     }
   }
 
-  /** Decides who has the duty. */
+  /** Re-evaluates which instance holds this duty, and updates the local role and the phase. */
   void updateRole(long now, boolean running, @Nullable LegacyRule legacy) {
     if (retired && now - staysUntil < 0 && !hasUnsharedRuns()) {
       staysUntil = now;
@@ -128,7 +155,8 @@ final class Duty {
     if (drainingElsewhere) {
       drainedElsewhereAt = now;
     }
-    // Whoever hears of the role may ask for a turn at once.
+    // Pass the phase on before listeners are told that this instance is the coordinator, because a
+    // listener may ask to run work at once.
     turns.enter(phase, holder != null && !holder.takesPart());
     if (previous == Phase.ELSEWHERE && phase == Phase.VACANT && before != null) {
       turns.holderFailed(before);
@@ -145,7 +173,8 @@ final class Duty {
       dueTimes.waitForManualRun(now);
     }
     boolean mayStart = role().occupies() && shared.quorum().isGood() && !turns.holdsScheduledRuns();
-    // For its due times, an instance that awaits its join has not yet seen a coordinator.
+    // While this instance waits for its first join, treat due times as in STARTING even though it
+    // holds the duty: the instances that it has not reached yet may have a holder too.
     boolean unjoined = phase == Phase.HERE && shared.joinWait().isHolding();
     dueTimes.update(unjoined ? Phase.STARTING : phase, mayStart, vacancy.isLong(), loss);
   }
@@ -157,8 +186,9 @@ final class Duty {
   }
 
   /**
-   * Ends a hand-over if it may. Until the timeout, the duties that an instance gives up wait for
-   * each other, so that jobs move together with the role.
+   * Releases a duty that this instance has stepped down from, unless it must still wait for running
+   * work. Until the hand-over timeout it waits for the work of all duties that it is giving up, so
+   * that jobs move together with the coordinator role.
    */
   void finishHandOver(long now, boolean anyIsDraining) {
     warnedOfWait &= role() == Role.DRAINING;
@@ -186,7 +216,10 @@ final class Duty {
     succession.release(now, available);
   }
 
-  /** Keeps the successor from starting what is still running here. It precedes the hand-over. */
+  /**
+   * If this duty still has running work, tells the peers which jobs are running here, so that the
+   * next holder delays starting them. Call this before releasing the duty.
+   */
   void tellOfUnfinishedRuns() {
     var job = line.job();
     if (!role().occupies() || turns.isIdle()) {
@@ -204,8 +237,8 @@ final class Duty {
   }
 
   /**
-   * Returns for how long no other instance has been finishing this duty's work; negative while one
-   * is. May be called from any thread.
+   * Returns the nanoseconds since another instance was last finishing its work to hand this duty
+   * over, or -1 while one still is. May be called from any thread.
    */
   long nanosSinceDrainElsewhere() {
     var at = drainedElsewhereAt;
@@ -215,7 +248,10 @@ final class Duty {
     return at == null ? Long.MAX_VALUE : shared.channel().nanoTime() - at;
   }
 
-  /** Returns the turn for a run on demand, or empty if the job may be running anywhere. */
+  /**
+   * Returns the permission for an on-demand run, or empty if the job is running or about to start
+   * here, or may still be running on a stopping instance.
+   */
   Optional<Turn> manualTurn(String job) {
     return dueTimes.isBusy(true) || shared.unfinished().holdsBack(job)
         ? Optional.empty()
@@ -223,8 +259,9 @@ final class Duty {
   }
 
   /**
-   * An instance that keeps running need not let its job overlap with the successor's. Waiting for
-   * the role holds up other work too, so that ends before any of it is too late.
+   * Returns whether the hand-over may wait for running work beyond its timeout, which an instance
+   * that is not stopping does to avoid overlapping with the next holder. For the coordinator role
+   * this holds up other work too, so that wait ends at the maximum lateness.
    */
   private boolean mayWaitLonger(long now) {
     return available
@@ -249,12 +286,12 @@ final class Duty {
     }
   }
 
-  /** Returns what the others are to be told now. */
+  /** Returns this instance's current state in the duty, for publishing to its peers. */
   Claim claim(long now) {
     return new Claim(line.schedule(), role(), succession.released(now));
   }
 
-  /** Returns what the others are to be told when the node stops. */
+  /** Returns the final state to publish when the node stops, which releases the duty if held. */
   Claim lastClaim(long now) {
     return new Claim(line.schedule(), Role.RETIRED, role().occupies() || succession.released(now));
   }
@@ -263,7 +300,7 @@ final class Duty {
     return new Claim(line.schedule(), declared.role(), declared.released());
   }
 
-  /** Notes what the others are told, and returns what they were told before. */
+  /** Stores the state that is published to the peers, and returns the previous one. */
   Claim declare(Claim claim) {
     var before = declared;
     declared = claim;

@@ -9,12 +9,16 @@ import java.time.Instant;
 import java.util.function.Consumer;
 
 /**
- * A due time that the application reports before the node has started. It is deferred like a call,
- * and so runs only if this instance is the first that it sees with the duty.
+ * A scheduled run that the application reports before the node has started. It is deferred in
+ * {@link Turns} like a call without a due time, and so runs only if this instance takes the duty
+ * before it sees another holder.
  */
 record EarlyDueTime(Shared shared, String job, long due, Consumer<Turn> later) {
 
-  /** A holder that has started together with this instance has run it within this time. */
+  /**
+   * How long to wait, after leaving the run to another instance, before warning that it ran
+   * nowhere. An instance that started together with this one should have run it by then.
+   */
   private static final Duration PATIENCE = Duration.ofSeconds(3);
 
   Turns.Call asCall() {

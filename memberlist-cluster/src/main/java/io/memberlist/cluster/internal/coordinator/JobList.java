@@ -22,7 +22,10 @@ final class JobList {
   private final RunHistory history;
   private volatile List<Claims> others = List.of();
 
-  /** The last claims of instances that have gone away, by name. Only the failed ones count. */
+  /**
+   * The last known jobs of instances that have gone away, by instance name. An entry is used only
+   * if its instance failed, not if it left gracefully.
+   */
   private final Map<String, Claims> gone = new ConcurrentHashMap<>();
 
   JobList(Memberlist node, Duties duties, Shared shared) {
@@ -32,12 +35,18 @@ final class JobList {
     this.history = shared.history();
   }
 
-  /** Begins anew, at a start of the node. The others have not gone away with it. */
+  /**
+   * Forgets the peers when the node starts, so that the next update does not mistake those from
+   * before a local restart for instances that have gone away.
+   */
   void reset() {
     others = List.of();
   }
 
-  /** Copies what the others have said, which other threads must not read from the peers. */
+  /**
+   * Takes a snapshot of the peers' jobs for other threads, which must not read {@link Peer}
+   * objects, and records the peers that have gone since the last snapshot.
+   */
   void update(Candidates candidates) {
     var current = new ArrayList<Claims>();
     for (var peer : candidates.all()) {
@@ -47,7 +56,8 @@ final class JobList {
     }
     for (int i = 0; i < others.size(); i++) {
       var before = others.get(i);
-      // The order stays the same, so a search is needed only after a change of the members.
+      // Peers keep their order between snapshots, so try the same index first. A search is needed
+      // only after a membership change.
       boolean unmoved = i < current.size() && current.get(i).startId == before.startId;
       if (!unmoved && current.stream().noneMatch(each -> each.startId == before.startId)) {
         wentAway(before);
@@ -78,7 +88,7 @@ final class JobList {
             .toList();
   }
 
-  /** Returns the jobs by name. May be called from any thread. */
+  /** Returns all known jobs, sorted by name. May be called from any thread. */
   List<JobView> all(@Nullable String coordinator) {
     var claims = others;
     var failed = failed();
@@ -94,7 +104,7 @@ final class JobList {
     return names.stream().map(job -> describe(job, claims, failed, coordinator)).toList();
   }
 
-  /** Describes one name, known or not. May be called from any thread. */
+  /** Describes the job with the given name, even if unknown. May be called from any thread. */
   JobView one(String job, @Nullable String coordinator) {
     return describe(job, others, failed(), coordinator);
   }

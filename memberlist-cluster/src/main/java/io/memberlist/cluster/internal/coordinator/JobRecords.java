@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** The latest run of each job that has ended on any instance. Thread-safe. */
 final class JobRecords {
 
-  /** An outcome, and when its age was right, on the node's clock. */
+  /** An outcome, with the local monotonic time at which it was stored and from which it ages. */
   private record Entry(Outcome outcome, long at) {
     Outcome asOf(long now) {
       return outcome.olderBy(Math.max(0, now - at));
@@ -68,7 +68,7 @@ final class JobRecords {
     }
   }
 
-  /** Notes that an instance has gone away during the run of a due time. */
+  /** Records a scheduled run as lost, because its instance went away without reporting the end. */
   synchronized void lost(String job, String instance, long due) {
     var known = entries.get(job);
     if ((known == null || known.outcome.version() < due)
@@ -78,7 +78,10 @@ final class JobRecords {
     }
   }
 
-  /** An instance that was only out of reach reports the end of a run that seemed lost. */
+  /**
+   * Updates a job's last failure from a new outcome. An earlier lost run becomes the last failure,
+   * unless this outcome is from that very run, whose instance was then only unreachable.
+   */
   private void noteFailures(Outcome outcome) {
     var run = runOf(outcome);
     var lost = lostRuns.get(outcome.job());
@@ -101,7 +104,8 @@ final class JobRecords {
     if (entries.size() <= RunHistory.MOST_JOBS) {
       return;
     }
-    // Names that are chosen at run time must not displace the application's fixed jobs.
+    // Evict the oldest job without a schedule, or else the new entry, so that job names generated
+    // at run time do not displace the application's scheduled jobs.
     var oldest =
         entries.values().stream()
             .map(Entry::outcome)

@@ -4,15 +4,16 @@ import io.memberlist.cluster.Job;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job with what this instance alone has seen of it. None of that is passed on to newcomers.
+ * A job, together with details that this instance has observed itself. These details are not sent
+ * to instances that join later.
  *
  * @param lost the latest run, if its instance went away before it reported the end
- * @param lastFailure the latest run that threw, or that was lost and then has no exception
+ * @param lastFailure the latest run that threw or was lost; a lost run has no exception type
  */
 public record JobView(
     Job job, AddedBy addedBy, Job.@Nullable Run lost, Job.@Nullable Run lastFailure) {
 
-  /** Who has added a job. */
+  /** Whether a job is registered by a running instance, only by a failed one, or by none. */
   public enum AddedBy {
     RUNNING_INSTANCE,
     FAILED_INSTANCE,

@@ -3,12 +3,15 @@ package io.memberlist.cluster.internal.coordinator;
 import java.time.Duration;
 
 /**
- * Holds scheduled runs back while an instance that has just started is still looking for the
- * others. It takes its duties as usual, so that other calls do not wait.
+ * Holds scheduled runs back while a newly started instance is still trying to join the others. The
+ * instance can still become the coordinator meanwhile, so that unscheduled calls do not wait.
  */
 final class JoinWait {
 
-  /** Instances that have each taken the duties alone need this long to agree on who keeps them. */
+  /**
+   * How long scheduled runs stay on hold after the join if this instance elected itself while it
+   * was alone. Others may have done the same, and they need this time to agree on one holder.
+   */
   private static final long AGREEMENT_NANOS = Duration.ofSeconds(2).toNanos();
 
   private final CoordinatorSettings settings;
@@ -26,14 +29,14 @@ final class JoinWait {
     this.candidates = candidates;
   }
 
-  /** Begins anew, at a start of the node. */
+  /** Resets the state when the node starts. */
   void reset() {
     tookDutiesAlone = false;
     logged = false;
     heldUntilUptime = 0;
   }
 
-  /** Decides anew, before any duty does. */
+  /** Re-evaluates whether scheduled runs are held back. Call this before updating the duties. */
   void update(long now) {
     boolean searching = settings.searching().getAsBoolean();
     long uptime = candidates.uptimeNanos();
@@ -51,12 +54,19 @@ final class JoinWait {
     sinceEndNanos = uptime - Math.max(heldUntilUptime, settings.settleNanos());
   }
 
-  /** Returns the time since both this wait and the settle time ended. Any thread may ask. */
+  /**
+   * Returns the time since both the join wait and the initial settle time ended, which is negative
+   * until then. May be called from any thread.
+   */
   long nanosSinceEnd() {
     return sinceEndNanos;
   }
 
-  /** Notes that this instance has a duty, and whether any scheduled run depends on that. */
+  /**
+   * Records that this instance holds a duty, if it is still trying to join the others.
+   *
+   * @param withRuns whether the duty has scheduled runs, in which case their delay is logged once
+   */
   void hasDuty(boolean withRuns, long now) {
     if (!holding || now != searchedAt) {
       return;
@@ -72,7 +82,11 @@ final class JoinWait {
     }
   }
 
-  /** Returns whether a peer may have been waiting for this instance when a due time came. */
+  /**
+   * Returns whether a peer may have been holding back its scheduled runs when the due time was
+   * queued, because it had recently started and had not yet joined this instance, or had only just
+   * done so.
+   */
   boolean mayHaveHeldBack(Peer peer, DueTime time) {
     return time.since - peer.upSince < CoordinatorSettings.nanos(settings.joinWait())
         && time.since - peer.listedAt < 2 * AGREEMENT_NANOS;

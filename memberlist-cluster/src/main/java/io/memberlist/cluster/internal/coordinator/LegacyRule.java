@@ -6,9 +6,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names the coordinator as versions without channels do, so that all agree while one is present. It
- * is the instance with the earliest start in its metadata, and changes only after the set of
- * instances that are alive has been the same for the settle time.
+ * Elects the coordinator as legacy versions of this library (those without channels) do, so that
+ * all instances agree while such a version is present. The instance with the earliest start time in
+ * its metadata wins, once the set of live instances has been unchanged for the settle time.
  */
 final class LegacyRule {
 
@@ -18,7 +18,7 @@ final class LegacyRule {
   private @Nullable String named;
 
   /**
-   * Begins to apply the rule.
+   * Creates the rule when an instance of a legacy version is found.
    *
    * @param changedAt when the instances last changed
    * @param named the coordinator so far
@@ -34,7 +34,7 @@ final class LegacyRule {
     this.named = named;
   }
 
-  /** Returns the starts in the metadata of the instances that are alive, by name. */
+  /** Returns the start time in the metadata of each live instance that has one, by name. */
   static Map<String, Long> starts(Candidates candidates, long localStart) {
     var starts = new HashMap<String, Long>();
     starts.put(candidates.localName(), localStart);
@@ -55,7 +55,7 @@ final class LegacyRule {
     }
   }
 
-  /** Returns the instance that will be named if nothing changes. */
+  /** Returns the instance with the earliest start time, which is the candidate for coordinator. */
   Optional<String> oldest() {
     return starts.entrySet().stream()
         .min(Map.Entry.<String, Long>comparingByValue().thenComparing(Map.Entry::getKey))

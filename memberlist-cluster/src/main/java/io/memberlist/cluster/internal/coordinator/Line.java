@@ -8,18 +8,18 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The instances that can have one duty, in their order: the ready ones first, and among equals the
- * one that has been running longest. All instances are in line for the coordinator's role. For a
- * job, all are until they have said that they lack it.
+ * The line of succession for one duty: ready instances first, and among equals the one that has
+ * been running longest. Every instance is in line for the coordinator role. It is also in line for
+ * a job, until it reports that it does not have that job.
  *
- * <p>Older versions tell of neither jobs nor readiness. While one is present, every line is
- * therefore that of the role, and in the order of the starts.
+ * <p>Older versions report neither jobs nor readiness. While one is present, every duty therefore
+ * uses the line for the coordinator role, ordered by start time alone.
  */
 final class Line {
 
   private final Candidates candidates;
 
-  /** Null in the line for the role. */
+  /** The name of the job, or null if this is the line of succession for the coordinator role. */
   private final @Nullable String job;
 
   private volatile String schedule = "";
@@ -41,7 +41,10 @@ final class Line {
     schedule = current;
   }
 
-  /** Returns what a status says about this duty, or null if its sender lacks the job. */
+  /**
+   * Returns the sender's state in this duty, or null if the sender lacks the job. While an older
+   * version is present, its state in the coordinator role is used for a job that it lacks.
+   */
   @Nullable Claim claimIn(Status status) {
     var claim = job == null ? null : status.claim(job);
     boolean byRole = job == null || status.profile() == null || candidates.hasOlderVersion();
@@ -56,7 +59,10 @@ final class Line {
     return claim == null ? Role.RETIRED : claim.role();
   }
 
-  /** Returns whether an instance that is not listed here says that it has the duty. */
+  /**
+   * Returns whether an instance that is not in the local member list reports that it holds this
+   * duty or is still handing it over.
+   */
   boolean isOccupiedByStranger() {
     return candidates.anyStranger(
         status -> {
@@ -65,7 +71,7 @@ final class Line {
         });
   }
 
-  /** Returns whether this is the line for a job that some instance lacks. */
+  /** Returns whether this duty is a job that at least one peer is known not to have. */
   boolean isLackedByAny() {
     var name = job;
     return name != null && candidates.any(peer -> peer.lacks(name));
@@ -76,18 +82,21 @@ final class Line {
     return mayHaveIt && peer.start() >= 0 && roleOf(peer) != Role.RETIRED;
   }
 
-  /** Returns whether the peer's place is before this instance's. */
+  /** Returns whether the peer ranks before this instance: by readiness first, and then by age. */
   boolean isAhead(Peer peer) {
     return isReady(peer) == candidates.isReady() ? candidates.isOlder(peer) : isReady(peer);
   }
 
-  /** A peer whose readiness is unknown or does not count is ranked like this instance. */
+  /**
+   * Returns the readiness by which a peer is ranked. If it is unknown, or an older version is
+   * present, this instance's own readiness is used, so that the start time decides.
+   */
   private boolean isReady(Peer peer) {
     boolean local = candidates.isReady();
     return candidates.hasOlderVersion() ? local : peer.isReady(local);
   }
 
-  /** Returns the first in line among the peers that match. */
+  /** Returns the highest-ranked peer that matches the filter, or null if none does. */
   @Nullable Peer first(Predicate<Peer> filter) {
     return candidates.all().stream()
         .filter(filter)
@@ -98,19 +107,25 @@ final class Line {
         .orElse(null);
   }
 
-  /** Returns whether the peer is in line, and not on its way out. */
+  /** Returns whether the peer is a candidate for this duty, and is not handing it over. */
   boolean isStaying(Peer peer) {
     return includes(peer) && roleOf(peer) != Role.DRAINING;
   }
 
-  /** Returns whether a job is part of this duty. The role has those that no instance has added. */
+  /**
+   * Returns whether the named job belongs to this duty. Jobs that no peer has added belong to the
+   * coordinator role.
+   */
   boolean covers(String name) {
     return job != null
         ? job.equals(name)
         : !candidates.any(peer -> peer.status != null && peer.status.claim(name) != null);
   }
 
-  /** Returns whether the sender of a status has the job on this instance's schedule, if it says. */
+  /**
+   * Returns whether the sender of a status has the same schedule for a job as this instance.
+   * Assumes so if there is no status, or if it is from an older version that sends no schedules.
+   */
   boolean hasSameSchedule(@Nullable Status status, String name) {
     if (status == null || status.profile() == null) {
       return true;

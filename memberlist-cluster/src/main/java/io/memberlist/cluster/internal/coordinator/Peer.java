@@ -8,23 +8,26 @@ import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Status;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What is known about one start of another instance. */
+/**
+ * What is known about another instance during one session, from the start of its node to the
+ * shutdown.
+ */
 final class Peer {
 
   final long listedAt;
 
-  /** The start that was in the member's metadata when it was listed. */
+  /** The start time that was in the member's metadata when this object was created. */
   final long listedStart;
 
   Node node;
 
-  /** The start in the member's metadata. */
+  /** The start time that is now in the member's metadata, or negative if there is none. */
   long announcedStart;
 
   /** When the member was last seen to be alive and not suspected. */
   long aliveAt;
 
-  /** When the member dropped out of the list without having been heard. */
+  /** When the member dropped out of the member list. Set only if it had never sent a status. */
   long goneAt;
 
   /** Whether the member has left the cluster gracefully. */
@@ -35,28 +38,42 @@ final class Peer {
   /** Why the member takes no part in the election, if it has refused a message. */
   @Nullable Refusal refusal;
 
-  /** The question that the member has yet to answer, or 0. */
+  /** The ID of the status request that the member has yet to answer, or 0. */
   long question;
 
-  /** When the member was last asked. */
+  /** When the member's status was last requested. */
   long askedAt;
 
-  /** Whether the member has answered once, and so has had the chance to correct its start. */
+  /**
+   * Whether the member has answered a status request. If so, it has seen this instance's uptime,
+   * and has had the chance to correct its own start time for clock skew.
+   */
   boolean introduced;
 
-  /** Whether the member has been asked since it was first heard from. */
+  /**
+   * Whether the status request was repeated because the member's first status did not answer it.
+   */
   boolean askedBack;
 
-  /** Whether the member was listed before this instance had heard from any other. */
+  /**
+   * Whether the member was already in the member list before this instance received its first
+   * status from any peer. Such a member may hold a duty without this instance knowing.
+   */
   boolean found;
 
-  /** Whether the member, by its last word, does not list this instance at its present address. */
+  /**
+   * Whether the member last reported that its member list lacks this instance, or has it at another
+   * address.
+   */
   boolean overlooksLocal;
 
   /** Since when the member is known to have been running. */
   long upSince;
 
-  /** Whether the member's metadata says that it is ready. It counts unless it takes part. */
+  /**
+   * Whether the member's metadata says that it is ready. Used only for a member that takes no part
+   * in the election, since the others report readiness in their status.
+   */
   boolean seemsReady;
 
   final Readiness readiness;
@@ -64,7 +81,10 @@ final class Peer {
   /** By how many milliseconds the member's clock is ahead of this instance's. */
   long clockLead;
 
-  /** Whether the latest due time that the member announced had not come on this instance. */
+  /**
+   * Whether the latest run that the member announced was over a minute in the future by the local
+   * clock, which means that the member's clock is ahead.
+   */
   boolean announcesEarly;
 
   boolean warnedOfClock;
@@ -88,7 +108,10 @@ final class Peer {
     return node.state() == NodeState.ALIVE;
   }
 
-  /** Returns whether the member runs a coordinator, or may turn out to. */
+  /**
+   * Returns whether the member takes part in the election, which is assumed until it refuses a
+   * message on the coordinator's channel.
+   */
   boolean takesPart() {
     return refusal == null;
   }
@@ -98,14 +121,15 @@ final class Peer {
     return takesPart() || announcedStart >= 0;
   }
 
-  /** Returns whether the member is an instance of a version without channels. */
+  /** Returns whether the member is an instance whose library version predates message channels. */
   boolean isLegacy() {
     return refusal == Refusal.NO_CHANNELS && counts();
   }
 
   /**
-   * Returns whether the member may be the coordinator without being able to say so. It cannot
-   * answer a restarted instance while it still lists that name at a former address.
+   * Returns whether the member may be the coordinator although no status has arrived from it. For
+   * example, it cannot answer a restarted instance while its member list still has that instance's
+   * old address.
    */
   boolean mayHoldUnheard() {
     return found && status == null && takesPart();
@@ -119,9 +143,7 @@ final class Peer {
     return status == null ? announcedStart : status.start();
   }
 
-  /**
-   * Returns whether the member is of a version that tells of neither its jobs nor its readiness.
-   */
+  /** Returns whether the member runs an older version that reports neither jobs nor readiness. */
   boolean isOlderVersion() {
     return isLegacy() || (status != null && status.profile() == null && role() != Role.RETIRED);
   }
@@ -134,7 +156,10 @@ final class Peer {
     return takesPart() ? ifUnknown : readiness.isReady();
   }
 
-  /** Returns whether the member has said that it lacks a job, or has no guarded work at all. */
+  /**
+   * Returns whether the member is known not to have a job: its status does not include the job, or
+   * it has not opened the coordinator's channel at all.
+   */
   boolean lacks(String job) {
     return refusal != null
         ? !isLegacy()

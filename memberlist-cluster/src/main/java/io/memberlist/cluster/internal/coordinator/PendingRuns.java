@@ -16,7 +16,10 @@ final class PendingRuns {
 
   private final Map<String, Deque<DueTime>> queues = new LinkedHashMap<>();
 
-  /** The jobs with news. If news of one job led to a review of all, the cost would be quadratic. */
+  /**
+   * The jobs whose queues the next review visits. Reviewing every queue after each event of a
+   * single job would take time quadratic in the number of jobs.
+   */
   private final Set<String> toReview = new LinkedHashSet<>();
 
   boolean hasRoomFor(String job) {
@@ -32,7 +35,10 @@ final class PendingRuns {
     return of(job).stream().filter(each -> each.due == due).findAny().orElse(null);
   }
 
-  /** Several schedules of one job, or a pause, can report due times in any order. */
+  /**
+   * Inserts a due time into its job's queue in chronological order. Due times can be reported out
+   * of order after a pause, or if a job has several schedules.
+   */
   void insert(DueTime time) {
     var queue = queues.computeIfAbsent(time.job, job -> new ArrayDeque<>());
     var later = new ArrayDeque<DueTime>();
@@ -44,7 +50,7 @@ final class PendingRuns {
     mark(time.job);
   }
 
-  /** Includes a job in the next review. */
+  /** Marks a job, so that the next {@link #review} visits its queue. */
   void mark(String job) {
     toReview.add(job);
   }
@@ -54,7 +60,7 @@ final class PendingRuns {
     toReview.addAll(queues.keySet());
   }
 
-  /** Passes on the queue of each marked job, and forgets those that are empty afterwards. */
+  /** Calls the reviewer with the queue of each marked job, and removes the queues left empty. */
   void review(Consumer<Deque<DueTime>> reviewer) {
     var jobs = List.copyOf(toReview);
     toReview.clear();

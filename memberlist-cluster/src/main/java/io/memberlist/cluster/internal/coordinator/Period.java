@@ -10,7 +10,7 @@ import java.time.Instant;
  */
 public record Period(Duration length, boolean isRate) {
 
-  /** That of work which is not repeated. */
+  /** The period of work that is not repeated. */
   public static final Period NONE = new Period(Duration.ZERO, false);
 
   /** Returns when the run after the given one is due. */

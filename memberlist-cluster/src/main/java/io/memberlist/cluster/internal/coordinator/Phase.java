@@ -1,22 +1,28 @@
 package io.memberlist.cluster.internal.coordinator;
 
 /**
- * The state of a duty as one instance sees it, which decides what becomes of calls. The coordinator
- * here is whoever has that duty.
+ * The state of a duty (the coordinator role or a job) as this instance sees it. The phase decides
+ * whether calls are run, deferred or dropped.
  */
 enum Phase {
-  /** This instance has not yet seen a coordinator. */
+  /** This instance has not yet seen any instance hold the duty. */
   STARTING,
-  /** This instance is the coordinator. */
+  /** This instance holds the duty. */
   HERE,
-  /** Another instance is the coordinator. */
+  /** Another instance holds the duty. */
   ELSEWHERE,
-  /** The role falls to an instance of an older version, which runs jobs without announcing them. */
+  /**
+   * An instance of a legacy version, which runs jobs without announcing them, holds the duty or is
+   * next to get it.
+   */
   UNANNOUNCED,
-  /** A coordinator has stepped down in an orderly way, so nothing is in doubt. */
+  /** The holder has stepped down gracefully, and no instance has taken over yet. */
   HAND_OVER,
-  /** The coordinator has failed, or there are too few instances. */
+  /**
+   * No instance holds the duty: the holder has failed, there are too few instances, or nobody took
+   * over after a hand-over.
+   */
   VACANT,
-  /** This instance has lost its majority, so there may be a coordinator that it cannot see. */
+  /** This instance has lost its majority, so there may be a holder that it cannot reach. */
   CUT_OFF
 }

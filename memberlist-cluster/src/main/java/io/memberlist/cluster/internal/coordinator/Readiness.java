@@ -2,7 +2,7 @@ package io.memberlist.cluster.internal.coordinator;
 
 import java.time.Duration;
 
-/** The readiness of an instance, which follows a change only once that has lasted. */
+/** The debounced readiness of an instance: a change takes effect once it has lasted 3 s. */
 final class Readiness {
 
   private static final long STEADY_NANOS = Duration.ofSeconds(3).toNanos();

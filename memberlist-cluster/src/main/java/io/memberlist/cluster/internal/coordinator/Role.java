@@ -1,16 +1,19 @@
 package io.memberlist.cluster.internal.coordinator;
 
-/** What an instance says about its part in one duty. The ordinal is the value on the wire. */
+/**
+ * An instance's state in the election for one duty, as it reports it to its peers. The ordinal is
+ * the value on the wire.
+ */
 enum Role {
-  /** It is in line. */
+  /** The instance is a candidate for the duty. */
   WAITING,
-  /** It is first in line and ready, and asks the holder to hand over. */
+  /** The instance ranks first and could take the duty, and asks the holder to hand it over. */
   WANTING,
-  /** It has the duty. */
+  /** The instance holds the duty. */
   HOLDING,
-  /** It has stepped down, but its jobs are still running. */
+  /** The instance has stepped down, and waits for its running jobs before it releases the duty. */
   DRAINING,
-  /** It is about to stop or has removed the job, and is no longer in line. */
+  /** The instance is about to stop or has removed the job, and is no longer a candidate. */
   RETIRED;
 
   boolean occupies() {

@@ -9,8 +9,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest announced run of each job. A due time up to that one never runs again, unless a clock
- * that is ahead has put that run in the future.
+ * Remembers the latest announced run of each job, so that neither it nor an earlier due time is run
+ * again. A run that lies far in the future, because a clock is ahead, does not block earlier due
+ * times.
  */
 final class RunHistory {
 
@@ -21,7 +22,10 @@ final class RunHistory {
   private final Clocks clocks;
   private final Map<String, Run> runs = new LinkedHashMap<>();
 
-  /** The latest due times of each job that this instance has announced, and no other between. */
+  /**
+   * For each job, the latest due times that this instance has announced in a row. A job's entry is
+   * removed when a run by another instance is recorded.
+   */
   private final Map<String, TreeSet<Long>> series = new HashMap<>();
 
   private boolean warned;
@@ -30,7 +34,10 @@ final class RunHistory {
     this.clocks = clocks;
   }
 
-  /** Returns the latest run of a job if it is for the given due time or a later one. */
+  /**
+   * Returns the job's latest run if it is for the given due time or a later one, and otherwise
+   * null. A later run is ignored if it lies far in the future, because it comes from a wrong clock.
+   */
   @Nullable Run covering(String job, long due) {
     var run = runs.get(job);
     if (run == null || run.due() < due) {
@@ -39,14 +46,18 @@ final class RunHistory {
     return run.due() > due && clocks.isEarly(run.due()) ? null : run;
   }
 
-  /** Returns whether another announcement than its own keeps a due time from running. */
+  /**
+   * Returns whether this due time or a later one of its job has already been announced, so that it
+   * must not run. The announcement that this instance made for {@code time} does not count.
+   */
   boolean ranElsewhere(DueTime time) {
     var run = covering(time.job, time.due);
     return run != null && !run.equals(time.announced);
   }
 
   /**
-   * Returns whether this instance has announced due times on both sides of this one, but not it.
+   * Returns whether this instance has announced both an earlier and a later run of the job, but not
+   * the given one.
    */
   boolean passedOver(DueTime time) {
     var own = series.get(time.job);
@@ -60,7 +71,7 @@ final class RunHistory {
   void addOwn(Run run) {
     var own = series.getOrDefault(run.job(), new TreeSet<>());
     put(run);
-    own.tailSet(run.due()).clear(); // Those are from before the clock was set back.
+    own.tailSet(run.due()).clear(); // Later entries are from before the clock was set back.
     own.add(run.due());
     if (own.size() > MOST_IN_A_SERIES) {
       own.pollFirst();
@@ -77,7 +88,13 @@ final class RunHistory {
     return runs.containsKey(job);
   }
 
-  /** Notes an announcement, and returns whether it is the first for its due time. */
+  /**
+   * Records a peer's announcement of a run. Returns false instead if a different run is already
+   * known for the same or a later due time.
+   *
+   * @param clockIsBehind whether the peer's clock is behind, in which case a later run is no
+   *     conflict
+   */
   boolean announced(Run run, boolean clockIsBehind) {
     var known = covering(run.job(), run.due());
     if (known == null || (clockIsBehind && known.due() > run.due())) {
@@ -88,8 +105,9 @@ final class RunHistory {
   }
 
   /**
-   * Notes the end of a run, or a run in a status. The first announcement of a due time stands until
-   * someone reports its end. A run from the future must not displace one that protects its job.
+   * Records a run from an end report or a peer's status, if it supersedes the known run of its job.
+   * For the same due time, only the end supersedes an announcement. A run far in the future never
+   * replaces a plausible one, which is still needed to prevent duplicate runs.
    */
   void add(Run run) {
     var known = runs.get(run.job());

@@ -6,10 +6,13 @@ import io.memberlist.cluster.internal.standing.QuorumGuard;
 import java.util.List;
 import java.util.Set;
 
-/** Selects the pending runs that others may adopt, and finds those that nobody would. */
+/**
+ * Selects the pending runs to offer to peers, so that they can run them instead, and finds the runs
+ * that would be lost if this instance stopped.
+ */
 final class RunsToPassOn {
 
-  /** The most due times in one status. */
+  /** The maximum number of due times in one status message. */
   static final int MOST = 1000;
 
   private final Channel channel;
@@ -30,7 +33,7 @@ final class RunsToPassOn {
     this.quorum = shared.quorum();
   }
 
-  /** Returns what a status tells the others. */
+  /** Returns the pending runs to include in this instance's status, for peers to adopt. */
   List<Waiting> waiting() {
     long now = channel.nanoTime();
     return certain().stream()
@@ -38,14 +41,20 @@ final class RunsToPassOn {
         .toList();
   }
 
-  /** Notes that a status has gone to all. From then on, reporting a skip is up to the adopters. */
+  /**
+   * Marks the pending runs as passed on after a status was sent to all peers, if any peer can adopt
+   * them. That peer then reports them if they are lost, so this instance need not when it stops.
+   */
   void toldAll() {
     if (candidates.any(this::canAdopt)) {
       certain().forEach(time -> time.passedOn = true);
     }
   }
 
-  /** Returns the pending runs that no instance can have started. Only these are passed on. */
+  /**
+   * Returns the pending runs that no instance can have started. Only these are offered to peers, so
+   * that none runs twice.
+   */
   private List<DueTime> certain() {
     if (!quorum.isConfirmed()
         || candidates.awaitsFirstWord()
@@ -73,12 +82,18 @@ final class RunsToPassOn {
         .toList();
   }
 
-  /** Returns whether the peer was running when the due time came, and is staying. */
+  /**
+   * Returns whether the peer can catch up on the run by itself: it was already up when the run
+   * became due, and it remains a candidate for the duty.
+   */
   private boolean canMakeUpFor(Peer peer, DueTime time) {
     return line.isStaying(peer) && peer.upSince - time.since < 0;
   }
 
-  /** Returns whether the peer takes on due times from before its start, and is staying. */
+  /**
+   * Returns whether the peer can adopt runs that were due before it started: it supports that,
+   * remains a candidate for the duty, and has the same schedule.
+   */
   private boolean canAdopt(Peer peer) {
     var job = line.job();
     return peer.status != null

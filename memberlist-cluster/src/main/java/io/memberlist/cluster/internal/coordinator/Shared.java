@@ -5,9 +5,10 @@ import io.memberlist.cluster.internal.standing.QuorumGuard;
 import java.util.concurrent.Executor;
 
 /**
- * What all duties of one election have in common.
+ * The settings and services that all duties of one election share.
  *
- * @param inTurn runs a task in turn with the channel, and then decides anew
+ * @param inTurn runs a task serialized with the channel's handler, and re-evaluates all duties
+ *     before and after it
  */
 record Shared(
     CoordinatorSettings settings,

@@ -9,9 +9,10 @@ import java.util.concurrent.atomic.AtomicLong;
 final class Skips {
 
   /**
-   * Why a due time does not run.
+   * Why a scheduled run is skipped.
    *
-   * @param expected whether that is part of an ordinary start, rollout or stop, and so no warning
+   * @param expected whether the skip is part of an ordinary start, rollout or stop, and so is
+   *     logged at INFO instead of WARN
    */
   record Reason(String text, boolean expected) {
     static Reason lost(String text) {

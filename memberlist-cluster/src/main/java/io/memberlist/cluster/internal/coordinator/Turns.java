@@ -11,30 +11,35 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * Hands out the turns of one duty, counts the open ones, and keeps deferred calls. Thread-safe.
+ * Grants the turns (permissions to run work once) of one duty, counts the open ones, and keeps
+ * deferred calls. Thread-safe.
  *
- * <p>The latest call of a periodic job is kept for as long as another instance has the job. Without
- * that, an instance that lives for less than a period would never run it. After a move, the kept
- * call is made a period after the last run, and the scheduler's next call sets the new rhythm.
+ * <p>One call of a periodic job stays deferred for as long as another instance holds the job.
+ * Otherwise an instance that lives for less than a period would never run it. When the job moves
+ * here, that call runs once the last run is a period ago, and the local scheduler's timing applies
+ * from its next call on.
  */
 final class Turns {
 
   static final int MOST_DEFERRED = 1000;
 
   /**
-   * A request for a turn.
+   * A request for the permission to run work once.
    *
    * @param scheduled whether a scheduler makes the call
-   * @param period none unless the call is that of a periodic job
-   * @param later gets the turn if the call is made after it was deferred
-   * @param leftToAnother is told if the call is dropped because another instance has the duty
+   * @param period {@link Period#NONE} unless the call is for a periodic job
+   * @param later receives the permission if the call is deferred and may run later
+   * @param leftToAnother runs if the call is dropped because another instance holds the duty
    */
   record Call(boolean scheduled, Period period, Consumer<Turn> later, Runnable leftToAnother) {}
 
   private static final class Deferred {
     final Call call;
 
-    /** Whether it came during a run that must not count as the run of its period. */
+    /**
+     * Whether the call arrived during an on-demand run or the run of another deferred call. It then
+     * runs as soon as that run ends, instead of waiting for a full period.
+     */
     final boolean behindRun;
 
     boolean dated;
@@ -56,8 +61,9 @@ final class Turns {
   private final Map<Object, Deferred> beingMade = new HashMap<>();
 
   /**
-   * When a periodic job's first run of all was made up for, until its next call. If the wait at the
-   * start took most of a period, that run stands for both calls.
+   * For each periodic job whose very first run was a deferred call, when that run started. The
+   * scheduler's next call is dropped if it comes within half a period, so that the delay at startup
+   * does not cause two runs in quick succession.
    */
   private final Map<Object, Long> firstRuns = new HashMap<>();
 
@@ -66,7 +72,11 @@ final class Turns {
   private int open;
   private volatile boolean manual;
 
-  /** Creates an instance that runs {@code drained} when the last turn after a step down closes. */
+  /**
+   * Creates the turns of one duty.
+   *
+   * @param drained runs when the last running work ends after this instance has stepped down
+   */
   Turns(Shared shared, Runnable drained) {
     this.shared = shared;
     this.skips = shared.skips();
@@ -74,7 +84,12 @@ final class Turns {
     this.drained = drained;
   }
 
-  /** Grants, defers or drops a call. After a pause, the coordinator lacks its quorum. */
+  /**
+   * Returns the permission to run a call now, or empty if the call is deferred or dropped.
+   *
+   * @param goodStanding whether this instance is running and has its quorum. Just after a pause it
+   *     has no quorum, even if the phase still says that it holds the duty.
+   */
   Optional<Turn> call(Object call, Call request, boolean goodStanding) {
     long periodNanos = request.period.nanos();
     long now = shared.channel().nanoTime();
@@ -87,7 +102,8 @@ final class Turns {
       }
       var running = beingMade.get(call);
       if (running != null) {
-        // Only one in a row, or a job that is slower than its rate would be made up for forever.
+        // An earlier deferred call is still running. Queue a fixed-rate call behind it, but not
+        // twice in a row, or a job that is slower than its rate would be catching up forever.
         if (request.period.isRate() && !running.behindRun) {
           deferred.put(call, new Deferred(request, true));
         }
@@ -142,15 +158,15 @@ final class Turns {
     return manual || shared.joinWait().isHolding();
   }
 
-  /** Returns whether a run on demand is in progress. */
+  /** Returns whether an on-demand run is in progress. */
   boolean isManual() {
     return manual;
   }
 
   /**
-   * Returns the turn of a run on demand, or empty if another turn is open.
+   * Returns the permission for an on-demand run, or empty if other work of this duty is running.
    *
-   * @param ended runs in turn with the channel once that turn is closed
+   * @param ended runs once the returned turn is closed, serialized with the channel's handler
    */
   synchronized Optional<Turn> openManual(Runnable ended) {
     if (open > 0) {
@@ -187,7 +203,10 @@ final class Turns {
     return open == 0;
   }
 
-  /** Forgets the deferred calls, because another instance has had the role and made its own. */
+  /**
+   * Drops the deferred calls, except those of periodic jobs, because another instance has taken the
+   * duty and runs the same calls itself.
+   */
   synchronized void forget() {
     var forgotten =
         deferred.values().stream().filter(each -> each.call.period.nanos() == 0).toList();
@@ -195,12 +214,12 @@ final class Turns {
     deferred.values().removeAll(forgotten);
   }
 
-  /** Forgets the call of a job that has been removed. */
+  /** Drops the deferred call of a job that has been removed. */
   synchronized void forget(String job) {
     deferred.remove(job);
   }
 
-  /** Sets the phase that decides what becomes of calls from now on. */
+  /** Sets the phase, which decides whether calls are run, deferred or dropped from now on. */
   synchronized void enter(Phase current, boolean idleHolder) {
     holderIsIdle = idleHolder;
     phase = current;
@@ -209,7 +228,7 @@ final class Turns {
     }
   }
 
-  /** Makes or drops the deferred calls, as the phase demands. */
+  /** Runs, keeps or drops each deferred call, according to the duty's current phase. */
   void update(long now) {
     var actions = new ArrayList<Runnable>();
     synchronized (this) {
@@ -256,7 +275,10 @@ final class Turns {
     beingMade.remove(call);
   }
 
-  /** Gives a turn to the application, whose executor may reject it. */
+  /**
+   * Passes a turn to the application's callback. If the callback throws, for example because its
+   * executor rejects the task, closes the turn and reports the failure.
+   */
   static void give(Turn turn, Consumer<Turn> later, Consumer<String> failed) {
     try {
       later.accept(turn);

@@ -15,13 +15,16 @@ import java.util.Map;
  */
 final class UnfinishedRuns {
 
-  /** How long Spring waits by default for a running job before it closes the application. */
+  /**
+   * How long an unfinished job is held back. This matches how long Spring waits by default for a
+   * running job before it closes the application.
+   */
   private static final Duration WAIT = Duration.ofSeconds(30);
 
   private final Channel channel;
   private final Candidates candidates;
 
-  /** When the latest wait of each job ends or has ended, on the node's clock. */
+  /** For each job, the local monotonic time until which it is, or last was, held back. */
   private final Map<String, Long> ends = new HashMap<>();
 
   UnfinishedRuns(Channel channel, Candidates candidates) {
@@ -29,7 +32,10 @@ final class UnfinishedRuns {
     this.candidates = candidates;
   }
 
-  /** Begins anew, at a start of the node. The others tell it of the waits that still last. */
+  /**
+   * Forgets all held-back jobs when the node starts. Peers report those that are still held back
+   * when they answer a status request.
+   */
   synchronized void reset() {
     ends.clear();
   }
@@ -41,7 +47,10 @@ final class UnfinishedRuns {
     candidates.tell(run);
   }
 
-  /** A wait that is passed from one instance to the next must not grow, so the first word holds. */
+  /**
+   * Holds a job back for the reported time. Further reports are ignored until that time is over, so
+   * that instances which repeat the report to each other do not extend the wait.
+   */
   synchronized void heard(Unfinished run) {
     if (ends.size() >= RunHistory.MOST_JOBS) {
       ends.keySet().removeIf(job -> !holdsBack(job));
@@ -56,7 +65,10 @@ final class UnfinishedRuns {
     }
   }
 
-  /** Returns the waits that are not over, for an instance that may not have heard of them. */
+  /**
+   * Returns the jobs that are still held back, each with its remaining time, for sending to a peer
+   * that may have missed the original report.
+   */
   synchronized List<Unfinished> all() {
     return ends.keySet().stream()
         .map(job -> new Unfinished(job, -nanosSinceWait(job)))
@@ -68,7 +80,7 @@ final class UnfinishedRuns {
     return nanosSinceWait(job) < 0;
   }
 
-  /** Returns for how long a job's wait has been over; negative until it is. */
+  /** Returns the nanoseconds since the job was last held back; negative while it still is. */
   synchronized long nanosSinceWait(String job) {
     var end = ends.get(job);
     return end == null ? Long.MAX_VALUE : channel.nanoTime() - end;

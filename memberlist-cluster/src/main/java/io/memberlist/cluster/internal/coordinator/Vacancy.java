@@ -24,7 +24,12 @@ final class Vacancy {
     this.candidates = candidates;
   }
 
-  /** Measures anew. It logs nothing if {@code quietly}, because another vacancy is the cause. */
+  /**
+   * Updates how long the duty has had no holder, and warns once if that is unusually long.
+   *
+   * @param quietly suppresses the warning for a job, because the lack of a coordinator has already
+   *     been logged
+   */
   void update(boolean occupied, boolean majority, long now, boolean quietly) {
     if (occupied) {
       if (warned && job == null) {
@@ -70,7 +75,7 @@ final class Vacancy {
             + others;
   }
 
-  /** Returns whether the vacancy is long enough for a warning. */
+  /** Returns whether the duty has had no holder for long enough to warrant a warning. */
   boolean isLong() {
     return warned;
   }
@@ -81,7 +86,7 @@ final class Vacancy {
     lengthNanos = 0;
   }
 
-  /** Returns the length of the vacancy. May be called from any thread. */
+  /** Returns for how long the duty has had no holder. May be called from any thread. */
   Duration length() {
     return Duration.ofNanos(lengthNanos);
   }
