@@ -5,7 +5,7 @@ import static io.memberlist.UntrustedText.escape;
 import io.memberlist.cluster.RunNowException;
 import io.memberlist.cluster.RunNowException.Reason;
 
-/** Puts the reasons for which a run on demand fails into words. */
+/** Creates the exceptions, with their messages, for an on-demand run that fails. */
 public final class RunFailures {
 
   private RunFailures() {}

@@ -10,13 +10,13 @@ import java.io.UncheckedIOException;
 import java.util.Optional;
 
 /**
- * A request for a run, or an answer to it. Unknown types and trailing bytes are left to later
- * versions.
+ * A request for an on-demand run, or an answer to it. Unknown types and trailing bytes are ignored,
+ * so that later versions can extend the format.
  *
- * @param id a random number that the caller has chosen
- * @param text the job in a request, the class of the exception or nothing at the end, and the name
- *     of a {@link Reason} in a refusal
- * @param started at the end, when the run began, in milliseconds since 1970
+ * @param id a random number, chosen by the caller, that matches answers to the request
+ * @param text the job's name in {@code REQUEST}, the class of the exception or empty in {@code
+ *     ENDED}, and the name of a {@link Reason} in {@code REFUSED}
+ * @param started in {@code ENDED}, when the run began, in milliseconds since 1970
  */
 record RunMessage(byte type, long id, String text, long started, long durationNanos) {
 

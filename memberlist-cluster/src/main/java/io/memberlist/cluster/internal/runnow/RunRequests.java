@@ -30,22 +30,34 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks for runs on demand, and answers the others' requests for them. */
+/**
+ * Sends requests for on-demand runs to the instance that holds the job, and serves such requests
+ * from other instances.
+ */
 public final class RunRequests implements ChannelHandler, NodeWatcher {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.cluster.coordinator");
 
-  /** A hand-over, or the first exchange of an instance's jobs, is over within this time. */
+  /**
+   * How long to keep looking for the instance that holds a job. This allows for a hand-over in
+   * progress, or for a new instance to exchange its list of jobs with the others.
+   */
   private static final Duration SEARCH = Duration.ofSeconds(1);
 
   private static final Duration SEARCH_STEP = Duration.ofMillis(50);
   private static final Duration HEARTBEAT = Duration.ofSeconds(5);
   private static final Duration SILENCE = Duration.ofSeconds(30);
 
-  /** The news of a leave can overtake the last messages of its instance by this much. */
+  /**
+   * How long to keep waiting for an answer after its sender has dropped out of the member list. The
+   * gossip about a leave can arrive before the instance's last messages.
+   */
   private static final Duration LAST_MESSAGES = Duration.ofSeconds(1);
 
-  /** A call on this instance. It has an instance once it has been sent. */
+  /**
+   * A pending local call of {@code runNow}. Its {@code instance} is null until the request has been
+   * sent to another instance.
+   */
   private static final class Call {
     final String job;
     final CompletableFuture<Job.Run> result = new CompletableFuture<>();
@@ -79,10 +91,10 @@ public final class RunRequests implements ChannelHandler, NodeWatcher {
   }
 
   /**
-   * Opens the channel that goes with an election.
+   * Opens the channel for on-demand runs of an election's jobs.
    *
-   * @param jobs starts a job of this instance without blocking, and closes the turn at its end
-   * @param trusted whether only members can send to the node
+   * @param jobs starts a local job without blocking, and closes the given turn when the job ends
+   * @param trusted whether only members can send to the node; if not, remote requests are refused
    */
   public static RunRequests open(
       Memberlist node,
@@ -123,7 +135,11 @@ public final class RunRequests implements ChannelHandler, NodeWatcher {
     }
   }
 
-  /** A run on this instance takes no message, because anybody could claim to be its sender. */
+  /**
+   * Sends the request to the given instance, or runs the job directly if that is this instance. A
+   * message to itself could not be exempted from the trust check, because anybody can forge the
+   * sender's name.
+   */
   private void send(Call call, String instance) {
     if (instance.equals(node.config().name())) {
       var unused =
@@ -155,7 +171,11 @@ public final class RunRequests implements ChannelHandler, NodeWatcher {
         : Reason.INSTANCE_GONE;
   }
 
-  /** A process that is replaced at once, under the same name, never leaves the member list. */
+  /**
+   * Fails the call once the instance that runs the job has sent nothing about it for too long. The
+   * member list is not enough, because an instance that restarts at once under the same name never
+   * drops out of it.
+   */
   private void watchForSilence(Call call) {
     if (channel.nanoTime() - call.heardAt >= SILENCE.toNanos()) {
       failSent(call, Reason.INSTANCE_GONE);
@@ -238,7 +258,10 @@ public final class RunRequests implements ChannelHandler, NodeWatcher {
     sentTo(sender::equals).forEach(call -> failSent(call, Reason.INSTANCE_GONE));
   }
 
-  /** The member list tells of failures, so a member that never sent is no concern. */
+  /**
+   * Returns false: failures are detected from the member list, so this handler needs no report of
+   * missed messages for a member that has never sent on this channel.
+   */
   @Override
   public boolean maySend(Node member) {
     return false;
@@ -249,7 +272,10 @@ public final class RunRequests implements ChannelHandler, NodeWatcher {
     sentTo(member.name()::equals).forEach(call -> failSent(call, Reason.TOO_OLD));
   }
 
-  /** Ends the calls that are waiting. A node that fails needs this too. */
+  /**
+   * Fails all pending calls. A node that fails does not call this method, so the owner of this
+   * object must call it in that case.
+   */
   @Override
   public void stopping() {
     var text = "The outcome of the job '%s' is unknown, because this instance's node has stopped";
@@ -259,7 +285,7 @@ public final class RunRequests implements ChannelHandler, NodeWatcher {
     }
   }
 
-  /** Ends the waiting calls, and closes the channel. */
+  /** Closes the channel, and fails all pending calls. */
   public void close() {
     channel.close();
     stopping();

@@ -1,12 +1,17 @@
 /**
- * Runs a job on demand, on the instance that has it.
+ * Runs a job on demand, on the instance that holds the job.
  *
  * <ol>
- *   <li>The caller asks that instance once, and never again, so a job cannot run twice.
- *   <li>The instance refuses, or runs the job and reports the outcome. Meanwhile it says at
- *       intervals that the run goes on.
- *   <li>The caller gives up when that instance goes away or falls silent.
+ *   <li>The caller sends that instance one request and never retries, so a job cannot run twice.
+ *   <li>The instance refuses, or runs the job and reports the outcome. It sends heartbeats while
+ *       the job is running.
+ *   <li>The caller gives up when that instance goes away or its heartbeats stop.
  * </ol>
+ *
+ * <p>An <i>instance</i> is a running application, and it <i>holds</i> a job if it is elected to run
+ * it. A <i>run</i> is one execution of a job, and a <i>turn</i> is the permission for one run.
+ * Section 27 of {@code docs/dev/protocol.md} describes the messages, and {@code
+ * docs/dev/coordinator.md} how an on-demand run delays scheduled runs.
  */
 @NullMarked
 package io.memberlist.cluster.internal.runnow;
