@@ -8,14 +8,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /**
- * What travels on the channels of {@link EvictionChannel}. Numbers and strings are as {@link
- * java.io.DataOutput} writes them, and readers ignore what follows the fields that they know.
+ * A message on the channels of {@link EvictionChannel}. Numbers and strings are encoded as by
+ * {@link java.io.DataOutput}, and readers ignore trailing bytes. Each line below shows the type
+ * byte, the fields and the meaning; {@code run} and {@code number} form the eviction's {@link Id}.
  *
  * <pre>
  * 1 run number cache             clear the cache
  * 2 run number cache kind text   evict a key
- * 3 run number cache sender age  that sender is gone, and this was its last eviction
- * 4 run number ""                an echo: no eviction up to this one follows
+ * 3 run number cache sender age  that sender is gone, and this was its last known eviction
+ * 4 run number ""                an echo: once returned, no eviction up to this one is in flight
  * </pre>
  */
 sealed interface CacheMessage {
@@ -28,8 +29,9 @@ sealed interface CacheMessage {
   /**
    * Identifies an eviction among those of its sender.
    *
-   * @param run is random, and differs between the starts of nodes of the same name
-   * @param number grows with each eviction of the run
+   * @param run a random ID for a sequence of evictions; a node begins a new sequence when it
+   *     restarts
+   * @param number the position of the eviction in that sequence, counted from 1
    */
   record Id(long run, long number) {}
 
@@ -41,12 +43,19 @@ sealed interface CacheMessage {
     }
   }
 
-  /** The last eviction from a cache that the sender of the message has of a member that is gone. */
+  /**
+   * Reports the last known eviction from a cache by the member {@code gone}, which has stopped or
+   * failed. The receiver uses it to find out whether it has missed that eviction.
+   */
   record LastHeard(Id id, String cache, String gone, long ageNanos) implements CacheMessage {}
 
   /**
-   * A question on the channel of reports, which its receiver returns behind its evictions. Earlier
-   * releases never get one, because their events have no {@link Mark} and they ask nothing.
+   * Checks whether evictions are still in flight. An instance that waits for an eviction sends this
+   * to the eviction's sender, which returns it on the eviction channel, so that it arrives after
+   * all earlier evictions.
+   *
+   * <p>Releases that do not know this type never receive it: their events carry no {@link Mark} to
+   * wait for, and they send no echoes themselves.
    */
   record Echo(Id id) implements CacheMessage {
     @Override
@@ -84,7 +93,10 @@ sealed interface CacheMessage {
     return bytes.toByteArray();
   }
 
-  /** Reads a type that a later version has added as a clear, which covers whatever it means. */
+  /**
+   * Decodes a message. An unknown type from a later version is read as a clear of the whole cache,
+   * which is safe whatever that type was meant to evict.
+   */
   static CacheMessage decode(byte[] message) throws IOException {
     var in = new DataInputStream(new ByteArrayInputStream(message));
     byte type = in.readByte();

@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Tells others the counters of senders that have ended. Only the first few instances of an
- * application do, in the order of their names, so that the cost grows with the cluster and not with
- * its square. Each side of a split cluster has its own. Not thread-safe.
+ * Reports the last evictions of stopped or failed senders to other members, so that they can detect
+ * evictions that they have missed. Not thread-safe.
+ *
+ * <p>Only the first two live instances of an application, by name, send reports, which keeps the
+ * traffic linear in the size of the cluster. Each side of a partition has its own reporters.
  */
 final class CounterReports {
 
@@ -38,7 +40,11 @@ final class CounterReports {
     this.all = channel.to(member -> !isLocal(member) && peers.sharesWith(member));
   }
 
-  /** Reports to the members that are new or back, since either may have run out of reach. */
+  /**
+   * If this instance is a reporter, sends the latest eviction by a departed sender, for each cache,
+   * to the members that have joined or are alive again. Even a new member may have been running,
+   * unreachable, at the time of that eviction.
+   */
   void membersChanged() {
     var before = alive;
     alive = node.members().stream().filter(each -> each.state() == NodeState.ALIVE).toList();
@@ -51,7 +57,11 @@ final class CounterReports {
     }
   }
 
-  /** An application reports its own instances to all, and those of others only to its own. */
+  /**
+   * Records that a sender has stopped or failed and, if this instance is a reporter, reports the
+   * sender's last evictions. If the sender ran this application, the report goes to all members
+   * that share caches; otherwise only to the instances of this application.
+   */
   void senderEnded(String sender) {
     var lasts = counters.end(sender);
     var remaining = alive.stream().filter(member -> !member.name().equals(sender)).toList();

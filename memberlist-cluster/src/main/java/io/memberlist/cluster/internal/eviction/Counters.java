@@ -7,21 +7,25 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The last eviction of each sender from each cache that this node has applied or made up for. Times
- * are nanoseconds of the node's clock. Not thread-safe.
+ * Remembers the last eviction per sender and cache that this node has received, or has learned of
+ * from another member's report. Times are nanoseconds of the node's clock. Not thread-safe.
  */
 final class Counters {
 
   /**
-   * The last eviction of one start of a node from one cache.
+   * The last known eviction from one cache in one session of a sender, from its start to its
+   * shutdown.
    *
-   * @param ended whether that start has stopped or failed, and so delivers nothing any more
+   * @param ended whether the sender has stopped or failed, so that no more evictions are expected
    */
   record Last(String sender, String cache, Id id, long at, boolean ended) {}
 
   private record Source(String sender, long run, String cache) {}
 
-  /** Only senders that have long been quiet are forgotten, at the price of one needless clear. */
+  /**
+   * The maximum number of entries. Beyond it, the least recently updated entry is dropped, which at
+   * worst causes one unnecessary cache clear.
+   */
   private static final int MOST_SOURCES = 50_000;
 
   private final Map<Source, Last> oldestFirst = new LinkedHashMap<>();
@@ -35,18 +39,20 @@ final class Counters {
     }
   }
 
-  /** Returns whether this node has that eviction, or a later one of the same sender and cache. */
+  /** Returns whether this eviction, or a later one of the same sequence and cache, is recorded. */
   boolean has(Last last) {
     var known = oldestFirst.get(new Source(last.sender, last.id.run(), last.cache));
     return known != null && known.id.number() >= last.id.number();
   }
 
-  /** Returns the last evictions of all starts of a member. */
+  /** Returns a sender's last eviction from each cache, including those from before its restarts. */
   List<Last> of(String sender) {
     return oldestFirst.values().stream().filter(last -> last.sender.equals(sender)).toList();
   }
 
-  /** Marks a sender as ended, and returns the evictions for which that is new. */
+  /**
+   * Marks the entries of a stopped or failed sender as ended, and returns those not marked before.
+   */
   List<Last> end(String sender) {
     var open = of(sender).stream().filter(last -> !last.ended).toList();
     for (var last : open) {
@@ -57,7 +63,7 @@ final class Counters {
     return open;
   }
 
-  /** Returns for each cache the latest eviction among the senders that have ended. */
+  /** Returns, for each cache, the most recent eviction by any sender that has stopped or failed. */
   Collection<Last> latestOfEnded() {
     var latest = new LinkedHashMap<String, Last>();
     for (var last : oldestFirst.values()) {
@@ -68,7 +74,10 @@ final class Counters {
     return latest.values();
   }
 
-  /** Forgets all, because times of different starts of the node cannot be compared. */
+  /**
+   * Removes all entries. Called when the node starts, because its clock is then reset and the
+   * recorded times become meaningless.
+   */
   void clear() {
     oldestFirst.clear();
   }

@@ -9,8 +9,9 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 /**
- * Gathers the reasons for an expensive action on a cache, so that it runs once for many, and rests
- * between two runs. Use it only in turn with the handler of its channel.
+ * Batches requests for an expensive action, separately for each cache. The action runs {@code
+ * gather} after the first request, and at least {@code rest} passes before it runs again. Use this
+ * class only from the callbacks and tasks of its channel, which run one at a time.
  */
 final class Debouncer<T> {
 
@@ -19,7 +20,7 @@ final class Debouncer<T> {
   private final Duration rest;
   private final BiConsumer<String, List<T>> action;
 
-  /** Has an entry, which may be empty, for each cache whose timer is running. */
+  /** The pending requests by cache. A cache has an entry, possibly empty, while its timer runs. */
   private final Map<String, List<T>> waiting = new HashMap<>();
 
   Debouncer(Channel channel, Duration gather, Duration rest, BiConsumer<String, List<T>> action) {
@@ -39,12 +40,12 @@ final class Debouncer<T> {
     }
   }
 
-  /** Returns whether the action is yet to run for a reason that was added. */
+  /** Returns whether a request for this cache is still waiting for the action to run. */
   boolean isDue(String cache) {
     return !waiting.getOrDefault(cache, List.of()).isEmpty();
   }
 
-  /** Replaces the timers that ended with the node's previous start. */
+  /** Schedules the timers again after a restart, because a node drops its timers when it stops. */
   void restart() {
     waiting.keySet().forEach(cache -> channel.schedule(gather, () -> run(cache)));
   }

@@ -13,16 +13,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds an event back until the evictions that its sender made before it have been applied here.
- * Each sender has a queue of its own, so its events keep their order and delay no others.
+ * Each sender has its own queue, so its events keep their order and do not delay other senders.
  *
- * <p>Only {@link #mark} and {@link #pending} may be called out of turn with the events' channel.
+ * <p>{@link #mark} and {@link #pending} are thread-safe. Call the other methods only from the
+ * callbacks and tasks of the event channel, which run one at a time.
  */
 public final class EventGate {
 
-  /** Counts from the arrival of each event, so that waits do not add up. */
+  /**
+   * How long an event waits for evictions at most. The time is measured from each event's own
+   * arrival, so that the waits of queued events do not add up.
+   */
   static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
 
-  /** What a held event takes on the heap beyond its encoded size, roughly. */
+  /** The approximate heap usage of a held event in addition to its encoded size. */
   private static final int OVERHEAD_BYTES = 256;
 
   private record Held(
@@ -31,7 +35,10 @@ public final class EventGate {
   private final Channel events;
   private final EvictionChannel evictions;
 
-  /** Beyond this the handler itself waits, so that further events stay with their senders. */
+  /**
+   * The limit on the total size of held events. Above it, the channel's handler blocks until enough
+   * of them are delivered, which applies back pressure to the senders.
+   */
   private final long mostBytes;
 
   private final Map<String, Queue<Held>> held = new LinkedHashMap<>();
@@ -47,16 +54,21 @@ public final class EventGate {
     this.mostBytes = mostBytes;
   }
 
-  /** Returns what an event that is sent now has to carry; empty before the first eviction. */
+  /**
+   * Returns the bytes to attach to an outgoing event, which identify this instance's latest
+   * eviction. They are empty if no eviction has been sent or the node is not running.
+   */
   public byte[] mark() {
     var mark = evictions.mark();
     return mark == null ? new byte[0] : mark.encode();
   }
 
   /**
-   * Delivers a message of the channel, now or later. Every message must pass here.
+   * Runs {@code delivery} for a received event, at once or after waiting for its sender's
+   * evictions. Every message of the event channel must go through this method.
    *
-   * @param mark what {@link #mark} has returned to the sender; empty if nothing is to be awaited
+   * @param mark the result of {@link #mark} on the sender; empty if there is no eviction to wait
+   *     for
    */
   public void add(String sender, byte[] mark, int size, Runnable delivery) {
     long arrivedAt = nextArrivedAt == null ? events.nanoTime() : nextArrivedAt;
@@ -64,7 +76,7 @@ public final class EventGate {
     add(new Held(sender, Mark.decode(mark), arrivedAt, size + OVERHEAD_BYTES, delivery));
   }
 
-  /** Runs a task in turn with a sender's events. */
+  /** Runs a task after the events of this sender that are currently held, or at once if none is. */
   public void addTask(String sender, Runnable task) {
     add(new Held(sender, null, events.nanoTime(), OVERHEAD_BYTES, task));
   }
@@ -88,7 +100,11 @@ public final class EventGate {
     }
   }
 
-  /** Waits for all held events, and for later ones as they come, because timers end with a node. */
+  /**
+   * Switches to blocking mode for the shutdown: this call waits until all held events are
+   * delivered, and later events are waited for in {@code add}. A timer cannot be used, because the
+   * node drops its timers when it stops.
+   */
   public void stopping() {
     stopping = true;
     release();
@@ -101,14 +117,17 @@ public final class EventGate {
     }
   }
 
-  /** Delivers what the node's previous start has left, whose times mean nothing any more. */
+  /**
+   * Delivers the events still held from before the node restarted, without waiting. The node's
+   * clock has been reset, so their arrival times are no longer valid.
+   */
   public void restarted() {
     stopping = false;
     nextArrivedAt = null;
     flush();
   }
 
-  /** Returns the events that are held. */
+  /** Returns how many events are held, and how long the oldest has waited. */
   public synchronized Channel.Pending pending() {
     if (held.isEmpty()) {
       return Channel.Pending.NONE;
@@ -117,7 +136,11 @@ public final class EventGate {
     return new Channel.Pending(held.values().stream().mapToLong(Queue::size).sum(), waited);
   }
 
-  /** Delivers the events that are due, and sees to it that it is called again for the others. */
+  /**
+   * Delivers the events whose evictions have been applied or whose wait has timed out, and
+   * schedules another call for the rest. Blocks instead of scheduling while the node is stopping or
+   * too many bytes are held.
+   */
   private void release() {
     if (timer != null) {
       timer.cancel();
@@ -155,7 +178,7 @@ public final class EventGate {
     }
   }
 
-  /** Takes the first event of its sender. */
+  /** Dequeues and delivers an event, which must be at the head of its sender's queue. */
   private void deliver(Held event) {
     synchronized (this) {
       held.computeIfPresent(
@@ -188,7 +211,11 @@ public final class EventGate {
         .orElseThrow();
   }
 
-  /** A channel tells the age of a message only while it waits, as it does behind slow listeners. */
+  /**
+   * Records when the next message in the channel's queue arrived, so that time spent behind slow
+   * listeners counts towards its time-out. This is done in advance, because the channel reports a
+   * message's age only while the message is queued.
+   */
   private void noteNextArrival() {
     var next = events.pending();
     nextArrivedAt = next.messages() == 0 ? null : events.nanoTime() - next.oldest().toNanos();

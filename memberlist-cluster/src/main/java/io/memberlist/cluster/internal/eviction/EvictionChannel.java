@@ -27,38 +27,54 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries evictions between members, and clears a cache when some may be missing. The channel is
- * its own, so that no listener of the application delays an eviction.
+ * Exchanges cache evictions with other members, and clears a cache when evictions may have been
+ * lost. Evictions have a dedicated channel, so that slow application listeners cannot delay them.
  */
 public final class EvictionChannel implements AutoCloseable {
 
-  /** Learns what happens on the channel, on the channel's thread. */
+  /**
+   * Callbacks about evictions and clears. They run on the channel's thread unless noted otherwise.
+   */
   public interface Listener {
-    /** Says that another member's eviction has arrived. */
+    /** Called when another member's eviction has arrived. */
     default void received() {}
 
     /**
-     * Says that a cache was cleared because evictions may be missing.
+     * Called when a cache has been cleared because evictions may have been lost.
      *
-     * @param reason the cause in words, fit for a log
+     * @param reason a description of the cause, suitable for a log
      */
     default void cleared(String cache, Instant time, Gap.Cause cause, String reason) {}
 
-    /** Names the caches of one cause together, once all that were due have been cleared. */
+    /**
+     * Called after a batch of clears, once for each cause, with the caches cleared for that cause.
+     */
     default void clearedTogether(List<String> caches, Gap.Cause cause, String reason) {}
 
-    /** Says, on the thread of the events, that one has stopped waiting for a sender's evictions. */
+    /**
+     * Called on the event channel's thread when an event is delivered although earlier evictions of
+     * its sender have not been applied yet, usually because the wait timed out.
+     */
     default void overtaken(String sender) {}
 
-    /** Says how many evictions were sent as a clear, because too many had waited for the node. */
+    /**
+     * Called when the node starts, with the number of buffered evictions that were replaced by a
+     * clear because too many had accumulated while the node was not running.
+     */
     default void replaced(long evictions) {}
 
-    /** Returns whether a member without channels has any use for evictions. */
+    /**
+     * Returns whether a member that does not support channels is an application that needs
+     * evictions. If so, its evictions are passed to {@link #refused}.
+     */
     default boolean isApplication(Node member) {
       return false;
     }
 
-    /** Returns an eviction that a member without channels has to get in another way. */
+    /**
+     * Called with an eviction that could not be delivered because the member does not support
+     * channels. The listener has to send it in another way.
+     */
     default void refused(Node member, Eviction eviction) {}
   }
 
@@ -77,24 +93,40 @@ public final class EvictionChannel implements AutoCloseable {
     }
   }
 
-  /** Caches that may lack evictions. */
+  /** Caches that must be cleared because they may have missed evictions, with the reason. */
   private record Miss(Set<String> caches, Reason reason) {}
 
-  /** All caches wait under one name, so that they are cleared together and in their order. */
+  /**
+   * The single debouncer key for all clears, so that caches are cleared in one batch, in the order
+   * of {@link LocalCaches#names}.
+   */
   private static final String ALL = "";
 
-  /** The gaps of several senders arrive together when a cut ends, and should cause one clear. */
+  /**
+   * How long to collect notices of message loss before clearing. After a network outage they arrive
+   * from several senders at once, and should cause only one clear.
+   */
   private static final Duration GATHER = Duration.ofMillis(250);
 
   private static final Duration BETWEEN_CLEARS = Duration.ofSeconds(1);
 
-  /** A report may overtake the eviction that it names, most of all when a cut ends. */
+  /**
+   * How long to wait for an eviction that another member has reported before treating it as lost.
+   * The report can arrive before the eviction itself, especially after a network outage.
+   */
   private static final Duration OVERTAKING = Duration.ofMillis(500);
 
-  /** A reported eviction seems later than it was, by the time that it and the report travelled. */
+  /**
+   * An allowance for network latency, which makes an eviction that another member reports seem more
+   * recent than it is. If the eviction seems to be from within this time after the node's start, it
+   * is assumed to predate the start.
+   */
   private static final Duration TRAVEL = Duration.ofMillis(100);
 
-  /** For this many probe intervals after an absence, the end of a member may date from it. */
+  /**
+   * For this many probe intervals after this node was paused or unreachable, a member that is found
+   * to be gone may have departed during that absence, with evictions that never arrived here.
+   */
   private static final int CATCH_UP_PROBES = 60;
 
   private final Memberlist node;
@@ -118,14 +150,14 @@ public final class EvictionChannel implements AutoCloseable {
   private long startedAt;
   private @Nullable Long outOfTouchAt;
 
-  /** Opens the channel, through which the sender sends from now on. */
+  /** Opens the eviction channel on the node, and connects {@code sender} to it. */
   public static EvictionChannel open(
       Memberlist node,
       LocalCaches caches,
       EvictionPeers peers,
       EvictionSender sender,
       Listener listener) {
-    // The name is read anew each time, because a join replaces a name that is taken.
+    // The local name is not cached, because a join renames the node if its name is already taken.
     Predicate<Node> isReceiver =
         each -> !each.name().equals(node.config().name()) && peers.sharesWith(each);
     return Channel.open(
@@ -154,15 +186,19 @@ public final class EvictionChannel implements AutoCloseable {
     this.sender = sender;
     this.listener = listener;
     this.reportChannel = node.channel("memberlist.caches.reports", new Reports());
-    // After a silence, members of the first release with channels ask here who has run throughout.
-    // Without an answer they clear, as this version does; after a refusal they would not.
+    // Opened only for compatibility. After losing contact, the first release with channels asks
+    // here which members kept running. If it gets no answer, it clears its caches, as this version
+    // does. If the channel were closed, it would get a refusal and would not clear them.
     this.rollCall = node.channel("memberlist.caches.roll-call", ChannelHandler.NONE);
     this.reports = new CounterReports(node, reportChannel, peers, counters);
     this.clears = new Debouncer<>(channel, GATHER, BETWEEN_CLEARS, (all, misses) -> clear(misses));
     this.queues = new EvictionQueues(channel, caches);
   }
 
-  /** Returns what keeps the events of another channel of this node behind their evictions. */
+  /**
+   * Creates a gate that holds back the events of the given channel until their senders' earlier
+   * evictions have been applied.
+   */
   public EventGate gateFor(Channel events) {
     return new EventGate(events, this, node.config().channelBacklogBytes() / 8);
   }
@@ -171,7 +207,10 @@ public final class EvictionChannel implements AutoCloseable {
     return sender.mark(peers.ownOnly());
   }
 
-  /** Returns whether evictions up to a mark are yet to be applied. Any thread may call it. */
+  /**
+   * Returns whether the sender's evictions up to {@code mark} have yet to be applied here. If it is
+   * unclear whether they will arrive, this also asks the sender with an {@link Echo}. Thread-safe.
+   */
   boolean isBehind(String from, Mark mark, long markArrivedAt) {
     if (progress.hasApplied(from, mark, markArrivedAt)
         || isExcluded(from)
@@ -202,7 +241,7 @@ public final class EvictionChannel implements AutoCloseable {
     clearAll(reason);
   }
 
-  /** Clears each cache once, and ascribes that to the first of its misses. */
+  /** Clears each affected cache once, and reports the first reason given for it to the listener. */
   private void clear(List<Miss> misses) {
     var reasons = new HashMap<String, Reason>();
     var firstOfCause = new HashMap<Gap.Cause, Reason>();
@@ -228,12 +267,17 @@ public final class EvictionChannel implements AutoCloseable {
     cleared.forEach((reason, names) -> listener.clearedTogether(names, reason.cause, reason.text));
   }
 
-  /** Clears a cache that lacks the reported eviction, and was not empty since. */
+  /**
+   * Handles another member's report of a departed sender's last eviction. If this node has missed
+   * that eviction, it schedules a clear of the cache, unless the eviction predates the node's start
+   * or its last clear of that cache for lost evictions.
+   */
   private void compare(Last reported) {
     if (counters.has(reported) || reported.sender().equals(node.config().name())) {
       return;
     }
-    counters.add(reported); // This instance may be the one to report it to later members.
+    // Keep the report, because this instance may have to pass it on to members that join later.
+    counters.add(reported);
     var cache = reported.cache();
     long freshAt = clearedAt.getOrDefault(cache, startedAt + TRAVEL.toNanos());
     if (reported.at() - freshAt >= 0 && caches.names().contains(cache)) {
@@ -242,14 +286,18 @@ public final class EvictionChannel implements AutoCloseable {
     }
   }
 
-  /** A sender may not be in the member list yet, or any more. */
+  /**
+   * Returns whether a member is known not to share caches with this instance. An unknown name is
+   * not excluded, because a sender may not be in the member list yet, or any more.
+   */
   private boolean isExcluded(String member) {
     return node.node(member).filter(known -> !peers.sharesWith(known)).isPresent();
   }
 
   /**
-   * Returns whether the end of a member can have cost an eviction. An application that was never
-   * heard evicting a cache of this one counts only if this node could not have heard it.
+   * Returns whether evictions for this instance may have been lost when a member stopped or failed.
+   * A member of another application counts only if it is known to have evicted from one of the
+   * local caches, or if this node was recently paused or unreachable and so may not have noticed.
    */
   private boolean mayHaveEvicted(Node member) {
     if (peers.isInstance(member)) {
@@ -277,7 +325,10 @@ public final class EvictionChannel implements AutoCloseable {
     rollCall.close();
   }
 
-  /** Returns echoes, and hands reports to the thread of the evictions. Their gaps mean nothing. */
+  /**
+   * Handles the report channel: sends each echo back on the eviction channel, and passes other
+   * messages to the eviction channel's handler. Message loss on the report channel is ignored.
+   */
   private final class Reports implements ChannelHandler {
 
     @Override
@@ -401,7 +452,10 @@ public final class EvictionChannel implements AutoCloseable {
       clearAll(new Reason(Gap.Cause.DROPPED, text));
     }
 
-    /** The next start may send before it has told this watcher. */
+    /**
+     * Resets the numbering of evictions already at shutdown, because after a restart an eviction
+     * may be sent before {@link #started} is called.
+     */
     @Override
     public void stopping() {
       sender.endRun();

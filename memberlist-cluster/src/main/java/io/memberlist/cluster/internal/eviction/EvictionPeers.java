@@ -17,12 +17,15 @@ public interface EvictionPeers {
    */
   boolean sharesWith(Node member);
 
-  /** Returns whether this instance sends its evictions to no other application. */
+  /** Returns whether this instance sends no evictions to members of other applications. */
   default boolean ownOnly() {
     return false;
   }
 
-  /** Returns whether a member that sends to no other application leaves this instance out. */
+  /**
+   * Returns whether a member runs a different application. If that member sends evictions only
+   * within its own application, this instance does not receive them.
+   */
   default boolean isOtherApplication(Node member) {
     return isApplication(member) && !isInstance(member);
   }

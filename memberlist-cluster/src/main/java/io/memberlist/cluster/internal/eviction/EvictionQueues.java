@@ -10,14 +10,16 @@ import java.util.Map;
 import java.util.Queue;
 
 /**
- * Applies each sender's evictions in their order, because one cache may be filled from another. Use
- * it only in turn with the handler of its channel.
+ * Applies each sender's evictions in order, because one cache may be filled from another. Use this
+ * class only from the callbacks and tasks of its channel, which run one at a time.
  *
- * <p>A cache rests after a clear. A further clear waits for the end of the rest, and so does all
- * that its sender has sent after it. These waits do not add up, because a clear also stands for all
- * others of that cache that have arrived by then. If one of those should have followed an eviction
- * that was still waiting, the cache may have been filled from an outdated one in between, so it is
- * cleared again after its next rest.
+ * <p>Clears are rate-limited: after a clear, a cache has a cooldown of {@link #REST}. Another clear
+ * of that cache waits until the cooldown ends, and so do all later evictions from the same sender.
+ * These waits do not add up, because one clear satisfies all clears of that cache received so far.
+ *
+ * <p>A clear may thus take effect ahead of an eviction that was sent before it and is still queued.
+ * The cache could then be refilled from a stale cache, so it is cleared again after its next
+ * cooldown.
  */
 final class EvictionQueues {
 
@@ -33,7 +35,9 @@ final class EvictionQueues {
   }
 
   private static final class Cache {
-    /** What to call after the next clear, for each sent one that it stands for. */
+    /**
+     * The completion callbacks of the received clears that the next clear of this cache satisfies.
+     */
     final List<Runnable> due = new ArrayList<>();
 
     long clearedAt;
@@ -46,7 +50,10 @@ final class EvictionQueues {
   private final Map<String, Sender> senders = new LinkedHashMap<>();
   private final Map<String, Cache> caches = new LinkedHashMap<>();
 
-  /** Orders arrivals and changes, of which many happen at one reading of the clock. */
+  /**
+   * A logical clock that orders arrivals, evictions and clears. The node's clock cannot, because
+   * many of them may share one timestamp.
+   */
   private long step;
 
   EvictionQueues(Channel channel, LocalCaches local) {
@@ -55,14 +62,14 @@ final class EvictionQueues {
     this.searches = new Debouncer<>(channel, Duration.ZERO, REST, this::search);
   }
 
-  /** Applies an eviction in its turn, and then calls {@code applied}. */
+  /** Applies an eviction after the sender's earlier ones, and then calls {@code applied}. */
   void add(String sender, Eviction eviction, Runnable applied) {
     var from = senders.computeIfAbsent(sender, unused -> new Sender());
     from.waiting.add(new Entry(eviction, ++step, applied));
     applyWaiting(sender, from);
   }
 
-  /** Replaces the timers that ended with the node's previous start. */
+  /** Schedules the timers again after a restart, because a node drops its timers when it stops. */
   void restart() {
     searches.restart();
     caches.forEach(

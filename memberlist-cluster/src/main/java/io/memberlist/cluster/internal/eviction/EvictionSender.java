@@ -21,7 +21,10 @@ public final class EvictionSender {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
-  /** The most evictions from one cache that wait for the node, before a clear replaces them. */
+  /**
+   * The maximum number of evictions buffered per cache while the node is not running. Beyond it,
+   * they are replaced by one clear of the cache.
+   */
   static final int MOST_WAITING = 10_000;
 
   private final Map<String, Set<Eviction>> waiting = new LinkedHashMap<>();
@@ -35,7 +38,7 @@ public final class EvictionSender {
   private boolean closed;
 
   /**
-   * Creates an eviction sender, which keeps evictions until an {@link EvictionChannel} takes it.
+   * Creates a sender, which buffers evictions until it is connected to an {@link EvictionChannel}.
    */
   public EvictionSender() {}
 
@@ -45,7 +48,8 @@ public final class EvictionSender {
   }
 
   /**
-   * Numbers anew, so that an eviction after a restart of the node hides no lost one from before.
+   * Makes the next eviction begin a new sequence with a new random ID. Otherwise a higher number
+   * after a restart of the node would hide from receivers that an earlier eviction was lost.
    */
   synchronized void endRun() {
     number = 0;
@@ -58,12 +62,17 @@ public final class EvictionSender {
     }
   }
 
-  /** Returns the mark of the last eviction, or null if none has been sent. */
+  /**
+   * Returns the ID and age of the last eviction sent, for attaching to an event. Returns null if
+   * none has been sent or the node is not running.
+   */
   synchronized @Nullable Mark mark(boolean ownOnly) {
     if (channel == null || !channel.isRunning()) {
       return null;
     }
-    sendWaiting(); // An event may be published before the channel has told of the node's start.
+    // Send buffered evictions first: an event may be published after the node has started, but
+    // before flush() is called.
+    sendWaiting();
     return last == null
         ? null
         : new Mark(last, Math.max(0, channel.nanoTime() - lastSentAt), ownOnly);
@@ -77,16 +86,23 @@ public final class EvictionSender {
     }
   }
 
-  /** Sends what has waited for the node, and returns how many evictions a clear has replaced. */
+  /**
+   * Sends the evictions that were buffered while the node was not running, and returns how many
+   * were replaced by a clear because the buffer overflowed.
+   */
   synchronized long flush() {
-    lastSentAt = channel == null ? 0 : channel.nanoTime(); // The clock is new with each start.
+    // The node's clock is reset when the node starts, so the old timestamp is invalid.
+    lastSentAt = channel == null ? 0 : channel.nanoTime();
     sendWaiting();
     long count = replaced;
     replaced = 0;
     return count;
   }
 
-  /** Warns of the evictions that will never be sent, now and from now on, once for each cache. */
+  /**
+   * Logs a warning for each cache with buffered evictions, which will now never be sent. Evictions
+   * that are buffered later also cause a warning, once per cache.
+   */
   public synchronized void close() {
     closed = true;
     waiting.keySet().forEach(EvictionSender::warnOfLoss);

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A cache key as it travels.
+ * The wire representation of a cache key.
  *
- * @param kind a word from a fixed list, never a class name
+ * @param kind a short tag for the type of the key, never a class name
  * @param text the value, or the parts of a composite key, each as {@code kind:length:text}
  */
 public record KeyText(String kind, String text) {
@@ -20,7 +20,9 @@ public record KeyText(String kind, String text) {
     return new KeyText(kind, text.toString());
   }
 
-  /** Throws a {@code RuntimeException} if the text does not consist of parts. */
+  /**
+   * Splits a composite key into its parts. Throws a {@code RuntimeException} if it is malformed.
+   */
   public List<KeyText> parts() {
     var parts = new ArrayList<KeyText>();
     int at = 0;

@@ -3,12 +3,12 @@ package io.memberlist.cluster.internal.eviction;
 import java.util.List;
 import java.util.Set;
 
-/** The caches of this instance, as {@link EvictionChannel} changes them. */
+/** The local caches to which {@link EvictionChannel} applies evictions. */
 public interface LocalCaches {
 
   /**
-   * Returns the names of the caches that are shared, beginning with those that others may be filled
-   * from. The other methods accept only these.
+   * Returns the names of the shared caches in the order for clearing them: caches from which others
+   * may be filled come first. The methods that remove entries accept only these names.
    */
   Set<String> names();
 
@@ -21,12 +21,12 @@ public interface LocalCaches {
   void clear(String cache);
 
   /**
-   * Removes an entry in constant time.
+   * Removes an entry, if that is possible in constant time.
    *
-   * @return false if that takes a {@link #search}
+   * @return false if the entry can only be removed by a {@link #search}
    */
   boolean evict(String cache, KeyText key);
 
-  /** Removes entries, in a time that grows with the size of the cache. */
+  /** Removes entries by scanning the cache, which takes longer the larger the cache is. */
   void search(String cache, List<KeyText> keys);
 }

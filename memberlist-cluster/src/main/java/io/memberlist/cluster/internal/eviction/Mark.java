@@ -5,12 +5,14 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an event says of the last eviction that its sender made before it. Numbers are big-endian.
+ * A reference, attached to an event, to the last eviction that its sender made before the event.
+ * The receiver holds the event back until that eviction is applied. The encoding is big-endian,
+ * with these sizes in bytes:
  *
  * <pre> run (8) | number (8) | age (8) | flags (1) </pre>
  *
- * @param ageNanos how long before the event the eviction was sent, at least
- * @param ownOnly whether the sender's evictions go to no other application; the lowest flag
+ * @param ageNanos a lower bound on the time between sending the eviction and sending the event
+ * @param ownOnly whether the sender keeps its evictions from other applications; bit 0 of the flags
  */
 record Mark(Id id, long ageNanos, boolean ownOnly) {
 
@@ -21,7 +23,7 @@ record Mark(Id id, long ageNanos, boolean ownOnly) {
     return out.put((byte) (ownOnly ? 1 : 0)).array();
   }
 
-  /** Returns null if the bytes are too few, and ignores what follows the fields that it knows. */
+  /** Decodes a mark, ignoring trailing bytes. Returns null if the input is too short. */
   static @Nullable Mark decode(byte[] bytes) {
     if (bytes.length < BYTES) {
       return null;

@@ -11,32 +11,39 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far this instance has applied the evictions of each sender. The thread of the evictions
- * writes it, and that of the events reads it. Times are nanoseconds of the node's clock.
+ * Tracks how far this instance has applied the evictions of each sender. The eviction channel's
+ * thread records the progress, and the event channel's thread queries it. Times are nanoseconds of
+ * the node's clock.
  */
 final class Progress {
 
   private record Source(String sender, long run) {}
 
   private static final class Run {
-    /** No eviction up to this number is still on its way. */
+    /** The highest sequence number up to which no more evictions are expected to arrive. */
     long arrived;
 
     /** The numbers that have arrived and are yet to be applied, in ascending order. */
     final Set<Long> unapplied = new LinkedHashSet<>();
 
-    /** Whether the evictions after {@link #arrived} are known to come here. */
+    /**
+     * Whether the evictions after {@link #arrived} can be expected to reach this instance. False at
+     * first, and again after possible message loss.
+     */
     boolean connected;
 
     @Nullable Long askedAt;
   }
 
-  /** Only runs that have long been quiet are forgotten, at the price of one needless question. */
+  /**
+   * The maximum number of eviction sequences tracked. Beyond it, the least recently used one is
+   * dropped, which may later cost one extra round trip to its sender.
+   */
   private static final int MOST_RUNS = 10_000;
 
   private final Map<Source, Run> runs = new LinkedHashMap<>(16, 0.75f, true);
 
-  /** The gaps that no clear has made up for yet. */
+  /** The possible message losses for which the caches have not been cleared yet. */
   private final Set<Gap> gaps = new HashSet<>();
 
   private long startedAt;
@@ -47,30 +54,36 @@ final class Progress {
     runs.values().forEach(run -> run.askedAt = null);
   }
 
-  /** Notes an eviction, and returns what to call once it has been applied. */
+  /** Records the arrival of an eviction, and returns a callback to run once it has been applied. */
   synchronized Runnable arrived(String sender, Id id) {
     var run = advance(sender, id);
     run.unapplied.add(id.number());
     return () -> change(() -> run.unapplied.remove(id.number()));
   }
 
-  /** Notes that none of a sender's evictions up to this one is still on its way. */
+  /** Records that none of a sender's evictions up to {@code id} is still in flight. */
   void passed(String sender, Id id) {
     change(() -> advance(sender, id));
   }
 
-  /** Notes that evictions are missing until {@link #cleared}. */
+  /**
+   * Records possible message loss. The affected senders' evictions count as not applied until
+   * {@link #cleared} is called.
+   */
   synchronized void missed(Gap gap) {
     gaps.add(gap);
     runs.forEach((source, run) -> run.connected &= !concerns(gap, source.sender));
   }
 
-  /** Notes that the caches have been cleared for all gaps so far. */
+  /** Records that the caches have been cleared, which makes up for all message loss so far. */
   void cleared() {
     change(gaps::clear);
   }
 
-  /** Returns whether all evictions up to a mark are applied, or were made before this start. */
+  /**
+   * Returns whether all of a sender's evictions up to {@code mark} have been applied, or can be
+   * ignored because they were made before this node started.
+   */
   synchronized boolean hasApplied(String sender, Mark mark, long markArrivedAt) {
     var run = run(sender, mark.id());
     if (run.arrived == 0 && markArrivedAt - mark.ageNanos() - startedAt < 0) {
@@ -83,8 +96,9 @@ final class Progress {
   }
 
   /**
-   * Returns whether to ask the sender now, because the eviction may never come: it may be lost in a
-   * gap, or date from just before this start.
+   * Returns whether to ask the sender now about an eviction that is being waited for. The eviction
+   * may never arrive if it was lost, or was sent just before this node started. An unanswered
+   * request is repeated at most once per {@code pauseNanos}.
    */
   synchronized boolean shouldAsk(String sender, Id id, long now, long pauseNanos) {
     var run = run(sender, id);

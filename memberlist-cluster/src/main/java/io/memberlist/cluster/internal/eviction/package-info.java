@@ -1,26 +1,46 @@
 /**
- * Carries cache evictions between members, and decides when a cache must be cleared. Not API.
+ * Carries cache evictions between members, and decides when a cache must be cleared. Not API. See
+ * sections 23.5 and 23.6 of {@code docs/dev/protocol.md}.
  *
- * <p>A living sender delivers its evictions itself, or its channel reports a gap. Three rules cover
- * the rest:
+ * <p>While a sender is running, its channel either delivers its evictions or reports a gap. Three
+ * rules cover lost evictions:
  *
  * <ol>
- *   <li>A gap clears all caches. That includes the end of an instance that may have taken evictions
- *       with it.
- *   <li>So does the end of a silence, because all who could tell what was evicted may be gone.
- *   <li>A few instances report the counters of senders that have ended. A member that lacks such an
- *       eviction, and has not cleared since, clears that cache. This covers the halves of a split
- *       cluster, which hear no silence and have had their gaps before the last eviction.
+ *   <li>A gap clears all caches. That includes the departure of an instance that may have had
+ *       undelivered evictions.
+ *   <li>The end of a silence also clears all caches, because every member that knew what was
+ *       evicted in the meantime may be gone.
+ *   <li>A few instances report the counters of senders that have stopped or failed. A member that
+ *       has missed such an eviction, and has not cleared that cache since, clears it. This covers a
+ *       partition: neither side notices a silence, and each side's gaps occur when it declares the
+ *       other dead, which may be before the other's last eviction.
  * </ol>
  *
  * <p>Two more rules keep the order:
  *
  * <ol start="4">
  *   <li>An eviction is not applied before an earlier clear from its sender: {@code EvictionQueues}.
- *   <li>An event names its sender's last eviction, and waits until that and all earlier ones are
- *       applied or made up for, but at most a second: {@code EventGate}. A receiver that cannot
- *       tell whether the eviction will come has the sender return an echo behind its evictions.
+ *   <li>An event carries a mark, and waits until that eviction and all earlier ones are applied or
+ *       covered by a clear, but at most a second: {@code EventGate}. A receiver that cannot tell
+ *       whether the eviction will arrive sends an echo.
  * </ol>
+ *
+ * <p>Terms:
+ *
+ * <ul>
+ *   <li><i>session</i>: one life of a node, from start to shutdown.
+ *   <li><i>sequence</i> ({@code run} in identifiers): consecutively numbered evictions of one
+ *       sender. Each session begins a new sequence.
+ *   <li><i>gap</i>: a channel's notice that messages may have been lost.
+ *   <li><i>silence</i>: a period in which this node heard from no other member.
+ *   <li><i>counter</i>: the number and time of a sender's last known eviction from one cache.
+ *   <li><i>report</i>: a message that passes on a counter of a sender that has stopped or failed.
+ *   <li><i>mark</i>: the ID and age of a sender's latest eviction, attached to an event.
+ *   <li><i>echo</i>: a message that a sender returns on the eviction channel, to show that its
+ *       earlier evictions are no longer in flight.
+ *   <li><i>cooldown</i> ({@code rest} in identifiers): the minimum time between two clears or scans
+ *       of a cache.
+ * </ul>
  */
 @NullMarked
 package io.memberlist.cluster.internal.eviction;

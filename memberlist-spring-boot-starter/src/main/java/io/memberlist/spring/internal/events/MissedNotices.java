@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Tells the listeners that they may have missed events. A listener reloads at each notice, so of a
- * sender's dropped events the first is reported at once, and later ones at most once a second. Used
- * in turn with the channel.
+ * Tells the listeners that they may have missed events. A listener reloads its data on each notice,
+ * so notices of dropped events are rate-limited per sender: the first is sent at once, and later
+ * ones at most once a second. Calls must be serialized with the channel's handler.
  */
 final class MissedNotices {
 
@@ -19,7 +19,10 @@ final class MissedNotices {
   private final EventListeners listeners;
   private final EventLosses losses;
 
-  /** The senders that have just had a notice, each with whether another is owed. */
+  /**
+   * The senders whose dropped events were reported to the listeners within the last second. The
+   * value is true if more were dropped since, so another notice follows when that second is over.
+   */
   private final Map<String, Boolean> resting = new ConcurrentHashMap<>();
 
   MissedNotices(Channel channel, EventListeners listeners, EventLosses losses) {
@@ -28,7 +31,7 @@ final class MissedNotices {
     this.losses = losses;
   }
 
-  /** Takes a gap of the channel. */
+  /** Logs possible message loss on the channel, and notifies the listeners. */
   void gap(Gap gap) {
     var sender = gap.sender();
     switch (gap.cause()) {
@@ -59,7 +62,9 @@ final class MissedNotices {
     listeners.missed(sender, gap.cause());
   }
 
-  /** Takes a sender's word that it has dropped events before it could send any. */
+  /**
+   * Handles a sender's message that it dropped events during its start, before it could send any.
+   */
   void droppedAtStart(String sender) {
     losses.warn(
         "Cluster events of {} were dropped, because it published more during its start than it"
@@ -68,7 +73,9 @@ final class MissedNotices {
     dropped(sender);
   }
 
-  /** Takes a loss that has been logged. */
+  /**
+   * Notifies the listeners of dropped events, subject to the rate limit. The caller logs the loss.
+   */
   void dropped(String sender) {
     if (resting.replace(sender, true) == null) {
       resting.put(sender, false);
