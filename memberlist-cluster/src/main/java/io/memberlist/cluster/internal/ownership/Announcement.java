@@ -9,11 +9,15 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a node says of itself. A later version may append fields, which this one ignores. */
+/**
+ * The state that an instance sends to its peers: its application, whether it is ready to own keys,
+ * its shard sets, and the instances among which it divides shards (the roster). Trailing bytes are
+ * ignored, so that a later version can append fields.
+ */
 record Announcement(
     String application, boolean ready, List<ShardSet> shards, ShardAssignment roster) {
 
-  /** The first byte of an announcement that asks for the receiver's in return. */
+  /** The type byte of an announcement that asks the receiver to reply with its own announcement. */
   static final byte ASK = 1;
 
   static final byte TELL = 2;

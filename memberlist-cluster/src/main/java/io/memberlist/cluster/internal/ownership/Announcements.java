@@ -21,17 +21,26 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exchanges announcements with the members that may be instances of an application of interest. Two
- * nodes of which one has asked the other tell each other of every later change.
+ * Exchanges announcements with the members that may be instances of an application whose owners
+ * this node tracks. Once a node has asked another for its announcement, both send each other every
+ * later change.
  *
- * <p>Tags would do without messages, but they may be full or belong to a {@code Delegate}.
+ * <p>Member tags would need no extra messages, but the node's metadata may be full or be controlled
+ * by a {@code Delegate}.
  */
 final class Announcements {
 
-  /** A message can arrive before the member list has its sender, so the entry waits this long. */
+  /**
+   * How long after its last announcement a peer is remembered while it is not in the member list. A
+   * message can arrive before its sender appears in that list.
+   */
   private static final long UNLISTED_NANOS = SECONDS.toNanos(60);
 
-  /** A sender beyond this bound loses nothing: it is asked when it appears in the member list. */
+  /**
+   * How many peers are remembered beyond the size of the member list. Announcements of further
+   * senders are dropped; any possible instance among them is asked for its announcement once it
+   * appears in the member list.
+   */
   private static final int MOST_UNLISTED = 1024;
 
   private record Message(Announcement content, byte type) {}
@@ -79,7 +88,9 @@ final class Announcements {
     var before = local;
     local = members.remove(node.config().name());
     if (local != null && before != null && local.incarnation() != before.incarnation()) {
-      askAll(); // Those who took this node for dead have stopped telling it of their changes.
+      // A new incarnation may mean that peers declared this node dead and stopped sending it
+      // updates.
+      askAll();
     }
     members.keySet().forEach(name -> peers.computeIfAbsent(name, key -> new Peer()));
     peers.forEach((name, peer) -> follow(peer, members.get(name)));
@@ -108,7 +119,11 @@ final class Announcements {
     peers.values().forEach(peer -> peer.toAsk = true);
   }
 
-  /** Asks even a member that is no candidate, because its lost message may have been a question. */
+  /**
+   * Marks a peer to be asked for its announcement again, after a message was lost or refused. This
+   * bypasses the {@code candidates} filter, because a lost message may have been the peer's request
+   * for the local announcement.
+   */
   void askAgain(String name) {
     var peer = peers.get(name);
     if (peer != null) {
@@ -149,7 +164,10 @@ final class Announcements {
     }
   }
 
-  /** Asks the members that are due, and tells those in touch what they have not heard yet. */
+  /**
+   * Sends the local announcement to the peers that are marked to be asked for theirs, and to the
+   * peers in contact with this node that lack its current version.
+   */
   void send(Announcement own, Collection<String> applications) {
     var brief = own.withoutRoster();
     var receivers = new LinkedHashMap<Message, List<String>>();
@@ -174,7 +192,9 @@ final class Announcements {
     audience = members(peer -> peer.inTouch || peer.awaited).stream().map(Node::name).toList();
   }
 
-  /** Sends a last announcement. Any thread may call it. */
+  /**
+   * Sends a final announcement to the peers that are in contact or have been asked. Thread-safe.
+   */
   void sayGoodbye(Announcement own) {
     send(audience, own, Announcement.TELL);
   }
@@ -206,7 +226,10 @@ final class Announcements {
     peers.forEach((name, peer) -> peer.awaited &= !names.contains(name));
   }
 
-  /** Returns the ready instances of an application that have announced another roster. */
+  /**
+   * Returns the ready instances of an application that divide shards among a different set of
+   * instances than {@code own}, grouped by the set that they have announced.
+   */
   Map<ShardAssignment, Set<String>> dissenting(String application, ShardAssignment own) {
     var dissent = new HashMap<ShardAssignment, Set<String>>();
     peers.forEach(
@@ -223,7 +246,7 @@ final class Announcements {
     return dissent;
   }
 
-  /** Returns the shards of the other ready instances of an application, by their names. */
+  /** Returns the shard sets of the other ready instances of an application, by instance name. */
   Map<String, List<ShardSet>> shardsOfReady(String application) {
     var shards = new TreeMap<String, List<ShardSet>>();
     peers.forEach(

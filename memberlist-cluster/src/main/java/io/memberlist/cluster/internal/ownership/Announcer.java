@@ -5,8 +5,9 @@ import java.time.Duration;
 import java.util.Collection;
 
 /**
- * Composes the local announcement. Every instance tells every other one of a new roster, so only an
- * instance that has shards does it, and at most once per tick.
+ * Builds and sends the local announcement. Its roster, the set of instances among which shards are
+ * divided, is costly to change: every instance sends it to every other. So it is only included if
+ * this instance uses shards, and is updated at most once per tick.
  */
 final class Announcer {
 
@@ -21,7 +22,10 @@ final class Announcer {
     this.peers = peers;
   }
 
-  /** Sends what is due, and returns how long a new roster may still be held back. */
+  /**
+   * Sends the local announcement to the peers that need it. Returns how much longer the rate limit
+   * may delay a changed roster, or zero if no change is waiting.
+   */
   Duration announce(boolean ready, ApplicationOwners own, Collection<String> applications) {
     var shards = own.shardSets();
     var current = shards.isEmpty() ? ShardAssignment.EMPTY : own.division().roster();
@@ -35,7 +39,7 @@ final class Announcer {
     return heldBack ? QuorumGuard.TICK : Duration.ZERO;
   }
 
-  /** Allows the next roster, and returns whether one is waiting. */
+  /** Resets the limit of one roster update per tick, and returns whether an update is waiting. */
   boolean tick() {
     renewed = false;
     return heldBack;

@@ -13,7 +13,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 
-/** The ready instances of one application as this node knows them, and the shards asked for. */
+/**
+ * This node's view of one application: its ready instances, and the shard sets that local callers
+ * have requested for it.
+ */
 final class ApplicationOwners implements Owners {
 
   private record View(List<Node> instances, Division division) {

@@ -14,7 +14,9 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The applications whose owners this node follows: its own, and those that it was asked about. */
+/**
+ * The applications whose key owners this node tracks: its own, and any that a caller has looked up.
+ */
 final class Applications {
 
   private static final long PATIENCE_NANOS = SECONDS.toNanos(5);
@@ -26,7 +28,10 @@ final class Applications {
   private final Runnable refresh;
   private final Map<String, ApplicationOwners> all = new ConcurrentHashMap<>();
 
-  /** The applications whose members have been asked; those in {@link #all} follow in a task. */
+  /**
+   * The applications whose members are asked for announcements. Any thread may add an application
+   * to {@link #all}; a task on the channel then adds it here.
+   */
   private final Set<String> followed = new TreeSet<>();
 
   private final Map<String, Long> waitingSince = new HashMap<>();
@@ -46,7 +51,7 @@ final class Applications {
     all.put(own, ownOwners);
   }
 
-  /** Returns the owners of an application, and follows them from now on. Any thread may call it. */
+  /** Returns the owners of an application, and starts tracking them on first use. Thread-safe. */
   ApplicationOwners get(String name) {
     var found = all.get(name);
     if (found != null) {
@@ -76,7 +81,11 @@ final class Applications {
     return followed.contains(name) ? get(name).shardSets() : List.of();
   }
 
-  /** Renews the instances of all applications, with the local node if it has announced itself. */
+  /**
+   * Rebuilds each tracked application's list of ready instances from the peers' announcements.
+   *
+   * @param local the local member if it announces itself as ready, otherwise null
+   */
   void update(@Nullable Node local) {
     for (var name : List.copyOf(followed)) {
       var instances = peers.thatSaid(said -> said.ready() && said.application().equals(name));
@@ -93,7 +102,8 @@ final class Applications {
   }
 
   /**
-   * Returns whether all possible instances of the own application have answered, or had time to.
+   * Returns whether all members that may run the local application have answered, or the wait for
+   * them has timed out.
    */
   boolean hasHeardFromAll() {
     return hasHeardFromAll(own);

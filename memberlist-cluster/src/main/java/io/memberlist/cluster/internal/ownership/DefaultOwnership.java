@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/** What the application's threads call. {@link Participant} decides, in turn with its channel. */
+/**
+ * The thread-safe facade that the application calls. {@link Participant} makes the ownership
+ * decisions, in the callbacks and tasks of its channel.
+ */
 public final class DefaultOwnership implements ManagedOwnership {
 
   private final Participant participant;
@@ -23,7 +26,7 @@ public final class DefaultOwnership implements ManagedOwnership {
     this.owners = participant.ownApplication();
   }
 
-  /** Opens the channels, and follows the node from now on. */
+  /** Opens the ownership channels, and starts watching the node's lifecycle and member list. */
   public static ManagedOwnership open(
       Memberlist node, OwnershipSettings settings, Consumer<OwnershipChange> listener) {
     return new DefaultOwnership(

@@ -22,7 +22,10 @@ public final class Division {
     this.roster = new ShardAssignment(hashes);
   }
 
-  /** Returns the owner of a key among instances that are not worth a division of their own. */
+  /**
+   * Returns the owner of a key among the given instances, without building a {@code Division} for a
+   * one-off lookup.
+   */
   public static Optional<Node> ownerAmong(Collection<Node> instances, String key) {
     long hash = Hash.ofKey(key);
     return instances.stream()

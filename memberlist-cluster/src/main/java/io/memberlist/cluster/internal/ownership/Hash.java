@@ -19,7 +19,10 @@ final class Hash {
     return mix(fnv(key));
   }
 
-  /** Differs from the hash of a key, or a key that is an instance's name would score 0 there. */
+  /**
+   * Hashes an instance name. The function differs from {@link #ofKey}, because otherwise a key that
+   * equals an instance's name would always score 0 for that instance.
+   */
   static long ofInstance(String name) {
     return mix(fnv(name) + GOLDEN_RATIO);
   }
@@ -28,7 +31,10 @@ final class Hash {
     return mix(nameHash + shard * GOLDEN_RATIO);
   }
 
-  /** Both arguments are well mixed, so one multiplication is enough. Scores are signed. */
+  /**
+   * Returns the signed score of an instance for a key; the highest score wins. Both arguments are
+   * well-mixed hashes, so one multiplication is enough.
+   */
   static long score(long key, long instance) {
     return (key ^ instance) * GOLDEN_RATIO;
   }

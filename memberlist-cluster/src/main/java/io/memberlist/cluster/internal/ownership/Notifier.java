@@ -11,8 +11,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * Tells the listener of changes, in turn with a channel of its own, so that it cannot hold up the
- * decisions. Changes that happen while it is busy become one.
+ * Notifies the application's listener of ownership changes. The listener runs on a separate
+ * channel, used as a serial executor, so that it cannot delay ownership decisions. Changes that
+ * occur while the listener is busy are merged into one notification.
  */
 final class Notifier {
 
@@ -29,7 +30,7 @@ final class Notifier {
     this.listener = listener;
   }
 
-  /** Makes up for a task that was dropped when the node stopped. */
+  /** Resubmits a pending notification, whose task was dropped when the node stopped. */
   void started() {
     if (due.get()) {
       lane.execute(this::deliver);

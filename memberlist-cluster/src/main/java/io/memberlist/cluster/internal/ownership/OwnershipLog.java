@@ -15,12 +15,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The log lines of an ownership. It remembers what it has said, so that nothing repeats. */
+/** Writes the log messages about ownership, and remembers what it has logged to avoid repeats. */
 final class OwnershipLog {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.cluster.ownership");
 
-  /** The first instances of an application lack a majority for a while, which is no fault. */
+  /**
+   * How long an instance that has just become ready may lack a majority before a warning is logged.
+   * It is normal for the first instances of an application to lack one for a while.
+   */
   private static final long START_NANOS = Duration.ofSeconds(30).toNanos();
 
   private final Supplier<String> local;
@@ -76,7 +79,10 @@ final class OwnershipLog {
             .formatted(local.get(), settings.minMembers(), settings.application()));
   }
 
-  /** Notes the conflict for whose end this instance waits, if any. */
+  /**
+   * Records the conflict of shard counts that keeps this instance from being ready, or null if
+   * there is none. Logs a warning when the wait begins.
+   */
   void waiting(@Nullable Conflict conflict) {
     if (conflict != null && awaited == null) {
       log.warn(
@@ -101,7 +107,10 @@ final class OwnershipLog {
         local.get());
   }
 
-  /** Compares the shards of another application with those that this one looks up in it. */
+  /**
+   * Warns if an instance of another application has announced a different count for a shard set
+   * than this instance uses to look up owners in that application.
+   */
   void compare(String sender, List<ShardSet> theirs, List<ShardSet> ours) {
     for (var own : ours) {
       for (var other : theirs) {

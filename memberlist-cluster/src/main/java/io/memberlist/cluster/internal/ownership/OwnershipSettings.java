@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.function.BiPredicate;
 
-/** The checked settings of an ownership. */
+/** The validated settings for key ownership. */
 public record OwnershipSettings(
     String application,
     Duration takeoverDelay,

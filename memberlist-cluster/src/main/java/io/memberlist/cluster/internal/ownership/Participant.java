@@ -19,18 +19,23 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Decides what the local instance owns. To gain its share, it learns who the others are, announces
- * that it is ready, has each of them confirm that, and waits out the delay of a takeover. It loses
- * the share at once when any condition for it fails.
+ * Decides which keys and shards the local instance owns. Before it owns any, the instance discovers
+ * the other instances, announces that it is ready, has each of them confirm that, and waits for the
+ * takeover delay. It gives up everything as soon as a precondition no longer holds.
  *
- * <p>The methods up to {@link #close} may be called from any thread, the others only in turn with
- * the channel.
+ * <p>The methods down to {@link #close} are thread-safe. Call the others only from the callbacks
+ * and tasks of the channel, which run one at a time.
  */
 final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User {
 
   static final String CHANNEL = "memberlist.ownership";
 
-  /** The share holds only while no withdrawal has come since the one that it was decided after. */
+  /**
+   * What this instance owns, and its status, as last computed.
+   *
+   * @param withdrawals how many calls of {@code setReady(false)} the decision takes into account; a
+   *     further call, or {@code close()}, invalidates the decision at once, from any thread
+   */
   private record Decision(Share share, Status status, long withdrawals) {
     static final Decision NONE = new Decision(Share.NOTHING, Status.NOT_READY, 0);
   }
@@ -65,7 +70,8 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
     this.node = node;
     this.channel = channel;
     application = settings.application();
-    Supplier<String> local = () -> node.config().name(); // A join replaces a name that is taken.
+    // The name is not cached, because a join renames the node if its name is already taken.
+    Supplier<String> local = () -> node.config().name();
     log = new OwnershipLog(local, settings);
     peers = new Announcements(node, channel, settings.candidates());
     own = new ApplicationOwners(channel, this::shardsOf, () -> channel.execute(this::shardsAdded));
@@ -87,9 +93,14 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
     return applications.get(name);
   }
 
-  /** Returns what the instance owns at this instant, even if no timer has run since a pause. */
+  /**
+   * Returns what this instance owns right now. After a process pause that is nothing, even before a
+   * timer has detected the pause.
+   */
   Share share() {
-    // The quorum returns only after the share of before the pause is gone, so it comes first.
+    // Read the quorum before the decision. After a pause, the quorum becomes good again only once
+    // the old decision has been replaced, so this order never returns a share from before the
+    // pause.
     boolean good = quorum.isGood();
     var latest = decision;
     return good && isInForce(latest) ? latest.share : Share.NOTHING;
@@ -119,7 +130,8 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
     }
     boolean untold = !decision.share.isEmpty() || notifier.isDue();
     if (!value && !closed && !channel.isRunning() && untold) {
-      // A node that has failed runs no more tasks, and has not told the listener.
+      // A failed node runs no more tasks, so tell the listener on this thread that the keys are
+      // lost.
       decision = Decision.NONE;
       notifier.deliverNow();
     }
@@ -145,7 +157,9 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
     ready = false;
     announced = false;
     peers.clear();
-    membershipVersion = -1; // A new run can reach the same version as the last one.
+    // Force a read of the member list: after a restart, its version may equal the old one by
+    // chance.
+    membershipVersion = -1;
     decide();
     quorum.started();
     notifier.started();
@@ -179,7 +193,10 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
     }
   }
 
-  /** Ownership follows failures in the member list. */
+  /**
+   * Returns false: ownership learns of failed members from the member list, so it needs no call of
+   * {@link #missed} for a member that it has never heard from.
+   */
   @Override
   public boolean maySend(Node member) {
     return false;
@@ -254,7 +271,8 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
   }
 
   private Status statusWith(Share share, boolean willing) {
-    // After a close on another thread, the quorum looks as it does after a pause.
+    // Check the channel too: if another thread has closed it, the quorum looks as it does after a
+    // process pause, and the status would wrongly be TAKING_OVER.
     if (!willing || !channel.isRunning()) {
       return Status.NOT_READY;
     }
@@ -269,7 +287,10 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
     return others;
   }
 
-  /** A caller is confirmed only after this instance has given up what is the caller's. */
+  /**
+   * Confirms a peer only after its announcement has been processed against the current member list.
+   * By then, this instance has given up the keys that now belong to that peer.
+   */
   @Override
   public boolean acknowledges(String caller) {
     if (node.membershipVersion() != membershipVersion) {
@@ -286,7 +307,8 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
   @Override
   public void tick() {
     boolean heldBack = announcer.tick();
-    // A member that was restarted quickly may differ in nothing but its incarnation.
+    // Poll the membership version, because a member that restarts quickly may change only its
+    // incarnation, which does not trigger membersChanged().
     if (heldBack
         || node.membershipVersion() != membershipVersion
         || applications.isWaiting()

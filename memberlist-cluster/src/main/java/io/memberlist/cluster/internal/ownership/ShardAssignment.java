@@ -11,15 +11,19 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hashes of the instances among which a node divides shards. Who owns a shard depends on all of
- * them, so two instances that disagree about a third could both take it. Each therefore announces
- * its roster, and leaves alone what another one's roster assigns to that other one.
+ * Assigns shards to a set of instances, the roster, which is held as hashes of their names.
+ *
+ * <p>A shard's owner depends on the whole roster, so two instances that disagree about a third
+ * could both take the same shard. Each instance therefore announces its roster, and does not take a
+ * shard that a peer's roster assigns to that peer.
  */
 final class ShardAssignment {
 
   static final ShardAssignment EMPTY = new ShardAssignment(new long[0]);
 
-  /** Bounds what a peer can make a node keep. */
+  /**
+   * The maximum number of instances in an announced roster, which bounds the memory used per peer.
+   */
   private static final int MOST_INSTANCES = 4096;
 
   private record Bid(int shard, int instance, long score) {}
@@ -67,8 +71,9 @@ final class ShardAssignment {
   }
 
   /**
-   * Serves all pairs of a shard and an instance in the order of their scores, and skips instances
-   * that have their share. Plain rendezvous hashing would leave some idle when shards are few.
+   * Returns the index of each shard's owner. Pairs of a shard and an instance are assigned greedily
+   * by descending score, skipping instances that already have their even share. Plain rendezvous
+   * hashing would leave some instances idle when there are few shards.
    */
   private int[] divide(ShardSet set) {
     int share = set.count() / hashes.length;
@@ -110,7 +115,10 @@ final class ShardAssignment {
     return new Bid(shard, winner, best);
   }
 
-  /** Compares the sums of the hashes, because every message leads to one comparison per peer. */
+  /**
+   * Compares only the sums of the instance hashes. This has to be fast, because every received
+   * announcement causes one comparison per peer.
+   */
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof ShardAssignment that && digest == that.digest;

@@ -11,25 +11,30 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps instances that count the same shards differently from being ready together. The one that
- * comes second waits, and so leaves all work to the others. That needs no help from them, so it
- * also holds beside older versions.
+ * Prevents instances that use different counts for the same shard set from being ready at the same
+ * time. The instance that comes second waits, and leaves all work to the others. They need not
+ * cooperate, so this also works when they run an older version.
  */
 final class ShardCounts {
 
-  /** Shards for which a ready instance has another count than this one. */
+  /** A local shard set for which another ready instance uses a different count. */
   record Conflict(ShardSet own, int otherCount, String instance) {}
 
-  /** The shards of the other ready instances, each with one that uses them. */
+  /**
+   * The shard sets of the other ready instances, each mapped to the name of one instance using it.
+   */
   private volatile Map<ShardSet, String> others = Map.of();
 
-  /** The shards of which this instance owned its share before there was a conflict. */
+  /** The shard sets in which this instance owns its share, and did so before any conflict arose. */
   private volatile Set<ShardSet> owned = Set.of();
 
   private @Nullable Conflict conflict;
   private long conflictSince;
 
-  /** Follows the shards of the other ready instances, and returns whether the conflict changed. */
+  /**
+   * Records the shard sets of the other ready instances, and looks for one whose count differs from
+   * the local count. Returns whether that conflict has appeared, changed or ended.
+   */
   boolean update(List<ShardSet> own, Map<String, List<ShardSet>> byInstance, long now) {
     var sets = new HashMap<ShardSet, String>();
     byInstance.forEach((name, theirs) -> theirs.forEach(set -> sets.putIfAbsent(set, name)));
@@ -55,9 +60,9 @@ final class ShardCounts {
   }
 
   /**
-   * Returns whether this instance must not be ready. Where both sides already are, their patience
-   * differs, so that only one gives way: the one that has not owned the shards, else the one with
-   * the higher count.
+   * Returns whether a conflict of shard counts forbids this instance to be ready. If both sides are
+   * already ready, they use different time-outs so that only one withdraws: the side that has not
+   * owned the shards yet or, if that is a tie, the side with the higher count.
    */
   boolean mustWait(boolean announced, long now) {
     if (conflict == null) {
@@ -73,7 +78,10 @@ final class ShardCounts {
     owned = own.stream().filter(this::mayOwn).collect(Collectors.toSet());
   }
 
-  /** Returns false for shards that came into conflict before they were owned. Thread-safe. */
+  /**
+   * Returns whether this instance may own shards of a set. It may not if a ready peer uses a
+   * different count, unless it already owned its share before that conflict. Thread-safe.
+   */
   boolean mayOwn(ShardSet set) {
     return owned.contains(set) || conflictOver(set) == null;
   }

@@ -2,10 +2,13 @@ package io.memberlist.cluster.internal.ownership;
 
 import java.util.Objects;
 
-/** The name and the number of some shards. */
+/** A named set of shards, numbered from 0 to {@code count - 1}. */
 record ShardSet(String name, int count) {
 
-  /** Every announcement lists all sets of its sender, which bounds their number and names. */
+  /**
+   * The maximum number of shard sets. Their number and the length of their names are limited
+   * because every announcement to a peer lists them all.
+   */
   static final int MOST_SETS = 100;
 
   private static final int LONGEST_NAME = 128;

@@ -8,9 +8,10 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What the local instance owns: whatever every recent division has assigned to it. So it loses a
- * key with the first division that says so, and gains one when all that disagreed have expired. It
- * leaves out a shard that another instance assigns to itself, see {@link ShardAssignment}.
+ * The keys and shards that the local instance owns: those assigned to it by the current {@link
+ * Division} and by every division replaced within the takeover delay. So it loses a key at once,
+ * but gains a key only after that delay. A shard that another instance assigns to itself is
+ * excluded; see {@link ShardAssignment}.
  */
 final class Share {
 

@@ -8,7 +8,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Keeps each division in force for the delay of a takeover after it has been replaced. */
+/**
+ * Delays the takeover of keys when the set of instances changes, so that the previous owners have
+ * time to give them up. A replaced {@link Division} keeps restricting what this instance owns until
+ * the takeover delay has passed.
+ */
 final class Takeover {
 
   private record Former(Division division, long until) {}
@@ -27,9 +31,11 @@ final class Takeover {
   }
 
   /**
-   * Returns the share under the given division: the same object for as long as it is the same.
+   * Makes {@code division} the current one, and returns what this instance owns now. The same
+   * object is returned while the divisions in force and {@code dissent} stay the same.
    *
-   * @param lag how much later than now the others are told of this division
+   * @param lag how long it may take until this division is announced to the peers; added to the
+   *     delay
    */
   Share update(
       Division division, Map<ShardAssignment, Set<String>> dissent, long now, Duration lag) {

@@ -3,7 +3,7 @@ package io.memberlist.cluster.internal.standing;
 import io.memberlist.channel.Channel;
 import java.util.Collection;
 
-/** Sends messages that mean nothing once their node has stopped. */
+/** A helper for sending messages that can safely be dropped once the local node has stopped. */
 public final class Channels {
 
   private Channels() {}
@@ -13,7 +13,8 @@ public final class Channels {
     try {
       channel.send(members, message);
     } catch (IllegalStateException e) {
-      // Another thread can stop the node at any moment, so asking first would not do.
+      // Drop the message. Checking isRunning() first would be racy, because another thread can stop
+      // the node at any moment.
     }
   }
 }

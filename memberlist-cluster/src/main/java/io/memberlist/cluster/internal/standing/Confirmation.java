@@ -10,12 +10,18 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Waits until every other instance has said that it knows this one. */
+/**
+ * Asks the other instances to confirm that this instance is in their member lists, repeats that
+ * request on every tick while it waits, and decides when the wait is over.
+ */
 final class Confirmation {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.cluster");
 
-  /** A node that wakes up suspects whomever it was probing, so suspects get time to answer too. */
+  /**
+   * How long to wait for the answer of a suspected instance. Suspects are not skipped at once,
+   * because a node that resumes after a pause may wrongly suspect the member that it was probing.
+   */
   private static final long SUSPECT_NANOS = SECONDS.toNanos(2);
 
   private static final long PATIENCE_NANOS = SECONDS.toNanos(10);
@@ -62,7 +68,8 @@ final class Confirmation {
       return true;
     }
     long waited = now - since;
-    // This runs for every message, so the member list is searched only until one name is awaited.
+    // This runs for every message, so the stream is kept lazy: the lookups in the member list stop
+    // at the first instance that must still be waited for.
     var awaited =
         unconfirmed().stream()
             .filter(name -> waited < SUSPECT_NANOS || !heartbeat.is(name, NodeState.SUSPECT));
@@ -70,7 +77,11 @@ final class Confirmation {
     return !waiting;
   }
 
-  /** Silence is not waited for without end, but an instance that denies this one has its work. */
+  /**
+   * Returns whether to keep waiting after the time-out, and warns once. Instances that do not
+   * answer are given up on. An instance that answers without confirming this one is still waited
+   * for, because it may be doing this instance's work.
+   */
   private boolean isDenied(Stream<String> awaited, long now) {
     Predicate<String> denies = name -> heartbeat.hasAnswered(name, now - PATIENCE_NANOS);
     if (warned) {

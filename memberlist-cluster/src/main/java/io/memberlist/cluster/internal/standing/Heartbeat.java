@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Calls instances, answers their calls, and remembers who has answered which call.
+ * Sends roll calls, which ask other instances whether they know this one. It also answers their
+ * roll calls, and keeps each instance's latest answer.
  *
- * <p>A call carries a number for the caller's run and the caller's time, and the answer repeats
- * both. So an answer that was held up by a cut or a pause is never taken for a fresh one.
+ * <p>A roll call carries its send time and a random ID that changes when the node restarts, and the
+ * answer repeats both. So an answer delayed by a network outage or a process pause is never
+ * mistaken for a fresh one.
  */
 final class Heartbeat {
 
@@ -31,7 +33,10 @@ final class Heartbeat {
   private final QuorumGuard.User user;
   private final Map<String, Answer> answers = new HashMap<>();
 
-  /** The members that cannot answer, each with the incarnation in which it refused. */
+  /**
+   * The members that cannot answer because they do not have the channel open, each with its
+   * incarnation at the time when it refused a message.
+   */
   private final Map<String, Long> mute = new HashMap<>();
 
   private long run;
@@ -64,7 +69,7 @@ final class Heartbeat {
     return user.instances();
   }
 
-  /** Returns the instances that are able to answer. */
+  /** Returns the other instances, except those known not to have the channel open. */
   List<String> callable() {
     return instances().stream().filter(name -> !mute.containsKey(name)).toList();
   }
@@ -73,7 +78,7 @@ final class Heartbeat {
     send(names, ByteBuffer.allocate(LENGTH).put(CALL).putLong(run).putLong(now).array());
   }
 
-  /** Makes every instance that can still be reached count for itself. */
+  /** Tells the other instances to check for themselves whether they can still reach a majority. */
   void alarm() {
     send(callable(), new byte[] {ALARM});
   }
@@ -114,19 +119,28 @@ final class Heartbeat {
                 node.node(each.getKey()).filter(m -> m.incarnation() == each.getValue()).isEmpty());
   }
 
-  /** Returns whether the instance knew this one when it answered a call of that time or later. */
+  /**
+   * Returns whether the named instance's latest answer confirms that it knows this instance, and is
+   * for a roll call sent at or after {@code since}.
+   */
   boolean hasConfirmed(String name, long since) {
     var answer = answers.get(name);
     return answer != null && answer.known && answer.calledAt - since >= 0;
   }
 
-  /** Returns whether the instance has answered a call of that time or later in any way. */
+  /**
+   * Returns whether the named instance has answered a roll call sent at or after {@code since},
+   * whether or not it knew this instance.
+   */
   boolean hasAnswered(String name, long since) {
     var answer = answers.get(name);
     return answer != null && answer.calledAt - since >= 0;
   }
 
-  /** Counts the local instance, those that have confirmed, and mute ones that seem alive. */
+  /**
+   * Counts the instances towards a majority: this one, those that have confirmed a roll call sent
+   * at or after {@code since}, and those that cannot answer but are alive in the member list.
+   */
   long countPresent(long since) {
     return 1
         + instances().stream()

@@ -7,15 +7,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether enough instances can be reached. The member list cannot tell: an isolated
- * member of twenty suspects one peer per probe, and believes in the others for almost a minute.
+ * Determines whether at least {@code minMembers} instances can be reached. The member list is too
+ * slow for that: an isolated member of a cluster of twenty suspects only one peer per probe, and
+ * considers others alive for almost a minute.
  *
- * <p>The instances form a ring in the order of their names, and each calls only the next one, so
- * the steady traffic of an instance does not grow with the cluster. Every side of a partition has
- * an instance whose next one is elsewhere. That instance calls all, and if too few answer at once,
- * its alarm makes the rest of its side do the same.
+ * <p>The instances form a ring in the order of their names. On every beat (two ticks), each sends a
+ * roll call to the next one only, so its steady traffic does not grow with the cluster. On each
+ * side of a partition, some instance gets no answer. That instance calls all instances and, if too
+ * few answer within a tick, sends an alarm that makes the rest of its side call all instances too.
  *
- * <p>A cut is known after two beats, one tick, and the time for answers rounded up to ticks: 1.9 s.
+ * <p>A partition is detected within 1.9 s: two beats, one tick until the alarm, the time-out for
+ * answers, and up to one tick to notice that time-out.
  */
 final class Majority {
 
@@ -54,7 +56,10 @@ final class Majority {
     }
   }
 
-  /** Counts afresh, because the answers to an earlier call may be waiting unread. */
+  /**
+   * Starts a new count of the reachable instances after a process pause. An earlier count must not
+   * time out now, because its answers may have arrived but not been read yet.
+   */
   void woke(long now) {
     if (held && minMembers > 1) {
       count(now);
@@ -86,7 +91,8 @@ final class Majority {
     var fromHere = Comparator.comparing((String name) -> name.compareTo(local) < 0);
     next = ring.stream().min(fromHere.thenComparing(Comparator.naturalOrder())).orElse(null);
     nextCalledAt = now;
-    // A mute instance is no part of the ring, so only a count notices that it is gone.
+    // Call all instances if the next one in the ring has not confirmed. Do so too while any
+    // instance cannot answer: it is not in the ring, so only a full count notices when it is gone.
     if (!counting && (silent || heartbeat.hasMute())) {
       count(now);
       alarmDue = silent;

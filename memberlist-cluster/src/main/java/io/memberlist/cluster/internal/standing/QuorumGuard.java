@@ -8,42 +8,56 @@ import java.util.Collection;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Tells an instance whether it may act on its member list. It may not after a pause, until the
- * other instances have confirmed that they know it, nor while it is in touch with too few of them.
+ * Tells an instance whether it may act on its member list. It may not while it can reach too few
+ * instances, nor after a process pause until the other instances have confirmed that they know it.
  *
- * <p>It shares the channel of its user, who passes on what the handler and the watcher are told. So
- * whatever an instance sent before its confirmation has been handled by then. Messages whose first
- * byte is {@code 0x70} to {@code 0x7f} belong to this class.
+ * <p>The guard shares the channel of its {@link User}, which forwards the channel's callbacks to
+ * it. So when a peer's confirmation arrives, the peer's earlier messages have already been handled.
+ * Messages whose first byte is {@code 0x70} to {@code 0x7f} belong to this class.
  *
- * <p>The four queries may be called from any thread, all else only in turn with the channel.
+ * <p>{@link #isGood}, {@link #isConfirmed}, {@link #hasMajority} and {@link #pauses()} are
+ * thread-safe. Call the other methods only from the channel's callbacks and tasks.
  */
 public final class QuorumGuard {
 
-  /** What the coordinator or ownership supplies. It is called in turn with the channel. */
+  /**
+   * The feature that uses the guard: the coordinator election or key ownership. Calls to it are
+   * serialized with the channel's handler.
+   */
   public interface User {
 
     /** Returns the names of the other instances of the application that are alive or suspected. */
     Collection<String> instances();
 
     /**
-     * Returns whether to confirm a caller that is in the member list. Until then, the caller asks
-     * again and again. What this method sends reaches the caller before the answer.
+     * Returns whether to confirm to {@code caller}, a peer in the member list, that this instance
+     * knows it. A peer that needs the confirmation keeps asking until it gets it. Messages that
+     * this method sends on the channel reach the peer before the answer.
      */
     default boolean acknowledges(String caller) {
       return true;
     }
 
-    /** Says that {@link #isConfirmed} or {@link #hasMajority} has changed. */
+    /** Called when {@link #isConfirmed} or {@link #hasMajority} has changed. */
     void standingChanged();
 
-    /** Is called every {@link #TICK}, so that a user needs no periodic timer of its own. */
+    /**
+     * Called every {@link #TICK}, so that the implementation needs no periodic timer of its own.
+     */
     default void tick() {}
   }
 
-  /** How often the instance notes that it is running. */
+  /**
+   * The period of the timer that detects process pauses and sends the roll calls to other
+   * instances.
+   */
   public static final Duration TICK = Duration.ofMillis(200);
 
-  /** A longer time between two ticks is a pause. It is below the delay of a takeover. */
+  /**
+   * If the guard has not run for this long despite its timer, the process is considered to have
+   * been paused. The value is below the default delay of 1 s after which another instance takes
+   * over a key.
+   */
   private static final long PAUSE_NANOS = Duration.ofMillis(800).toNanos();
 
   private final Channel channel;
@@ -58,10 +72,10 @@ public final class QuorumGuard {
   private final AtomicLong pauses = new AtomicLong();
 
   /**
-   * Creates an instance that has no quorum before {@link #started}.
+   * Creates a guard, which reports no quorum until {@link #started} is called.
    *
-   * @param minMembers how many instances make a majority, the local one included; with 1, nothing
-   *     is sent except after a pause
+   * @param minMembers how many instances make a majority, the local one included; with 1, the guard
+   *     polls the other instances only after a process pause or a call of {@link #confirm}
    */
   public QuorumGuard(Memberlist node, Channel channel, int minMembers, User user) {
     this.channel = channel;
@@ -71,18 +85,28 @@ public final class QuorumGuard {
     this.confirmation = new Confirmation(heartbeat);
   }
 
-  /** Returns whether the instance is awake, confirmed and in a majority. Allocates nothing. */
+  /**
+   * Returns whether this instance may act: it has not just been paused, awaits no confirmation from
+   * other instances, and can reach a majority. Allocates nothing.
+   */
   public boolean isGood() {
-    // A tick withdraws the confirmation before it notes the time, so the time is read first.
+    // isAwake() must come first. After a pause, update() resets confirmed before it writes
+    // lastTick, so a thread that sees the new lastTick cannot see the stale confirmation.
     return isAwake() && confirmed && inMajority;
   }
 
-  /** Returns false from the moment that a pause ends until the others have confirmed. */
+  /**
+   * Returns whether no confirmation by other instances is outstanding. After a process pause this
+   * is false at once, even before the next tick, until they have confirmed this instance again.
+   */
   public boolean isConfirmed() {
     return isAwake() && confirmed;
   }
 
-  /** Returns whether enough instances answer. It turns false within two seconds of a cut. */
+  /**
+   * Returns whether enough instances answer. Turns false within two seconds of an outage that
+   * leaves too few of them reachable.
+   */
   public boolean hasMajority() {
     return inMajority;
   }
@@ -98,7 +122,10 @@ public final class QuorumGuard {
     return age >= 0 && age < PAUSE_NANOS && channel.isRunning();
   }
 
-  /** Begins a run of the node. The user is not told of this change. */
+  /**
+   * Resets the guard and starts its timer when the node starts. Does not call {@link
+   * User#standingChanged}.
+   */
   public void started() {
     heartbeat.reset();
     majority.reset();
@@ -109,18 +136,24 @@ public final class QuorumGuard {
     channel.schedule(TICK, this::tick);
   }
 
-  /** Withdraws the confirmation until the others have answered anew, as after a pause. */
+  /**
+   * Asks the other instances to confirm again that they know this one, as after a process pause.
+   * {@link #isConfirmed} is false while their answers are awaited.
+   */
   public void confirm() {
     confirmation.begin(channel.nanoTime());
     update();
   }
 
-  /** Says that {@link User#instances} may have changed. */
+  /** Re-evaluates the quorum. Call this when {@link User#instances} may have changed. */
   public void membersChanged() {
     update();
   }
 
-  /** Handles a message, and returns false if it is the user's. */
+  /**
+   * Handles a message of the shared channel. Returns false if it is not one of the guard's
+   * messages, in which case the caller must handle it.
+   */
   public boolean received(String sender, byte[] message) {
     heartbeat.heardFrom(sender);
     if (!Heartbeat.isOwn(message)) {
@@ -135,7 +168,10 @@ public final class QuorumGuard {
     return true;
   }
 
-  /** Says that a member cannot answer. It then counts for as long as it is not suspected. */
+  /**
+   * Records that a member cannot answer because it does not have the channel open. It then counts
+   * towards the majority for as long as it is alive and not suspected.
+   */
   public void refused(Node member) {
     heartbeat.refused(member);
     update();
@@ -165,7 +201,8 @@ public final class QuorumGuard {
     lastTick = now;
     majority.update(now);
     if (majority.isHeld() && !wasInMajority) {
-      // Those who have not answered yet may still take this instance for dead.
+      // A majority has just been reached. Wait for all instances to confirm this one, because those
+      // that have not answered yet may still consider it dead.
       confirmation.begin(now);
     }
     confirmed = !paused && confirmation.isComplete(now);
