@@ -19,7 +19,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Collectors;
 
-/** Leads one rotation or removal through its rounds. */
+/**
+ * Drives one cluster-wide key rotation or key removal, as three rounds of requests to all members.
+ */
 public final class Call {
 
   public static final Duration STEP_TIMEOUT = Duration.ofSeconds(10);
@@ -60,7 +62,10 @@ public final class Call {
             .thenCompose(drained -> commit(Kind.REMOVE)));
   }
 
-  /** Returns whom the members wait for, as far as they answer. */
+  /**
+   * Asks all members which failed members they still expect to return, and returns the union of the
+   * answers. Members that do not answer are ignored.
+   */
   public CompletableFuture<Set<String>> missing() {
     addressAll();
     return ask(Kind.CLAIM, NO_KEY)
@@ -100,8 +105,9 @@ public final class Call {
   }
 
   /**
-   * A node that has joined or restarted since the last round may have only the old key. The members
-   * go back to that key, or no repeated call could reach the node.
+   * Runs the final round, and asks all members to undo it if it fails. A node that has joined or
+   * restarted since the previous round may have only the old key, so without the undo a retry could
+   * not reach that node.
    */
   private CompletableFuture<ClusterKeys> commit(Kind kind) {
     return round(kind, NO_KEY)
@@ -151,7 +157,10 @@ public final class Call {
     return reports;
   }
 
-  /** Every member's view counts, because the caller may have started after a failure. */
+  /**
+   * Adds the reasons in one member's report why the operation cannot continue. Failed members count
+   * even if only a peer reports them, because this node may have started after they failed.
+   */
   private void addObstacles(String member, Report report, Map<String, String> obstacles) {
     if (!report.obstacle().isEmpty()) {
       obstacles.put(member, report.obstacle());

@@ -5,7 +5,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Locale;
 
-/** Names keys without revealing them. */
+/** Computes fingerprints, which identify encryption keys without revealing them. */
 public final class Fingerprints {
 
   private static final int BYTES = 8;
@@ -20,7 +20,10 @@ public final class Fingerprints {
     }
   }
 
-  /** The error does not echo the text, in case the caller passed the key by mistake. */
+  /**
+   * Validates a fingerprint, and returns it in lower case. The error does not include the text, in
+   * case the caller passed the key itself by mistake.
+   */
   public static String parse(String text) {
     if (text.length() != 2 * BYTES || !text.chars().allMatch(HexFormat::isHexDigit)) {
       throw new IllegalArgumentException("a fingerprint has 16 hexadecimal digits");

@@ -17,12 +17,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes the steps of calls on this member's keyring. The keyring's monitor guards all fields. */
+/**
+ * Applies the steps of a key rotation or removal to the local keyring. The keyring's monitor guards
+ * all fields.
+ */
 public final class KeyHolder {
 
   static final Logger log = LoggerFactory.getLogger("io.memberlist.cluster.keys");
 
-  /** How long packets under a previous primary key get to arrive. */
+  /**
+   * How long to wait after a change of the primary key before a key is removed, so that packets
+   * encrypted with the previous key can still arrive.
+   */
   static final Duration DRAIN_TIME = Duration.ofSeconds(5);
 
   static final String UNENCRYPTED =
@@ -44,7 +50,10 @@ public final class KeyHolder {
   // Transient, so that a JSON mapper that reads fields does not reach the encryption keys.
   private transient List<byte[]> keysAtClaim = List.of();
 
-  /** The keys after the last step. A change from elsewhere voids the ticket. */
+  /**
+   * The keyring as the last step left it. If anything else has changed the keyring since, the
+   * remaining steps of that rotation or removal are refused.
+   */
   private Keyring.@Nullable Snapshot expected;
 
   private String primary;
@@ -65,7 +74,10 @@ public final class KeyHolder {
     ring.handOver(null);
   }
 
-  /** Only then does a request prove that its sender holds a key, and is a key safe to send. */
+  /**
+   * Returns whether the node has a key and enforces encryption in both directions. Only then does a
+   * request prove that its sender holds a key, and only then is it safe to send a key.
+   */
   static boolean insistsOnEncryption(Memberlist node) {
     return node.keyring().map(Keyring::size).orElse(0) > 0
         && node.config().gossipVerifyIncoming()
@@ -73,7 +85,7 @@ public final class KeyHolder {
   }
 
   public CompletionStage<Report> take(String member, Step step) {
-    var caller = UntrustedText.escape(member); // It is only logged.
+    var caller = UntrustedText.escape(member); // The name is used only in log messages.
     if (step.kind() != Step.Kind.DRAIN) {
       return CompletableFuture.completedFuture(takeNow(caller, step));
     }
@@ -82,7 +94,10 @@ public final class KeyHolder {
     return report;
   }
 
-  /** A restart of the node sets its clock back, so the time needs an upper bound as well. */
+  /**
+   * Returns how much longer to wait for packets encrypted with the previous primary key. The result
+   * is capped at {@link #DRAIN_TIME}, because a restart of the node sets its clock back.
+   */
   private Duration timeToDrain() {
     synchronized (ring) {
       long left = drainedAt - channel.nanoTime();
@@ -134,7 +149,8 @@ public final class KeyHolder {
     var key = named.findFirst();
     switch (step.kind()) {
       case CLAIM -> {
-        save(ring); // A store that fails is found before any member has changed its keys.
+        // Save the unchanged keys, to detect a broken store before any member changes its keys.
+        save(ring);
         ticket = channel.random().nextLong();
         keysAtClaim = ring.keys();
       }
@@ -152,7 +168,10 @@ public final class KeyHolder {
     }
   }
 
-  /** Saves first, so that a member never confirms or uses what a crash would take from it. */
+  /**
+   * Applies a change to the keyring. The result is saved first, so that this member never confirms
+   * or uses a key that it would lose in a crash.
+   */
   private void change(String caller, Consumer<Keyring> change) throws IOException {
     var next = Keyring.of(ring.keys(), ring.snapshot().key(0));
     change.accept(next);

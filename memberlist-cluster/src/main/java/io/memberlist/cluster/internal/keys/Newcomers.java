@@ -12,11 +12,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the time between a rotation and the removal safe for nodes that start with the old key.
+ * Hands the new primary key to nodes that start with only the old key, between a rotation and the
+ * removal of the old key. On such a node, it accepts the new key.
  *
- * <p>Only a key that a call has made primary is passed on, because all members hold that one. A
- * node that merely starts with some key offers nothing, or an outdated configuration could bring a
- * removed key back. The keyring's monitor guards all fields.
+ * <p>Only a key that a rotation has made primary is offered, because all members hold that key. A
+ * key that was merely configured is never offered, because an outdated configuration could then
+ * bring back a removed key. The keyring's monitor guards all fields.
  */
 final class Newcomers implements KeyHandover {
 
@@ -30,7 +31,7 @@ final class Newcomers implements KeyHandover {
     this.store = store;
   }
 
-  /** Notes a step that this member has taken. */
+  /** Records the key that a step has made primary or removed on this member. */
   void took(Step step) {
     if (step.kind() == Step.Kind.USE) {
       agreed.add(step.fingerprint());
@@ -57,7 +58,8 @@ final class Newcomers implements KeyHandover {
       int held = ring.size();
       ring.add(key);
       if (ring.size() == held) {
-        return agreed.contains(fingerprint); // The answer of another seed may have been faster.
+        // The keyring already has the key, perhaps because another seed answered first.
+        return agreed.contains(fingerprint);
       }
       ring.use(key);
       agreed.add(fingerprint);
@@ -70,7 +72,10 @@ final class Newcomers implements KeyHandover {
     return true;
   }
 
-  /** A key that is not saved is still used, because the next start can ask for it again. */
+  /**
+   * Saves the keyring, and only logs a failure. The received key stays in use, because the node can
+   * ask for it again after a restart.
+   */
   private void save() {
     try {
       if (store != null) {

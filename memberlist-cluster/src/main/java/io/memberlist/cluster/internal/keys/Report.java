@@ -6,12 +6,12 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * A member's answer to a step.
+ * A member's answer to one step of a key rotation or removal.
  *
- * @param obstacle why the member has not taken the step, or empty if it has
+ * @param obstacle why the member has refused the step, or empty if it has applied it
  * @param keys the fingerprints of its keys, the primary one first
- * @param strangers the living members that it knows and the call does not cover
- * @param missing the failed members that it waits for and the call does not cover
+ * @param strangers the live members in its member list to which the step was not sent
+ * @param missing the failed members that it expects to return and to which the step was not sent
  * @param outdated whether it would restart with an old key
  */
 public record Report(

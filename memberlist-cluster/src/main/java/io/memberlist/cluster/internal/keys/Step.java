@@ -8,11 +8,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What a call asks of all members in one round.
+ * The request that is sent to all members in one round of a key rotation or removal.
  *
- * @param tickets the ticket of each member that the call covers; 0 in a claim
- * @param fingerprint names the key that the call is about
- * @param key empty unless the step installs it
+ * @param tickets for each member addressed, the token that it issued in the first round ({@code
+ *     CLAIM}); 0 in that round itself
+ * @param fingerprint identifies the key to rotate to or to remove
+ * @param key the new key in an {@code INSTALL} step, otherwise empty
  */
 @SuppressWarnings("ArrayRecordComponent") // Steps are never compared.
 public record Step(Kind kind, Map<String, Long> tickets, String fingerprint, byte[] key) {
@@ -21,15 +22,17 @@ public record Step(Kind kind, Map<String, Long> tickets, String fingerprint, byt
       new RequestType<>(
           "step", Wire.codec(Step::write, Step::read), Wire.codec(Report::write, Report::read));
 
-  /** The names travel. */
+  /** The action of a step. The constants are sent by name, so they must not be renamed. */
   enum Kind {
     CLAIM,
     INSTALL,
     USE,
-    /** Answers once the packets under the member's previous primary key have had time to arrive. */
+    /**
+     * Waits until packets encrypted with the member's previous primary key have had time to arrive.
+     */
     DRAIN,
     REMOVE,
-    /** Takes back a use or a removal that not all members have confirmed. */
+    /** Reverts a {@code USE} or {@code REMOVE} that not all members have confirmed. */
     UNDO
   }
 

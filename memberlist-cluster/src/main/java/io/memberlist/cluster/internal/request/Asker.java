@@ -24,10 +24,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/** Sends this node's requests, and ends each addressee exactly once. */
+/**
+ * Sends this node's requests, and records exactly one outcome for each member asked: a value, a
+ * failure or a missing answer.
+ */
 final class Asker {
 
-  /** A member that has just left is still draining, and usually answers what it has got. */
+  /**
+   * How long to keep waiting for the answer of a member that has left. Such a member is still
+   * shutting down, and usually answers the requests that it has received.
+   */
   private static final Duration GRACE_AFTER_LEAVE = Duration.ofSeconds(1);
 
   private static final int COMPLETION_WORKERS = 16;
@@ -70,7 +76,10 @@ final class Asker {
     return request.result;
   }
 
-  /** The request is open, and its time runs, while the owners are not yet known. */
+  /**
+   * Sends a request to the owner of a key, as soon as the owners are known. Until then, the request
+   * already counts as open and its time-out is running.
+   */
   <Q, A> CompletableFuture<Answers<A>> askOwner(
       Owners owners, String key, RequestType<Q, A> type, Q question, Duration timeout) {
     var body = write(type, question);
@@ -88,7 +97,8 @@ final class Asker {
           } else if (request.address(owner)) {
             try {
               send(request, body, timeout.minusNanos(channel.nanoTime() - start));
-            } catch (IllegalArgumentException e) { // larger than the node's backlog
+            } catch (IllegalArgumentException e) {
+              // The request is larger than the node's send backlog.
               end(request, new Failure<>(owner, Failure.Cause.BAD_REQUEST, e.toString()));
             }
           }
@@ -150,7 +160,8 @@ final class Asker {
   private void startTimer(OpenRequest<?> request) {
     var timer = channel.schedule(request.timeout, () -> timedOut(request));
     request.timer = timer;
-    if (request.result.isDone()) { // the last answer has overtaken this thread
+    if (request.result.isDone()) {
+      // Another thread has completed the request, possibly before the timer was set.
       timer.cancel();
     }
   }
@@ -163,7 +174,7 @@ final class Asker {
     return state == NodeState.ALIVE || state == NodeState.SUSPECT;
   }
 
-  /** Takes an answer, or ignores it if the request has ended or was not for that member. */
+  /** Records an answer, unless the request has ended or is not waiting for that member. */
   void answered(long id, Answer<byte[]> answer) {
     var request = find(id);
     if (request == null) {
@@ -199,7 +210,10 @@ final class Asker {
     }
   }
 
-  /** Also ends a request that has its answers, but whose turn for a worker has not come. */
+  /**
+   * Completes a request at its time-out, without waiting for a free worker. This includes a request
+   * that has all its answers but whose completion is still queued.
+   */
   private void timedOut(OpenRequest<?> request) {
     request.giveUp(Missing.Cause.TIMED_OUT);
     completions.executeAtOnce(() -> complete(request));
@@ -211,7 +225,10 @@ final class Asker {
     }
   }
 
-  /** A request stays open until here, which also bounds the queue of completions. */
+  /**
+   * Completes the request's future, at most once. The request counts as open until this point, so
+   * the limit on open requests also bounds the queue of completions.
+   */
   private <A> void complete(OpenRequest<A> request) {
     if (!remove(request)) {
       return;
@@ -251,7 +268,10 @@ final class Asker {
     }
   }
 
-  /** Gives new timers and workers to the requests that a failure of the node has left open. */
+  /**
+   * Resumes the requests that were still open when the node failed. Their timers and completion
+   * tasks were dropped, so they are scheduled again.
+   */
   void restarted() {
     synchronized (this) {
       stopping = false;

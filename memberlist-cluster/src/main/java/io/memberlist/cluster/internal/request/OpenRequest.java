@@ -19,7 +19,9 @@ import org.jspecify.annotations.Nullable;
 /** A request of this node, with the answers that it has so far. */
 final class OpenRequest<A> {
 
-  /** Stands for the addressee until the owner of a key is known. No member has this name. */
+  /**
+   * A placeholder for the member to ask until the key's owner is known. No member has this name.
+   */
   static final String UNKNOWN = "";
 
   final long id;
@@ -42,12 +44,18 @@ final class OpenRequest<A> {
     return List.copyOf(awaited);
   }
 
-  /** Names the addressee that was unknown, and returns false if the request has ended. */
+  /**
+   * Replaces the {@link #UNKNOWN} placeholder with the member to ask. Returns false if the request
+   * has already ended.
+   */
   synchronized boolean address(String member) {
     return awaited.remove(UNKNOWN) && awaited.add(member);
   }
 
-  /** Takes the first answer of an addressee, and returns whether it was the last one awaited. */
+  /**
+   * Records an answer if its member is still awaited, and returns whether it was the last
+   * outstanding answer.
+   */
   synchronized boolean add(Answer<byte[]> answer) {
     if (!awaited.remove(answer.member())) {
       return false;
@@ -56,12 +64,12 @@ final class OpenRequest<A> {
     return awaited.isEmpty();
   }
 
-  /** Ends all addressees that have not answered. */
+  /** Records a missing answer with the given cause for every member that has not answered. */
   synchronized void giveUp(Missing.Cause cause) {
     awaited().forEach(member -> add(new Missing<>(member, cause)));
   }
 
-  /** Reads the values with the application's codec. */
+  /** Returns the answers, with their values decoded by the application's codec. */
   Answers<A> read() {
     List<Answer<byte[]>> raw;
     synchronized (this) {

@@ -30,7 +30,10 @@ final class Outcomes {
     settings = Map.copyOf(names);
   }
 
-  /** Returns the name under which the user sets a component of the limits. */
+  /**
+   * Returns the user-facing name of the setting for a field of {@code RequestLimits}, for use in
+   * error messages.
+   */
   String setting(String limit) {
     return settings.getOrDefault(limit, "RequestLimits." + limit);
   }
@@ -43,7 +46,10 @@ final class Outcomes {
     return counts.get(counter.ordinal());
   }
 
-  /** Logs a warning. Peers must not choose the kind, but may appear in the text. */
+  /**
+   * Logs a warning, at most once a minute for each {@code kind}. The kind is kept as a map key, so
+   * peers must not control it. The text is escaped, and may contain their input.
+   */
   void warn(String kind, String text, @Nullable Throwable cause) {
     if (isDue(kind, clock.nanoTime())) {
       log.warn(UntrustedText.escape(text), cause);

@@ -20,7 +20,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Passes what arrives on the channel of requests to the asking or the answering side. */
+/**
+ * Handles the request channel: passes incoming requests to the {@link Responder}, and incoming
+ * answers to the {@link Asker}.
+ */
 public final class RequestChannel implements ChannelHandler, NodeWatcher {
 
   private final Channel channel;
@@ -40,7 +43,10 @@ public final class RequestChannel implements ChannelHandler, NodeWatcher {
     return open(node, "memberlist.requests", limits);
   }
 
-  /** Opens requests on another channel, whose handlers the application's requests cannot reach. */
+  /**
+   * Opens a request channel with the given name. It has its own handlers, which requests on the
+   * application's default channel cannot reach.
+   */
   public static RequestChannel open(Memberlist node, String name, RequestLimits limits) {
     return Channel.open(
         node,
@@ -68,7 +74,10 @@ public final class RequestChannel implements ChannelHandler, NodeWatcher {
     }
   }
 
-  /** A member that has failed awaits no answer. */
+  /**
+   * Returns false: there is no need to be told that requests of a failed member may have been lost,
+   * because that member no longer waits for answers.
+   */
   @Override
   public boolean maySend(Node member) {
     return false;

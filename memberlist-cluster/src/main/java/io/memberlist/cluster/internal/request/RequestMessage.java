@@ -7,7 +7,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** What travels on the channel of requests: a type byte, the request's number, and the rest. */
+/** A message on the request channel. Its header is a type byte and the request's ID. */
 sealed interface RequestMessage {
 
   int HEADER_BYTES = 1 + Long.BYTES;
@@ -16,7 +16,10 @@ sealed interface RequestMessage {
 
   byte[] encode();
 
-  /** Is followed by the timeout in four bytes, the type's name after its length, and the body. */
+  /**
+   * A request. After the header come the time-out (4 bytes), the length of the type name (1 byte),
+   * the type name and the body.
+   */
   record Question(long id, int timeoutMillis, String type, byte[] body) implements RequestMessage {
     @Override
     public byte[] encode() {
@@ -27,8 +30,9 @@ sealed interface RequestMessage {
   }
 
   /**
-   * Precedes the question of the same number. It has the form of a value for the number 0, followed
-   * by the question's number, because versions without traces ignore an answer that nobody awaits.
+   * The tracing headers of a request, sent just before the {@link Question} with the same ID. It is
+   * encoded as a {@link Value} with ID 0 whose body starts with the real ID, so that versions
+   * without tracing ignore it as an answer to an unknown request.
    */
   record Trace(long id, byte[] headers) implements RequestMessage {
     static final int MAX_BYTES = 8192;
@@ -46,7 +50,7 @@ sealed interface RequestMessage {
     }
   }
 
-  /** Is followed by the ordinal of the cause in one byte, and the text. */
+  /** An error answer. After the header come the ordinal of the cause (1 byte) and the text. */
   record Failure(long id, Cause cause, String text) implements RequestMessage {
 
     private static final int MAX_TEXT = 1000;
@@ -87,7 +91,7 @@ sealed interface RequestMessage {
     }
   }
 
-  /** A cause that a later version has added is at least a failure. */
+  /** Decodes a cause. An unknown cause from a later version is read as a failure of the handler. */
   private static Cause cause(int ordinal) {
     return ordinal < Cause.values().length ? Cause.values()[ordinal] : Cause.HANDLER_FAILED;
   }

@@ -4,13 +4,18 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Carries a trace from an asker to the handlers. The bytes mean nothing to requests. */
+/**
+ * Propagates a trace context from the sender of a request to its handlers. The bytes of the context
+ * are opaque to this package.
+ */
 public interface RequestTracing {
 
   /** Traces nothing. */
   RequestTracing NONE = new RequestTracing() {};
 
-  /** Begins a request, and returns its trace, which is empty if there is none. */
+  /**
+   * Called when a request begins. Returns the trace context to send, or an empty array for none.
+   */
   default byte[] asking(String type, CompletableFuture<?> result) {
     return new byte[0];
   }

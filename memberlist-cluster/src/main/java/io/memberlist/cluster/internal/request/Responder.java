@@ -24,10 +24,15 @@ import org.jspecify.annotations.Nullable;
 /** Runs this node's handlers for the requests of members, and sends their answers. */
 final class Responder {
 
-  /** Bounds the requests that wait for a handler, in multiples of the largest one. */
+  /**
+   * Limits the total size of unanswered requests, as a multiple of the maximum size of one request.
+   */
   private static final int WAITING_BYTES_FACTOR = 16;
 
-  /** A trace waits only for the next message of its sender, unless that is lost. */
+  /**
+   * The maximum number of trace contexts kept for requests that have not arrived yet. Few are
+   * needed, because a request directly follows its trace context unless it is lost.
+   */
   private static final int MAX_TRACES = 256;
 
   private record Handler<Q, A>(
@@ -57,7 +62,8 @@ final class Responder {
   private long bytes;
 
   /**
-   * The traces whose questions have yet to come, the oldest first. Used in turn with the channel.
+   * The trace contexts of requests that have not arrived yet, by request ID, oldest first. Only the
+   * channel's handler uses this map, so it needs no lock.
    */
   private final Map<Long, byte[]> traces = new LinkedHashMap<>();
 
@@ -149,7 +155,9 @@ final class Responder {
               ? code.call()
               : tracing.answering(call.question.type(), call.trace, code);
       var stage = answer.toCompletableFuture();
-      if (!stage.isDone()) { // a stage that never completes must not keep its place for ever
+      if (!stage.isDone()) {
+        // Release the request eventually, so that a stage that never completes does not count
+        // against the limits for ever.
         var timer = channel.schedule(RequestLimits.MAX_TIMEOUT, () -> release(call));
         stage.whenComplete((value, e) -> timer.cancel());
       }
@@ -204,17 +212,23 @@ final class Responder {
     try {
       channel.send(call.asker, message.encode());
     } catch (IllegalStateException e) {
-      // The node has stopped meanwhile, so the asker ends this member as missing.
+      // This node has stopped in the meantime. The requester will record the answer as missing.
     }
   }
 
-  /** Frees the place of the handler that has made this request, if one has. */
+  /**
+   * If called from a request handler, exempts that handler from the concurrency limit until its
+   * nested {@code request} completes. Returns {@code request}.
+   */
   <T> CompletableFuture<T> makeRoomUntil(CompletableFuture<T> request) {
     workers.makeRoomUntil(request);
     return request;
   }
 
-  /** Forgets the calls whose workers a stop of the node has ended. */
+  /**
+   * Discards the unanswered requests after a restart, because the node dropped their tasks when it
+   * stopped.
+   */
   void restarted() {
     workers.reset();
     synchronized (this) {

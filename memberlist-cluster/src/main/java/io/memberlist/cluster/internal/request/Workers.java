@@ -12,11 +12,12 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs tasks side by side on the node's workers. A channel runs one task at a time, so this opens
- * as many channels as it needs, up to a limit, and sends nothing on them.
+ * Runs tasks concurrently on the node's worker threads. A channel runs one task at a time, so this
+ * class opens one channel per concurrent task, and uses it only as an executor.
  *
- * <p>A kind of task of which none is running gets one worker beyond the limit, so that slow tasks
- * of one kind cannot starve the others. A limit of one is taken as a wish for mutual exclusion.
+ * <p>A task may exceed the concurrency limit if no task of its kind is running, so that slow tasks
+ * of one kind cannot starve the others. This does not apply to a limit of one, which is taken to
+ * mean mutual exclusion.
  */
 final class Workers {
 
@@ -43,7 +44,7 @@ final class Workers {
   private final ArrayDeque<Task> waiting = new ArrayDeque<>();
   private final Map<String, Integer> countedByKind = new HashMap<>();
 
-  @SuppressWarnings("ThreadLocalUsage") // a thread may work for several of these at once
+  @SuppressWarnings("ThreadLocalUsage") // Not static: tasks of several pools may nest on a thread.
   private final ThreadLocal<@Nullable Turn> current = new ThreadLocal<>();
 
   private int opened;
@@ -61,7 +62,10 @@ final class Workers {
     execute("", task);
   }
 
-  /** Runs a task of one of a few kinds, or queues it. */
+  /**
+   * Runs a task, or queues it. Tasks are grouped by {@code kind} for fairness; kinds are never
+   * forgotten while the node runs, so there must be few.
+   */
   void execute(String kind, Runnable task) {
     synchronized (this) {
       waiting.add(new Task(kind, task));
@@ -69,7 +73,10 @@ final class Workers {
     startNext();
   }
 
-  /** Runs a task even if all workers are busy, which they may be because they wait for it. */
+  /**
+   * Runs a task regardless of the concurrency limit, because the busy workers may all be waiting
+   * for this task.
+   */
   void executeAtOnce(Runnable task) {
     Turn turn;
     synchronized (this) {
@@ -79,8 +86,9 @@ final class Workers {
   }
 
   /**
-   * Lets another task run in place of the calling one, if it is one, until a request has ended.
-   * Otherwise tasks that wait for their requests could take all the workers that these need.
+   * If called from one of this pool's tasks, exempts that task from the concurrency limit until
+   * {@code request} completes. Otherwise tasks that wait for their own requests could occupy all
+   * the workers that are needed to complete those requests.
    */
   void makeRoomUntil(CompletableFuture<?> request) {
     var turn = current.get();
@@ -146,7 +154,8 @@ final class Workers {
     var worker = takeWorker();
     worker.execute(
         () -> {
-          var outer = current.get(); // In virtual time, a task that waits runs the others.
+          // Tasks can nest: in a simulation, a waiting task runs other tasks on its own thread.
+          var outer = current.get();
           current.set(turn);
           try {
             task.run();
