@@ -6,5 +6,5 @@ s/boot\.jackson\.autoconfigure\./boot.autoconfigure.jackson./
 s/boot\.web\.server\.context\./boot.web.context./
 s/boot\.web\.server\.(reactive|servlet)\.context\./boot.web.\1.context./
 s/\.on(Method|Constructor)Invocation\(/.on\1(/
-# A test method that follows this comment is left out.
+# Deletes each test method that follows a comment starting with "// Only Spring 7".
 /^  \/\/ Only Spring 7 /,/^  }$/d

@@ -65,7 +65,7 @@
 
   <build>
     <plugins>
-      <!-- without the parent's versions of Spring, which are the application's business -->
+      <!-- Publishes the BOM without its parent, so that it does not impose our Spring versions on applications. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>

@@ -25,7 +25,7 @@
       <groupId>io.memberlist</groupId>
       <artifactId>memberlist-simulator</artifactId>
     </dependency>
-    <!-- not published: the jar contains it, and nobody else has to find it -->
+    <!-- Optional, so that users need not resolve it: this module is not published, but is shaded into the CLI's jar. -->
     <dependency>
       <groupId>io.memberlist</groupId>
       <artifactId>memberlist-research</artifactId>
@@ -41,12 +41,12 @@
       <artifactId>dnsjava</artifactId>
       <scope>runtime</scope>
     </dependency>
-    <!-- options, help and completion -->
+    <!-- Parses the options, and generates the help and the shell completion. -->
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
-    <!-- JSON lines; streaming is all that is needed -->
+    <!-- For JSON lines. The streaming API is enough, so there is no jackson-databind. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
@@ -74,7 +74,7 @@
       <testResource>
         <directory>src/test/resources</directory>
       </testResource>
-      <!-- the golden vectors, which belong to the core -->
+      <!-- Reuses the golden test vectors of memberlist-core. -->
       <testResource>
         <directory>../memberlist-core/src/test/resources</directory>
         <includes>
@@ -86,7 +86,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <executions>
-          <!-- once there is a jar: what only it and its process can show -->
+          <!-- Runs the tests that need the packaged jar, after it has been built. -->
           <execution>
             <id>jar</id>
             <goals>
@@ -104,7 +104,10 @@
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <!-- else what was shaded before would be shaded again, with what the other modules were then -->
+          <!--
+            Always rebuilds the jar. Otherwise the last shaded jar would be shaded again, with stale classes of other
+            modules.
+          -->
           <forceCreation>true</forceCreation>
         </configuration>
       </plugin>
@@ -128,7 +131,7 @@
                   </excludes>
                 </filter>
                 <filter>
-                  <!-- what would let a JVM take it for its resolver -->
+                  <!-- Leaves out the service providers through which a JVM could use dnsjava as its system resolver. -->
                   <artifact>dnsjava:dnsjava</artifact>
                   <excludes>
                     <exclude>META-INF/services/*</exclude>
@@ -151,7 +154,7 @@
                     <Implementation-Title>memberlist-cli</Implementation-Title>
                     <Implementation-Version>${project.version}</Implementation-Version>
                     <Multi-Release>true</Multi-Release>
-                    <!-- asks standard output whether anybody reads it -->
+                    <!-- Lets StandardOutput poll stdout by reflection, to detect that a pipe's reader is gone. -->
                     <Add-Opens>java.base/sun.nio.ch</Add-Opens>
                   </manifestEntries>
                 </transformer>

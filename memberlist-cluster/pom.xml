@@ -58,7 +58,7 @@
   </dependencies>
 
   <profiles>
-    <!-- the demo builds neither tests nor their module, and Maven would warn of the missing POM -->
+    <!-- Adds memberlist-test, except in the demo build. That build omits the module, so Maven would warn of a missing POM. -->
     <profile>
       <id>tests</id>
       <activation>
@@ -74,7 +74,7 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- how much of the coordinator its scenarios pin: docs/dev/coordinator.md -->
+    <!-- Mutation testing: measures how well the scenario tests cover the coordinator. See docs/dev/coordinator.md. -->
     <profile>
       <id>mutations</id>
       <build>
@@ -114,7 +114,7 @@
                 <mutator>REMOVE_CONDITIONALS</mutator>
               </mutators>
               <mutationThreshold>85</mutationThreshold>
-              <!-- a mutant that is merely slow on a busy machine would count as noticed -->
+              <!-- A generous time-out, or a mutant that is merely slow on a busy machine would count as killed. -->
               <timeoutConstant>10000</timeoutConstant>
               <parseSurefireArgLine>false</parseSurefireArgLine>
               <argLine>${brief.jvm} -Xmx512m</argLine>

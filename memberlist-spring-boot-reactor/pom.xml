@@ -16,7 +16,10 @@
     <module.name>io.memberlist.spring.reactor</module.name>
   </properties>
 
-  <!-- All are provided, because applications without Reactor have this module too. The starter's tests cover it. -->
+  <!--
+    All dependencies have the scope "provided", because applications without Reactor also get this module. The starter's
+    tests cover the module.
+  -->
   <dependencies>
     <dependency>
       <groupId>org.jspecify</groupId>

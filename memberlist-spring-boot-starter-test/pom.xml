@@ -26,7 +26,7 @@
       <groupId>io.memberlist</groupId>
       <artifactId>memberlist-test</artifactId>
       <exclusions>
-        <!-- Spring Boot brings its own version, which Gradle would raise to ours -->
+        <!-- Spring Boot's test starter brings its own AssertJ, which Gradle would otherwise upgrade to our version. -->
         <exclusion>
           <groupId>org.assertj</groupId>
           <artifactId>assertj-core</artifactId>

@@ -15,7 +15,10 @@
   <properties>
     <maven.javadoc.skip>false</maven.javadoc.skip>
     <module.name>io.memberlist.spring</module.name>
-    <!-- other modules wait for this one; each further JVM would have to load and warm up Spring again -->
+    <!--
+      Tests run in two JVMs, because other modules wait for this one. Each further JVM would have to load and warm up Spring
+      again.
+    -->
     <forkCount>2</forkCount>
   </properties>
 
@@ -79,7 +82,7 @@
       <artifactId>spring-messaging</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- to look through a transaction-aware cache, and to list the keys of a Caffeine cache -->
+    <!-- Needed to unwrap a transaction-aware cache, and to list the keys of a Caffeine cache. -->
     <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-context-support</artifactId>
@@ -217,7 +220,7 @@
   </build>
 
   <profiles>
-    <!-- the demo builds neither tests nor their module, and Maven would warn of the missing POM -->
+    <!-- Adds memberlist-test, except in the demo build. That build omits the module, so Maven would warn of a missing POM. -->
     <profile>
       <id>tests</id>
       <activation>
@@ -247,7 +250,7 @@
           <artifactId>spring-boot-health</artifactId>
           <optional>true</optional>
         </dependency>
-        <!-- so that caches keep their meters when evictions are broadcast -->
+        <!-- Needed so that caches keep their metrics when their evictions are broadcast. -->
         <dependency>
           <groupId>org.springframework.boot</groupId>
           <artifactId>spring-boot-cache</artifactId>
@@ -263,7 +266,7 @@
           <artifactId>spring-boot-web-server</artifactId>
           <optional>true</optional>
         </dependency>
-        <!-- so that migrations run before the table of seeds is used -->
+        <!-- Needed so that database migrations run before the table of seed addresses is used. -->
         <dependency>
           <groupId>org.springframework.boot</groupId>
           <artifactId>spring-boot-sql</artifactId>

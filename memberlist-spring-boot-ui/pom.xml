@@ -27,7 +27,7 @@
       <artifactId>spring-boot-autoconfigure</artifactId>
     </dependency>
     <dependency>
-      <!-- to learn whether the endpoint has taken the page's path -->
+      <!-- Needed to detect that the actuator endpoint is mapped to the same path as the live page. -->
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-actuator</artifactId>
       <optional>true</optional>

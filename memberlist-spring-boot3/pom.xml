@@ -29,7 +29,10 @@
     </dependencies>
   </dependencyManagement>
 
-  <!-- All are provided, because applications on Spring Boot 4 have this module too. The starter's tests cover it. -->
+  <!--
+    All dependencies have the scope "provided", because applications on Spring Boot 4 also get this module. The starter's
+    tests cover the module.
+  -->
   <dependencies>
     <dependency>
       <groupId>io.memberlist</groupId>

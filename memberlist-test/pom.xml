@@ -30,7 +30,7 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <!-- applications have this module in scope test, and with it what their tests are written with -->
+    <!-- JUnit and AssertJ have compile scope here. Applications add this module in test scope, and get both for their tests. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>

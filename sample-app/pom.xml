@@ -41,7 +41,7 @@
       <groupId>org.springframework.cloud</groupId>
       <artifactId>spring-cloud-starter-loadbalancer</artifactId>
     </dependency>
-    <!-- with it, Spring Cloud repeats a failed call on another instance -->
+    <!-- With Spring Retry, Spring Cloud retries a failed call on another instance. -->
     <dependency>
       <groupId>org.springframework.retry</groupId>
       <artifactId>spring-retry</artifactId>
@@ -65,7 +65,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- gossip mostly waits -->
+          <!-- Two JVMs in parallel, because the tests mostly wait for gossip. -->
           <forkCount>2</forkCount>
         </configuration>
       </plugin>
@@ -109,7 +109,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- the page in a real browser: src/browser/java -->
+    <!-- Adds the tests in src/browser/java, which open the live page in a real browser. -->
     <profile>
       <id>browser</id>
       <activation>
@@ -165,9 +165,9 @@
           <plugin>
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
-              <!-- browsers mostly wait -->
+              <!-- Three JVMs in parallel, because browser tests mostly wait. -->
               <forkCount>3</forkCount>
-              <!-- which happens to begin with the longest -->
+              <!-- Alphabetical order happens to start the slowest test first. -->
               <runOrder>alphabetical</runOrder>
             </configuration>
           </plugin>

@@ -19,7 +19,7 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.install.skip>true</maven.install.skip>
     <maven.source.skip>true</maven.source.skip>
-    <!-- The application's dependencies are not ours to choose -->
+    <!-- Skips the dependency rules, because we do not control the test application's transitive dependencies. -->
     <enforcer.skip>true</enforcer.skip>
   </properties>
 

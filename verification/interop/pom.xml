@@ -32,7 +32,7 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- only so that its executable jar is built before: nothing of it is on the class path -->
+    <!-- Only makes Maven build the sample's executable jar first. It adds nothing to the class path. -->
     <dependency>
       <groupId>io.memberlist</groupId>
       <artifactId>sample-app</artifactId>
@@ -75,7 +75,7 @@
         <configuration>
           <systemPropertyVariables>
             <spring-boot.version>${spring-boot.version}</spring-boot.version>
-            <!-- the command line, which is on the class path to be started, brings another one -->
+            <!-- Selects Logback, because the CLI, which tests start from the class path, brings a second SLF4J provider. -->
             <slf4j.provider>ch.qos.logback.classic.spi.LogbackServiceProvider</slf4j.provider>
             <slf4j.internal.verbosity>WARN</slf4j.internal.verbosity>
           </systemPropertyVariables>

@@ -19,7 +19,7 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.install.skip>true</maven.install.skip>
     <maven.source.skip>true</maven.source.skip>
-    <!-- Spring Boot manages the libraries of this version, but an imported BOM manages no plugins -->
+    <!-- The Kotlin version that Spring Boot manages, repeated for the plugin because an imported BOM manages no plugins. -->
     <kotlin.version>2.4.21</kotlin.version>
     <!-- a daemon would outlive the build -->
     <kotlin.compiler.daemon>false</kotlin.compiler.daemon>

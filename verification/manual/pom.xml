@@ -43,7 +43,7 @@
       <artifactId>spring-cloud-starter-loadbalancer</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- with it, Spring Cloud repeats a failed call on another instance -->
+    <!-- With Spring Retry, Spring Cloud retries a failed call on another instance. -->
     <dependency>
       <groupId>org.springframework.retry</groupId>
       <artifactId>spring-retry</artifactId>
@@ -65,7 +65,7 @@
       <artifactId>spring-websocket</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Only its interceptors: without Spring Boot's module for it, nothing is auto-configured. -->
+    <!-- Only for Spring Security's message interceptors. Without Spring Boot's security module, nothing is auto-configured. -->
     <dependency>
       <groupId>org.springframework.security</groupId>
       <artifactId>spring-security-messaging</artifactId>
@@ -102,7 +102,7 @@
       <artifactId>narayana-jta</artifactId>
       <version>7.3.4.Final</version>
       <scope>test</scope>
-      <!-- stores that the test does not use; Spring Boot would configure Infinispan in other tests -->
+      <!-- Excludes transaction stores that the test does not use. Spring Boot would configure Infinispan in other tests. -->
       <exclusions>
         <exclusion>
           <groupId>org.infinispan</groupId>
@@ -140,7 +140,7 @@
       <artifactId>context-propagation</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- for a row of the README -->
+    <!-- For ReadmeTableTest, which checks what the README says about Spring Cloud Bus. -->
     <dependency>
       <groupId>org.springframework.cloud</groupId>
       <artifactId>spring-cloud-bus</artifactId>
@@ -220,13 +220,13 @@
           <artifactId>spring-boot-starter-webmvc</artifactId>
           <scope>test</scope>
         </dependency>
-        <!-- for a recipe; Spring Boot 3.5 would start a scheduler in every test -->
+        <!-- For QuartzTest. Only on Spring Boot 4, because 3.5 would start a Quartz scheduler in every test. -->
         <dependency>
           <groupId>org.quartz-scheduler</groupId>
           <artifactId>quartz</artifactId>
           <scope>test</scope>
         </dependency>
-        <!-- last, because its jar contains copies of libraries and a logger of its own -->
+        <!-- The CLI comes late on the class path, because its shaded jar contains copies of libraries and its own logger. -->
         <dependency>
           <groupId>io.memberlist</groupId>
           <artifactId>memberlist-cli</artifactId>

@@ -16,7 +16,7 @@
   <properties>
     <module.name>io.memberlist.research</module.name>
     <test.jvm>${simulation.jvm}</test.jvm>
-    <!-- the command line needs this module, but its tests wait for -Dfull -->
+    <!-- This module is built by default because the CLI needs it, but its tests run only with -Dfull. -->
     <maven.test.skip>true</maven.test.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
@@ -79,7 +79,7 @@
       <artifactId>jackson-databind</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- the peers on the JVM that the figures compare with -->
+    <!-- Other JVM clustering libraries, which the benchmarks compare with. -->
     <dependency>
       <groupId>com.hazelcast</groupId>
       <artifactId>hazelcast</artifactId>
