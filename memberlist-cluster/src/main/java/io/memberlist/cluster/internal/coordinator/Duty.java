@@ -85,7 +85,7 @@ final class Duty {
 
   /**
    * Resets the election state and discards the pending due times when the node stops. The job stays
-   * registered.
+   * added.
    */
   void end() {
     begun = false;

@@ -16,7 +16,10 @@ enum Phase {
    * next to get it.
    */
   UNANNOUNCED,
-  /** The holder has stepped down gracefully, and no instance has taken over yet. */
+  /**
+   * The holder has stepped down gracefully, and no instance has taken over yet. Unlike after a
+   * failure, it is known what has run, so work is kept for the next holder.
+   */
   HAND_OVER,
   /**
    * No instance holds the duty: the holder has failed, there are too few instances, or nobody took

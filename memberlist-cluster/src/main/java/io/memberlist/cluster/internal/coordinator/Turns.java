@@ -38,7 +38,7 @@ final class Turns {
 
     /**
      * Whether the call arrived during an on-demand run or the run of another deferred call. It then
-     * runs as soon as that run ends, instead of waiting for a full period.
+     * runs after that run ends, without waiting for a full period.
      */
     final boolean behindRun;
 

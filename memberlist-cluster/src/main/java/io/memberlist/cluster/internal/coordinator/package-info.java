@@ -2,8 +2,8 @@
  * Elects the coordinator, and the instance that runs each job. There is one {@code Duty} for the
  * coordinator role, and one for each job that this instance has added. A duty's {@code Line} ranks
  * the candidates, its {@code Succession} decides who holds it, and its {@code DueTimes} and {@code
- * Turns} decide what runs. Instances with the same jobs rank the same in every line, so one of them
- * holds all duties.
+ * Turns} decide what runs. Instances with the same jobs are in the same order in every line, so one
+ * of them holds all duties.
  *
  * <p>{@link io.memberlist.cluster.internal.coordinator.Election} receives the channel's events, and
  * takes all duties through the same steps. Unless a class says otherwise, its use is serialized
@@ -28,6 +28,8 @@
  *   <li><i>Hand-over</i>: the holder steps down, waits for its running work (<i>drains</i>), and
  *       then releases the duty.
  *   <li><i>Settle time</i>: the wait before taking a duty that was not handed over.
+ *   <li><i>Quorum</i>: an instance has it if it reaches {@code minMembers} instances, itself
+ *       included (a <i>majority</i>), and awaits no confirmation from its peers, as after a pause.
  *   <li><i>Status</i>: the message with an instance's claims and latest known runs. A {@code
  *       question} is a status request, and a peer is {@code unheard} until its first status
  *       arrives.

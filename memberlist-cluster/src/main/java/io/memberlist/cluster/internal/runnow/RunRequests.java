@@ -137,8 +137,8 @@ public final class RunRequests implements ChannelHandler, NodeWatcher {
 
   /**
    * Sends the request to the given instance, or runs the job directly if that is this instance. A
-   * message to itself could not be exempted from the trust check, because anybody can forge the
-   * sender's name.
+   * message to itself would be refused unless {@link #trusted}, and cannot be exempted from that
+   * check, because anybody could forge the sender's name.
    */
   private void send(Call call, String instance) {
     if (instance.equals(node.config().name())) {
