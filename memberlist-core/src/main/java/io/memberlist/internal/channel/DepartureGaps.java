@@ -15,13 +15,13 @@ final class DepartureGaps {
 
   /**
    * How long to wait after a member's leave or restart before checking whether this node was paused
-   * or unreachable. The node may learn of the change before it detects its own outage.
+   * or unreachable. The node may learn of the change before it detects its own absence.
    */
   static final long FIND_OUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
    * If this node learns of a leave within this time after being paused or unreachable, the member
-   * may have left during that outage.
+   * may have left during that absence.
    */
   private static final long CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(10);
 

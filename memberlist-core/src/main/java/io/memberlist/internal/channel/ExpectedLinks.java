@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class ExpectedLinks {
 
-  /** The maximum number of awaited links. A further link times out at once, as possible loss. */
+  /** The maximum number of awaited links. A further one times out at once, which reports a gap. */
   static final int MAX_LINKS = 1024;
 
   /**

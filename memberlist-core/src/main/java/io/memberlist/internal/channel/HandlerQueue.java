@@ -130,16 +130,16 @@ final class HandlerQueue {
 
   /** Queues a gap, which is logged and counted when the handler is told. */
   void addGap(Gap gap, Level level, String reason) {
-    // Loss on this internal channel needs no report: other members send its messages again when
-    // this node becomes reachable again.
+    // Lost introductions (see LossReporter) need no gap: the member that forwarded them sends them
+    // again when it sees this node return from being suspected or dead.
     if (!name.equals(LossReporter.INTRODUCTIONS)) {
       addGap(() -> tell(gap, level, reason));
     }
   }
 
   /**
-   * Queues a notice of possible message loss for a departed member that has no link to this node.
-   * The notice is skipped if the handler says that the member does not send on this channel.
+   * Queues a notice of possible message loss for a departed or restarted member that has no link on
+   * this channel. It is skipped if the handler says that the member does not send on the channel.
    */
   void addDeparture(Node member, String reason) {
     addGap(

@@ -26,9 +26,7 @@ final class LossReporter {
   static final String REPORTS = "memberlist.witness";
   static final String INTRODUCTIONS = "memberlist.introductions";
 
-  /**
-   * How many member outages, and how many links, are remembered. The oldest are forgotten first.
-   */
+  /** The most entries in {@link #absences} and in {@link #links}. The oldest are evicted first. */
   static final int MOST_REMEMBERED = 1024;
 
   /**

@@ -71,9 +71,7 @@ final class MemberPolling {
     }
   }
 
-  /**
-   * Notes a message for all members or a filtered group. After a leave, this keeps polling going.
-   */
+  /** Notes a broadcast message. After a leave, this keeps polling going. */
   void messageSent() {
     if (left) {
       sent = true;
@@ -99,9 +97,7 @@ final class MemberPolling {
     }
   }
 
-  /**
-   * Picks the next alive member round-robin, so that an unresponsive member fails only one poll.
-   */
+  /** Picks the next alive member round-robin, so that an unresponsive one cannot fail all polls. */
   private Optional<Node> nextMember() {
     var alive = host.allNodes().stream().filter(node -> node.state() == NodeState.ALIVE).toList();
     if (alive.isEmpty()) {

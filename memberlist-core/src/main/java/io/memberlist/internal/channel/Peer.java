@@ -26,9 +26,7 @@ final class Peer {
   /** Two clocks are taken to differ in speed by at most one part in this many. */
   private static final int DRIFT_DIVISOR = 500;
 
-  /**
-   * A process that has left, and then answers nothing for this long, is assumed to have stopped.
-   */
+  /** A process that has left, and then answers nothing for this long, counts as stopped. */
   private static final long STOPPED_AFTER_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   /**

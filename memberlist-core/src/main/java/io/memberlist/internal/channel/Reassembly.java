@@ -5,9 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reassembles whole messages from parts of a link's bytes, which may be reordered or duplicated.
- */
+/** Turns the parts of a link's byte stream, even if reordered or duplicated, into messages. */
 final class Reassembly {
 
   /** How far beyond the first missing byte a sender may go with packets. */

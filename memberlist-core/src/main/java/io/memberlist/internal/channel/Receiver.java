@@ -315,8 +315,8 @@ final class Receiver {
     if (++link.quietTicks < (senderLeft ? MAX_QUIET_TICKS_AFTER_LEAVE : limit)) {
       return true;
     }
-    // A frame that arrives after this time-out suggests that the link's session still runs, so
-    // forget the answer that said otherwise.
+    // Forget that another session has answered for the sender's name: if a frame still reopens the
+    // link after this time-out, that answer was probably outdated, and the sender is asked again.
     link.superseded = false;
     fail(link, senderLeft ? "it left without confirming its last message" : "it has fallen silent");
     return false;

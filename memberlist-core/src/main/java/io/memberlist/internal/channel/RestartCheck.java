@@ -23,8 +23,9 @@ final class RestartCheck {
   private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * A restart is attributed to this node's outage only if the new session began less than this long
-   * after the check. For a later restart, this node sees the old process leave or be declared dead.
+   * After this node was paused or unreachable, it checks its senders, and reports new sessions that
+   * began up to this long after that check. For a later restart, it is assumed to have seen the old
+   * process leave or be declared dead.
    */
   private static final long LATEST_START_NANOS = TimeUnit.SECONDS.toNanos(10);
 
