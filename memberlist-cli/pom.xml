@@ -25,7 +25,7 @@
       <groupId>io.memberlist</groupId>
       <artifactId>memberlist-simulator</artifactId>
     </dependency>
-    <!-- Optional, so that users need not resolve it: this module is not published, but is shaded into the CLI's jar. -->
+    <!-- memberlist-research is not published, but shaded into the CLI's jar. It is optional, so users need not resolve it. -->
     <dependency>
       <groupId>io.memberlist</groupId>
       <artifactId>memberlist-research</artifactId>

@@ -22,7 +22,7 @@
   </properties>
 
   <dependencies>
-    <!-- the command line logs -->
+    <!-- Excludes Spring Boot's logging, here and from the actuator, because the CLI brings its own SLF4J provider. -->
     <dependency>
       <groupId>io.memberlist</groupId>
       <artifactId>memberlist-spring-boot-starter-test</artifactId>
@@ -41,7 +41,7 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- a part of the command line that does not come with it until that is a jar -->
+    <!-- The CLI needs this dependency but declares it optional, so it is missing until the CLI's shaded jar is built. -->
     <dependency>
       <groupId>io.memberlist</groupId>
       <artifactId>memberlist-research</artifactId>

@@ -13,8 +13,8 @@ import java.util.Map;
 final class Counters {
 
   /**
-   * The last known eviction from one cache in one session of a sender, from its start to its
-   * shutdown.
+   * The last known eviction from one cache, within one numbered sequence of a sender's evictions. A
+   * restart of the sender begins a new sequence.
    *
    * @param ended whether the sender has stopped or failed, so that no more evictions are expected
    */

@@ -453,8 +453,8 @@ public final class EvictionChannel implements AutoCloseable {
     }
 
     /**
-     * Resets the numbering of evictions already at shutdown, because after a restart an eviction
-     * may be sent before {@link #started} is called.
+     * Resets the numbering of evictions. {@link #started} does so too, but after a restart an
+     * eviction may be sent before that call.
      */
     @Override
     public void stopping() {

@@ -35,9 +35,7 @@ final class EvictionQueues {
   }
 
   private static final class Cache {
-    /**
-     * The completion callbacks of the received clears that the next clear of this cache satisfies.
-     */
+    /** The callbacks of the received clear requests that wait for the next actual clear. */
     final List<Runnable> due = new ArrayList<>();
 
     long clearedAt;

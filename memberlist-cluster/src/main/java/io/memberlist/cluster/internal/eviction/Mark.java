@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * <pre> run (8) | number (8) | age (8) | flags (1) </pre>
  *
  * @param ageNanos a lower bound on the time between sending the eviction and sending the event
- * @param ownOnly whether the sender keeps its evictions from other applications; bit 0 of the flags
+ * @param ownOnly whether the sender's evictions go to no other application; bit 0 of the flags
  */
 record Mark(Id id, long ageNanos, boolean ownOnly) {
 

@@ -32,7 +32,8 @@
  *   <li><i>sequence</i> ({@code run} in identifiers): consecutively numbered evictions of one
  *       sender. Each session begins a new sequence.
  *   <li><i>gap</i>: a channel's notice that messages may have been lost.
- *   <li><i>silence</i>: a period in which this node heard from no other member.
+ *   <li><i>silence</i>: three or more probe intervals in which this node heard from none of at
+ *       least two other members.
  *   <li><i>counter</i>: the number and time of a sender's last known eviction from one cache.
  *   <li><i>report</i>: a message that passes on a counter of a sender that has stopped or failed.
  *   <li><i>mark</i>: the ID and age of a sender's latest eviction, attached to an event.

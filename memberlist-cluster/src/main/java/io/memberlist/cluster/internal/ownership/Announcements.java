@@ -88,8 +88,7 @@ final class Announcements {
     var before = local;
     local = members.remove(node.config().name());
     if (local != null && before != null && local.incarnation() != before.incarnation()) {
-      // A new incarnation may mean that peers declared this node dead and stopped sending it
-      // updates.
+      // A new incarnation may mean that peers declared this node dead and stopped updating it.
       askAll();
     }
     members.keySet().forEach(name -> peers.computeIfAbsent(name, key -> new Peer()));

@@ -39,7 +39,10 @@ final class Announcer {
     return heldBack ? QuorumGuard.TICK : Duration.ZERO;
   }
 
-  /** Resets the limit of one roster update per tick, and returns whether an update is waiting. */
+  /**
+   * Called every 200 ms to allow one more change of the announced set of instances. Returns whether
+   * a change is waiting.
+   */
   boolean tick() {
     renewed = false;
     return heldBack;

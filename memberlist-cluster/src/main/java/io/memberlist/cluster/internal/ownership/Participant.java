@@ -130,8 +130,7 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
     }
     boolean untold = !decision.share.isEmpty() || notifier.isDue();
     if (!value && !closed && !channel.isRunning() && untold) {
-      // A failed node runs no more tasks, so tell the listener on this thread that the keys are
-      // lost.
+      // A failed node runs no more tasks, so tell the listener of the lost keys on this thread.
       decision = Decision.NONE;
       notifier.deliverNow();
     }
@@ -157,8 +156,7 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
     ready = false;
     announced = false;
     peers.clear();
-    // Force a read of the member list: after a restart, its version may equal the old one by
-    // chance.
+    // Force a read of the member list, whose version may repeat after a restart.
     membershipVersion = -1;
     decide();
     quorum.started();

@@ -87,8 +87,8 @@ final class Workers {
 
   /**
    * If called from one of this pool's tasks, exempts that task from the concurrency limit until
-   * {@code request} completes. Otherwise tasks that wait for their own requests could occupy all
-   * the workers that are needed to complete those requests.
+   * {@code request} completes. Without the exemption, tasks that wait for their own requests could
+   * occupy all the workers that are needed to complete those requests.
    */
   void makeRoomUntil(CompletableFuture<?> request) {
     var turn = current.get();

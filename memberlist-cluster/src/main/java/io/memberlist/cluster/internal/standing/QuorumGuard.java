@@ -41,9 +41,7 @@ public final class QuorumGuard {
     /** Called when {@link #isConfirmed} or {@link #hasMajority} has changed. */
     void standingChanged();
 
-    /**
-     * Called every {@link #TICK}, so that the implementation needs no periodic timer of its own.
-     */
+    /** Called every {@link #TICK}, so that the feature needs no periodic timer of its own. */
     default void tick() {}
   }
 
