@@ -27,7 +27,7 @@ final class MemberPolling {
    */
   private static final long REST_AFTER_NANOS = SECONDS.toNanos(60);
 
-  /** How many members a stopping node tries, and how long it waits for each. */
+  /** How many members are polled at most just before shutdown, and how long each may take. */
   private static final int LAST_ATTEMPTS = 4;
 
   private static final long ATTEMPT_NANOS = MILLISECONDS.toNanos(500);
@@ -61,8 +61,8 @@ final class MemberPolling {
   }
 
   /**
-   * Makes polling continue from the leave until the shutdown, even if nothing is sent. This is for
-   * callers that know that the shutdown follows soon.
+   * Makes this node poll for new members from its leave until its shutdown, instead of pausing
+   * after a minute without broadcasts. This is for callers that will shut the node down soon.
    */
   void neverRest() {
     mayRest = false;

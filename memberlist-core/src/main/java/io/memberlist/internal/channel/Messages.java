@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 
-/** Whole messages as they stand in a link's byte stream: each after its length in four bytes. */
+/** A slice of a byte array that holds whole messages, each preceded by its four-byte length. */
 final class Messages implements Iterable<byte[]> {
 
   static final int PREFIX_BYTES = Integer.BYTES;

@@ -25,8 +25,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link Channel} that an application holds. It gets a new handler queue for each session of
- * the node.
+ * The {@link Channel} that an application holds. It outlives restarts of the node: at each start,
+ * it gets a new queue for the calls to its message handler.
  */
 final class OpenChannel implements Channel {
 
@@ -354,7 +354,10 @@ final class OpenChannel implements Channel {
     return requireRunning().host.random();
   }
 
-  /** Implements {@link Fingerprint}. */
+  /**
+   * Returns whether the member runs the Go memberlist, which unlike this library compresses even
+   * its acks over TCP. This implements {@link Fingerprint}.
+   */
   boolean isGoProgram(Node member) throws IOException {
     var session = requireRunning();
     var answer = session.pings().compressesAck(member);

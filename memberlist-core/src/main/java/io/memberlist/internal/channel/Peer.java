@@ -35,7 +35,7 @@ final class Peer {
    */
   private static final long FASTEST_START_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-  /** Whether a peer has channels. */
+  /** Whether a peer's software supports the channel protocol. */
   enum Support {
     UNKNOWN,
     CHANNELS,
@@ -70,7 +70,7 @@ final class Peer {
   long listedAt = Link.NEVER;
   volatile long heardAt = Link.NEVER;
 
-  /** When the peer last announced that it is alive, as a new process does. */
+  /** When the peer last announced that it is alive, which may mean that it has restarted. */
   long aliveAt = Link.NEVER;
 
   /** When the peer last changed in the member table, was heard, or was addressed by name. */
@@ -110,20 +110,22 @@ final class Peer {
   private long newsAt = Link.NEVER;
 
   /**
-   * When an answer from a new session was ignored as too slow to give its start time. It is reset
-   * to {@code Long.MAX_VALUE} when an answer is accepted, or a ping sent since then is answered.
+   * When an answer was ignored because its round trip was too long to compute the peer's start time
+   * from its uptime. It is reset to {@code Long.MAX_VALUE} when an answer is accepted, or a ping
+   * sent since then is answered.
    */
   private long ignoredAt = Long.MAX_VALUE;
 
   /**
-   * The longest round trip for which a new session's first answer is accepted. The limit doubles
-   * after each round trip that exceeds it, so that a slow peer is accepted eventually.
+   * The longest round trip that is accepted for computing a peer's start time from its uptime. The
+   * limit doubles after each round trip that exceeds it, so that a slow peer is accepted
+   * eventually.
    */
   private long patience = PROMPT_ANSWER_NANOS;
 
   /**
-   * The latest answer that was ignored as too slow. Its bound on the session's start time is still
-   * used if it is tighter than that of a later answer.
+   * The latest answer whose round trip was too long to tell exactly when the peer started. It still
+   * gives an earliest possible start time, which is used if a later answer gives a looser bound.
    */
   private @Nullable Answer slowAnswer;
 
@@ -194,7 +196,10 @@ final class Peer {
     return answer != null && answer.session == bySession && answer.askedAt >= since;
   }
 
-  /** Returns whether a new session has answered, but too slowly to tell when it began. */
+  /**
+   * Returns whether a faster answer is needed from the peer, because a round trip was too long to
+   * compute the peer's start time from its uptime.
+   */
   boolean awaitsPromptAnswer() {
     return ignoredAt != Long.MAX_VALUE;
   }
@@ -208,9 +213,9 @@ final class Peer {
   }
 
   /**
-   * Updates the peer's session id, start time and support for channels from a receipt. Returns
-   * false if the receipt is ignored, or only confirms the known session without completing a
-   * requested check for a restart.
+   * Updates the peer's session id, start time and support for channels from its answer to a ping.
+   * Returns true if the caller must act on it: the session is new, the support has been determined,
+   * or a requested check for a restart is complete. Outdated or too slow answers return false.
    */
   boolean identify(Receipt receipt, long sentAt, long now) {
     boolean plain = receipt.status() == Status.NO_CHANNELS;
@@ -232,8 +237,8 @@ final class Peer {
     if (!sameSession && !plain && now - sentAt > patience) {
       slowAnswer = new Answer(receipt.session(), sentAt, earliestStart);
       ignoredAt = Math.min(ignoredAt, now);
-      // The answer is too slow to give the session's start time. Either node may have been paused,
-      // so the next ping may be faster.
+      // The round trip was too long to compute the peer's start time from its uptime. Wait for the
+      // next answer, which may be faster if one of the two nodes was only paused.
       return false;
     }
     ignoredAt = Long.MAX_VALUE;
@@ -269,8 +274,9 @@ final class Peer {
       session = receipt.session();
       startedAfter = earliestStart;
       startedBefore = now - receipt.uptime() + drift;
-      // Estimate when the previous process stopped from its last receipt. Later receipts may have
-      // been lost, so the estimate is at most STOPPED_AFTER_NANOS before the new session's start.
+      // Assume that the peer's previous process stopped soon after its last answer (stoppedAt).
+      // Later answers may have been lost, so also assume that it ran at least until
+      // STOPPED_AFTER_NANOS before the new process started.
       long endedBefore = Math.max(stoppedAt, startedBefore - STOPPED_AFTER_NANOS);
       predecessorEndedBefore =
           handedOver ? Math.min(startedBefore - FASTEST_START_NANOS, endedBefore) : startedBefore;

@@ -13,8 +13,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends frames in pings, and matches the acks with them. The sequence numbers have their top bit
- * set, which those of probes never have.
+ * Sends channel data (frames) inside pings, and matches each ack to its ping by sequence number.
+ * These numbers have their top bit set, so they never collide with those of the failure detector's
+ * pings.
  */
 final class Pings {
 
@@ -61,7 +62,9 @@ final class Pings {
     host.sendPacket(to, seqNo, frame.encode());
   }
 
-  /** Handles an ack, whose frame is empty if the peer has no channels. */
+  /**
+   * Passes an ack to its ping's callback. The frame is empty if the peer does not support channels.
+   */
   void acked(int seqNo, byte[] frame) {
     Unanswered ping;
     synchronized (this) {

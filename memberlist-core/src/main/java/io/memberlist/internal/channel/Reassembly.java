@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 /** Turns the parts of a link's byte stream, even if reordered or duplicated, into messages. */
 final class Reassembly {
 
-  /** How far beyond the first missing byte a sender may go with packets. */
+  /** How many bytes a sender's packets may run ahead of the first byte that the receiver lacks. */
   static final int WINDOW_BYTES = 256 * 1024;
 
-  /** The approximate memory of a part that has arrived early, without its bytes. */
+  /** The approximate memory overhead of buffering one out-of-order part, besides its payload. */
   private static final int PART_BYTES = 128;
 
   /** Receives the stream's messages in order. */
@@ -22,7 +22,7 @@ final class Reassembly {
     void tooLarge(long length);
   }
 
-  /** The memory that all links of a node may use for incomplete messages and early parts. */
+  /** The memory that a node may use in total for incomplete messages and out-of-order data. */
   static final class Budget {
     private final long limit;
     private long used;
@@ -177,7 +177,7 @@ final class Reassembly {
     incomplete = null;
   }
 
-  /** Frees all memory. An incomplete message is lost, so the caller must report a gap. */
+  /** Frees all buffers. A partly received message is lost, so the caller must report the loss. */
   void release() {
     dropEarlyParts();
     if (incomplete != null) {

@@ -20,8 +20,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The receiving ends of all links of a node. It answers data frames on the thread that received
- * them, and reports a gap when a sender goes away without having closed its link.
+ * Receives a node's channel messages, on one link (an ordered byte stream) per sender and channel.
+ * It acknowledges data on the thread that received it, and reports possible message loss when a
+ * sender goes away without having closed its link.
  */
 final class Receiver {
 
@@ -54,8 +55,9 @@ final class Receiver {
   private static final int MAX_QUIET_TICKS_AFTER_LEAVE = 7;
 
   /**
-   * For up to this long after a link has ended, news that its sender is gone causes no further gap
-   * on that channel. Later news is assumed to be about a new process with the same name.
+   * For this long after a link has closed or failed, news that its sender is dead or has left is
+   * not reported as message loss, because the channel's handler knows already. Later news is
+   * assumed to be about a new process with the same name.
    */
   private static final long VERDICT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -146,9 +148,9 @@ final class Receiver {
   }
 
   /**
-   * Registers a new or reopened link, and has its sender asked for its current session id. A
-   * stalled relay may deliver a frame long after the sender has restarted. The link must then be
-   * reported as failed, and only the sender's answer can show that.
+   * Registers a new or reopened link, and queues a check of whether its sender has restarted. A
+   * stalled relay may have delivered this link's frame long after such a restart. The link must
+   * then be reported as failed, and only asking the sender can reveal that.
    */
   private void verifySender(InboundLink link) {
     bySender.computeIfAbsent(link.sender, sender -> new LinkedHashSet<>()).add(link);
@@ -201,9 +203,7 @@ final class Receiver {
     bySender.values().removeIf(Set::isEmpty);
   }
 
-  /**
-   * Reports a gap to a newly opened channel for the messages that were skipped before it opened.
-   */
+  /** Tells a newly opened channel's handler if messages arrived too early and were discarded. */
   void opened(HandlerQueue handlerQueue) {
     synchronized (this) {
       for (var link : links.values()) {
@@ -256,8 +256,9 @@ final class Receiver {
    * Returns whether the sender has a link on the channel that is open or has ended recently. Such a
    * link tells the handler of the sender's failure or shutdown, so no other report is needed.
    *
-   * @param successor the sender's new session id after a restart, or 0. A link of that session
-   *     counts only if its first frame ended an older link on the channel.
+   * @param successor the session id of the sender's new process after a restart, or 0. A link from
+   *     that process counts only if its arrival has already reported the old process as failed on
+   *     this channel.
    */
   synchronized boolean hasLinkFrom(String sender, String channel, long successor) {
     long since = host.uptime() - VERDICT_NANOS;
@@ -270,8 +271,9 @@ final class Receiver {
   }
 
   /**
-   * Handles a member's answer with its current session id, to a ping sent at {@code askedAt}. Links
-   * of its other sessions fail at once, or are left to time out if they have had a frame since.
+   * Handles a member's answer to a ping sent at {@code askedAt}. A link whose session id is not
+   * {@code current} dates from before a restart of the member, so it fails at once. But if it has
+   * had a frame since the ping, the answer may be outdated, and the link is left to time out.
    */
   void sessionAnswered(String name, long current, long askedAt) {
     synchronized (this) {
@@ -315,8 +317,8 @@ final class Receiver {
     if (++link.quietTicks < (senderLeft ? MAX_QUIET_TICKS_AFTER_LEAVE : limit)) {
       return true;
     }
-    // Forget that another session has answered for the sender's name: if a frame still reopens the
-    // link after this time-out, that answer was probably outdated, and the sender is asked again.
+    // Clear the mark that the sender has restarted. If a frame still arrives on this link after the
+    // time-out, the mark was probably wrong, and clearing it lets this node check again.
     link.superseded = false;
     fail(link, senderLeft ? "it left without confirming its last message" : "it has fallen silent");
     return false;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Whom a message is for. Consecutive messages for equal recipients share a chunk. */
+/** Whom a message is for. Consecutive messages for equal recipients are stored together. */
 sealed interface Recipients {
 
   /** The members with these names. */

@@ -6,9 +6,9 @@ import java.util.ArrayDeque;
 
 /**
  * Limits the rate of one kind of transmission (such as retransmissions, or attempts through a
- * relay) for all peers together. Each attempt occupies a slot for as long as this node may take to
- * read the answer, so a healthy node makes thousands a second, and an overloaded node a few. The
- * sender's lock guards it.
+ * relay) for all peers together. It allows a number of attempts per time window. When this node
+ * processes answers late, the number shrinks and the window grows, so a healthy node makes
+ * thousands of attempts a second, and an overloaded node a few. The sender's lock guards it.
  */
 final class RepairBudget {
 

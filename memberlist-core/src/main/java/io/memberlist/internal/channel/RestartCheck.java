@@ -17,15 +17,15 @@ import org.jspecify.annotations.Nullable;
 final class RestartCheck {
 
   /**
-   * The minimum time between checks of all members. After a pause, this node notices both the pause
-   * and the suspicions against it, and one check covers them all.
+   * The minimum time between checks of all members. One pause of this node triggers several: when
+   * it notices the pause, and whenever it learns that others suspected it. One check is enough.
    */
   private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * After this node was paused or unreachable, it checks its senders, and reports new sessions that
-   * began up to this long after that check. For a later restart, it is assumed to have seen the old
-   * process leave or be declared dead.
+   * When this node recovers from a pause or network outage, it checks members for restarts. A
+   * restart up to this long after that check is still reported as possible message loss. For a
+   * later restart, this node is assumed to have seen the old process leave or be declared dead.
    */
   private static final long LATEST_START_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -37,8 +37,8 @@ final class RestartCheck {
   private final ChannelSession session;
 
   /**
-   * For each member in the member list, a time by which it was running; a session that began later
-   * reveals a restart. The map is filled only once a channel is open.
+   * For each alive or suspected member, a time at which it was already running. If its uptime shows
+   * a later start, it has restarted. The map is filled only once a channel is open.
    */
   private final Map<String, Long> startedBy = new ConcurrentHashMap<>();
 
@@ -94,8 +94,8 @@ final class RestartCheck {
   }
 
   /**
-   * Asks the members that may send on any channel for their session id and uptime, after this node
-   * was paused or unreachable.
+   * Checks whether members restarted while this node was paused or unreachable, by asking those
+   * that may send it messages for their session id and uptime.
    */
   void outOfTouch() {
     long now = session.host.uptime();
@@ -142,8 +142,9 @@ final class RestartCheck {
       return;
     }
     if (!wasAbsent(answer) && reportIfSuspected(name, answer)) {
-      // Keep startedBy, so that the restart is reported again if this node turns out to have been
-      // paused or unreachable itself. Some handlers act on the report only in that case.
+      // Leave the member's old start time in startedBy, so that its restart is reported again if
+      // this node later finds that it was paused or unreachable itself. Some channel handlers
+      // ignore the report unless they know of such an outage.
       return;
     }
     long now = session.host.uptime();

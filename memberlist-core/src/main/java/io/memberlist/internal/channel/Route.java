@@ -20,7 +20,8 @@ final class Route {
   static final long CONNECT_TIMEOUT_NANOS = MILLISECONDS.toNanos(1000);
 
   /**
-   * An unanswered packet counts as possibly queued for this multiple of the recent queueing delay.
+   * An unanswered packet may be delayed rather than lost until its age reaches this multiple of the
+   * recent queueing delay.
    */
   static final int PATIENCE_FACTOR = 4;
 
@@ -68,8 +69,8 @@ final class Route {
   }
 
   /**
-   * Returns the retransmission time-out without any allowance for queueing delay. A stopping node
-   * never adds such an allowance.
+   * Returns the lower bound of the retransmission time-out, which assumes no queueing delay. A node
+   * that has left or is shutting down always uses this bound.
    */
   private long shortestTimeout() {
     return Math.min(MIN_TIMEOUT_NANOS + 2 * roundTrip.low(), MAX_TIMEOUT_NANOS);
@@ -85,7 +86,10 @@ final class Route {
     return health.stopping ? shortestTimeout() : Math.max(shortestTimeout(), measured);
   }
 
-  /** Returns how long an unanswered packet may still be in a queue, judging by recent delays. */
+  /**
+   * Returns the age up to which an unanswered packet may be delayed rather than lost, judging by
+   * how late recent answers were.
+   */
   private long patience(long now) {
     long lateBy = Math.max(lateness.get(now), health.lateness(now));
     return health.stopping ? 0 : PATIENCE_FACTOR * lateBy;
@@ -108,7 +112,10 @@ final class Route {
     return Math.max(wait, Math.min(silence(now) / 4, MAX_BACKOFF_NANOS));
   }
 
-  /** Returns whether a packet may be in a queue. It is not if a later one has been answered. */
+  /**
+   * Returns whether an unanswered packet may be delayed in a queue rather than lost: it is recent,
+   * and no packet sent after it has been answered.
+   */
   boolean mayBeQueued(long sentAt, long now) {
     return newestAnsweredSentAt <= sentAt && now - sentAt < patience(now);
   }
@@ -122,7 +129,7 @@ final class Route {
     return silence(now) > Math.max(2 * timeout(now), patience(now));
   }
 
-  /** Returns whether packets have gone unanswered for so long that streams are tried. */
+  /** Returns whether UDP packets have gone unanswered for so long that TCP should be tried. */
   boolean isMute(long now) {
     return silence(now) > muteAfter(now);
   }

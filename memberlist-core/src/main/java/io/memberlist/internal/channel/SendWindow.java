@@ -10,7 +10,10 @@ final class SendWindow {
   private static final long MIN_BUSY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
   private static final long MAX_BUSY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-  /** The bytes of one packet. A segment without bytes carries only the link's offsets and state. */
+  /**
+   * The range of bytes that one packet carries. If it is empty, the packet only tells the receiver
+   * the sender's offsets and whether the link is active, idle or closed.
+   */
   static final class Segment {
     final long offset;
     final int length;
@@ -57,12 +60,13 @@ final class SendWindow {
   long nextStreamAt;
   boolean lastStreamFailed;
 
-  /** Until this time no packets are sent, to let a stream deliver the bytes first. */
+  /** Until this time no UDP packets are sent, to let a TCP stream deliver the same bytes first. */
   long packetsHeldUntil;
 
   /**
-   * Replaces {@link #packetsHeldUntil} once the stream has connected, since the stream is then more
-   * likely slow than blocked.
+   * The deadline that applies instead of {@link #packetsHeldUntil} once the TCP stream has
+   * connected. It allows for the whole transfer, as the stream is then more likely slow than
+   * blocked.
    */
   long packetsHeldIfConnected;
 

@@ -121,9 +121,7 @@ final class Sender {
     }
   }
 
-  /**
-   * Notes that a data frame has come from the named node, which therefore lives and has channels.
-   */
+  /** Notes that the named node has sent channel data, so it is running and supports channels. */
   void heardFrom(String name) {
     var peer = destinations.find(name);
     if (peer != null && (!peer.listed || peer.support == Support.NONE)) {
@@ -162,8 +160,8 @@ final class Sender {
 
   private void updatePeers(long now) {
     var name = host.localName();
-    // The member table gets a new local name before localName() returns it, so that change may have
-    // been applied to a remote peer. Apply it to the local peer now.
+    // When this node is renamed, the member table has the new name before localName() does, so the
+    // entry may have been mistaken for another node's. Apply it again, now as this node's own.
     if (!name.equals(localName)) {
       host.node(name).ifPresent(node -> updatePeer(node, now));
     }
@@ -196,8 +194,8 @@ final class Sender {
 
   /**
    * Returns the bytes that the slowest member has yet to confirm on the channel. This also wakes
-   * the send loop for queued receipts, so that a polling caller sees progress before the next
-   * timer.
+   * the send loop to process queued confirmations, or a polling caller would see no progress until
+   * the loop's timer fires.
    */
   long backlog(String channel) {
     if (!sendLoop.inputs.isEmpty()) {
@@ -266,7 +264,7 @@ final class Sender {
     unfinished.forEach(done -> done.cancel(false));
   }
 
-  /** Defers an action to the end of the current or next round. The caller holds the lock. */
+  /** Queues an action to run when the send loop next releases the lock. The caller holds it. */
   void afterUnlock(Runnable action) {
     afterUnlock.add(action);
   }

@@ -3,9 +3,9 @@ package io.memberlist.internal.channel;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 /**
- * Estimates how long streams to one peer take, and sizes their batches. Only the duration of
- * earlier streams lets a sender tell a slow stream from a blocked one, so batches begin small and
- * grow while they are delivered quickly.
+ * Estimates how long TCP streams to one peer take, and chooses the batch size: the bytes sent per
+ * stream. Only the duration of earlier streams lets a sender tell a slow stream from a blocked one,
+ * so batches begin small and grow while they are delivered quickly.
  */
 final class StreamPace {
 
@@ -13,12 +13,12 @@ final class StreamPace {
   private static final int FIRST_BATCH_BYTES = 32 * 1024;
   private static final int MIN_BATCH_BYTES = 16 * 1024;
 
-  /** The minimum time that a stream gets before its bytes are also sent in packets. */
+  /** The minimum time that a TCP stream gets to deliver its bytes before UDP is tried as well. */
   private static final long HEAD_START_NANOS = MILLISECONDS.toNanos(200);
 
   /**
-   * The target duration of a batch. It is short because a blocked stream holds back packets for
-   * twice the expected duration.
+   * How long one TCP stream should take to deliver its bytes (a batch). It is short because, if the
+   * stream hangs, the sender waits twice the expected time before it falls back to UDP.
    */
   private static final long BATCH_NANOS = MILLISECONDS.toNanos(1000);
 
@@ -28,8 +28,8 @@ final class StreamPace {
   private long connectNanos;
 
   /**
-   * The estimated time for a full batch. Like {@link #connectNanos}, it rises at once and falls
-   * slowly.
+   * The estimated time to deliver {@link #batchBytes} over one TCP stream. Like {@link
+   * #connectNanos}, it rises at once after a slow stream and falls gradually after fast ones.
    */
   private long batchNanos;
 

@@ -13,16 +13,17 @@ import org.jspecify.annotations.Nullable;
 final class StreamSender {
 
   /**
-   * The minimum time between a link's streams unless a full batch is waiting, because each stream
-   * leaves a closed connection behind in the operating system.
+   * The minimum time between a link's TCP streams, because each leaves a closed connection behind
+   * in the operating system. It does not apply if as many bytes are waiting as one stream may
+   * carry.
    */
   private static final long STREAM_INTERVAL_NANOS = MILLISECONDS.toNanos(10);
 
   private static final long STREAM_RETRY_NANOS = MILLISECONDS.toNanos(250);
 
   /**
-   * The maximum number of concurrent streams. It leaves half of the node's outgoing streams to
-   * probes, push/pulls and relaying.
+   * The maximum number of concurrent TCP streams for channel data. It leaves half of the node's
+   * outgoing connections for failure detection, state exchanges and relaying.
    */
   private static final int MAX_STREAMS = 32;
 
@@ -65,7 +66,8 @@ final class StreamSender {
       return now + (doubtful ? STREAM_RETRY_NANOS : STREAM_INTERVAL_NANOS);
     }
     if (!bulk && !route.streamsWork() && !trials.tryStart(now)) {
-      // No timer is needed: this is called again when the link's packet is due for retransmission.
+      // The rate limit forbids a stream now. No retry time is needed, because this method is called
+      // again when the link's unanswered packet is due for retransmission.
       return Long.MAX_VALUE;
     }
     if (bulk && !sendWindow.lastStreamFailed) {

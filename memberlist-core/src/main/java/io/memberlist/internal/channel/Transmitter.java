@@ -37,22 +37,27 @@ final class Transmitter {
   private static final int MIN_SEGMENT_BYTES = 64;
 
   /**
-   * How long a retransmission may be postponed while the receiver expects more frames. With one
-   * more time-out this is under 6 s, and a receiver reports message loss after 10 s of silence.
+   * How long the rate limit may postpone a retransmission to a receiver that expects more data.
+   * Even with one retransmission time-out added, the delay stays under 6 s, well below the 10 s of
+   * silence after which the receiver reports message loss.
    */
   private static final long MAX_POSTPONED_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  /** An overloaded node with at least this many busy links also rate-limits first transmissions. */
+  /**
+   * An overloaded node that is sending on at least this many links rate-limits new packets too, not
+   * only retransmissions.
+   */
   private static final int MANY_LINKS = 64;
 
   /**
-   * The interval at which links retry a rate-limited first transmission, all at the same moment.
+   * The interval at which links retry new packets that the rate limit has refused. All links retry
+   * at the same moment.
    */
   private static final long HOLD_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   /**
-   * The age at which a message is exempt from the rate limit on first transmissions. That is 10 s
-   * before the backlog would drop it.
+   * Once a message has waited this long, the rate limit on new packets no longer delays it, because
+   * 10 s later the sender would discard it as too old.
    */
   private static final long MAX_HELD_NANOS = TimeUnit.SECONDS.toNanos(50);
 
@@ -80,7 +85,10 @@ final class Transmitter {
     /** Signals that a receipt has established a peer's session id or its support for channels. */
     void identified(Peer peer);
 
-    /** Returns how many links have something to send, from 1 to {@code max}. */
+    /**
+     * Returns the number of links that have something to send, but at most {@code max}. It is at
+     * least 1 even if there are none, so that callers can divide by it.
+     */
     int busyLinks(int max);
 
     /** Returns the state (active, idle or closed) that the link's frames should announce now. */
@@ -183,9 +191,9 @@ final class Transmitter {
 
   /**
    * Returns whether the link's next new packet is subject to the rate limit of an overloaded node.
-   * If such nodes sent to all peers at once, the queues would grow until no receipt came in time,
-   * and retransmissions would keep them full. The first packet is exempt if the receiver expects
-   * more frames, because it would report the delay as message loss.
+   * If such nodes sent to all peers at once, the queues would grow until no ack came in time, and
+   * retransmissions would keep them full. A link with no packet in flight is exempt if its receiver
+   * expects more data, because that receiver would report the silence as message loss.
    */
   private boolean needsBudget(Link link, long end, boolean silent, long now) {
     if (!context.health().isOverloaded(now) || context.busyLinks(MANY_LINKS) < MANY_LINKS) {
@@ -223,8 +231,8 @@ final class Transmitter {
 
   /**
    * Returns whether a retransmission must bypass the rate limit, so that the receiver does not time
-   * out and report a loss. That does not apply if this node reads everything seconds late: it is
-   * then about to be declared dead, and more packets would only hasten that.
+   * out and report a loss. It is false if this node is so overloaded that it processes answers
+   * seconds late: the node is then about to be declared dead, and more packets would hasten that.
    */
   private boolean isUrgent(Link link, Segment segment, long now) {
     return link.sendWindow.receiverExpectsMore

@@ -12,22 +12,22 @@ import org.jspecify.annotations.Nullable;
 final class Waiters {
 
   /**
-   * A caller's wait. {@code done} is completed once {@code pending} matches no link of the peers
-   * that the sender waits for.
+   * One waiting caller. {@code pending} tests whether a link still lacks a confirmation that the
+   * caller needs. {@code done} completes once no link does, not counting peers that are gone.
    */
   private record Waiter(Predicate<Link> pending, CompletableFuture<@Nullable Void> done) {}
 
   private final List<Waiter> waiters = new ArrayList<>();
   private volatile boolean any;
 
-  /** Returns whether anybody was waiting after the latest round. Needs no lock. */
+  /** Returns whether any caller was waiting after the send loop's latest pass. Needs no lock. */
   boolean any() {
     return any;
   }
 
   /**
-   * Registers a future that completes when the chunks numbered up to {@code last} are no longer
-   * pending on the channel, or on all channels if it is null.
+   * Registers a future that completes when all chunks (groups of sent messages) numbered up to
+   * {@code last} have been confirmed or dropped. A null {@code channel} means all channels.
    */
   void forChunks(@Nullable String channel, long last, CompletableFuture<@Nullable Void> done) {
     Predicate<Link> pending =
