@@ -45,11 +45,13 @@ final class Attempts {
   }
 
   /**
-   * Returns whether the receipt is an ack without a frame from the relay itself, which means that a
-   * program without channels has replaced the relay. If so, this also updates the relay's state.
+   * Returns whether the relay answered with an ordinary ack instead of forwarding the frame. Its
+   * process has then been replaced by one that does not support channels, which this method records
+   * in the relay's {@code Peer}.
    */
   boolean isPlainAckOfRelay(Attempt attempt, Receipt receipt, long now) {
-    // A decoded receipt with this status describes the target, not the relay, so compare identity.
+    // Compare by identity: only the constant stands for an ordinary ack. An equal receipt that was
+    // decoded from the relay's answer means that the final receiver does not support channels.
     @SuppressWarnings("ReferenceEquality")
     boolean plainAck = receipt == Receipt.NO_CHANNELS;
     if (plainAck && attempt.relay != null && attempt.relay.identify(receipt, attempt.sentAt, now)) {

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
  * Limits the total size and the age of the chunks (batches of messages) that a sender keeps. The
  * oldest are dropped first; they are the ones that slow or unreachable members have not confirmed.
  *
- * <p>Recent chunks for all members or an audience stay in a <em>history</em> even when they are
- * confirmed, because the sender may not yet have heard of a member that has already joined.
+ * <p>Recent broadcasts stay in a <em>history</em> even when they are confirmed. They are replayed
+ * to members that had already joined, but that the sender discovers only later.
  */
 final class Backlog {
 
@@ -21,7 +21,10 @@ final class Backlog {
 
   static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-  /** The memory of a link's reference to a chunk, in a queue that may be half empty. */
+  /**
+   * The estimated memory of one entry in a link's queue of chunks. It allows for the queue's array
+   * being half empty.
+   */
   private static final int REFERENCE_BYTES = 8;
 
   /** Is notified when a chunk is dropped from a link before the peer has confirmed it. */
@@ -106,7 +109,7 @@ final class Backlog {
     }
   }
 
-  /** Drops chunks until the bounds hold. */
+  /** Drops the oldest chunks until the backlog is within its limits on size and age. */
   void trim(long now) {
     while (historyBytes > limit / 4) {
       forgetOldest();
@@ -132,8 +135,8 @@ final class Backlog {
   }
 
   /**
-   * Drops the oldest chunk from the history and from all links. Their queues are ordered by age, so
-   * only the head of each has to be checked.
+   * Drops the oldest chunk from all links, and from the broadcasts that are kept for replay. Each
+   * link's queue is ordered by age, so only its head has to be checked.
    */
   private void dropOldest(Metric reason) {
     var chunk = chunks.iterator().next();

@@ -37,7 +37,10 @@ final class ChannelBuffer {
    */
   private long forgottenAt = Link.NEVER;
 
-  /** The number of the newest chunk that has left the history. */
+  /**
+   * The sequence number of the newest broadcast chunk that is no longer kept for replay to newly
+   * discovered members.
+   */
   private long forgottenNumber;
 
   ChannelBuffer(
@@ -139,8 +142,8 @@ final class ChannelBuffer {
   }
 
   /**
-   * Queues the recent messages from the history for a newly discovered member. Messages from before
-   * that member's start are removed later, when its answer gives its uptime.
+   * Queues this channel's recent broadcasts for a newly discovered member, which may have joined
+   * before they were sent. Those from before its start are removed once it has reported its uptime.
    */
   void welcome(Peer peer) {
     var missed = new ArrayList<Chunk>();
@@ -153,8 +156,9 @@ final class ChannelBuffer {
     }
     if (!missed.isEmpty() || forgottenAt != Link.NEVER) {
       var link = linkTo(peer);
-      // A link can signal lost messages only before its first chunk, so drop the chunks that are
-      // older than the newest chunk that the history has lost.
+      // Broadcasts up to forgottenNumber can no longer be replayed to this peer. The peer can be
+      // told of missing messages only at the start of the link's queue, not in the middle, so drop
+      // any older chunks that are still queued.
       for (var old = link.oldest();
           old != null && old.number < forgottenNumber;
           old = link.oldest()) {
@@ -165,7 +169,10 @@ final class ChannelBuffer {
     }
   }
 
-  /** Notes that a chunk has left the history. */
+  /**
+   * Records that a broadcast chunk is no longer kept for replay, so that members which are
+   * discovered later can be told that they may have missed messages.
+   */
   void forgot(Chunk chunk) {
     forgottenNumber = chunk.number;
     forgot(chunk.sentAt);
@@ -175,7 +182,10 @@ final class ChannelBuffer {
     forgottenAt = Math.max(forgottenAt, sentAt);
   }
 
-  /** Removes the link of a peer that is gone. The history still has its recent chunks. */
+  /**
+   * Removes the link of a departed peer, and drops its queued messages. Only those beyond the
+   * maximum age are recorded as lost here, because the backlog keeps recent broadcasts for replay.
+   */
   void remove(Link link, long now) {
     while (link.oldest() != null) {
       link.dropOldest();

@@ -13,8 +13,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What channels need from the node that they run on. A simulation takes its own lock in the methods
- * that schedule, send or log, so those must not be called with a lock of this package held.
+ * The clock, threads and network that channels need from their node. Do not call the methods that
+ * schedule, send or log while holding a lock of this package: on a simulated node, they take the
+ * simulator's own lock.
  */
 public interface ChannelHost {
 
@@ -65,10 +66,10 @@ public interface ChannelHost {
   void sendPacket(Node to, int seqNo, byte[] frame);
 
   /**
-   * Sends a frame in a stream ping, from a worker.
+   * Sends a frame in a ping over TCP. Call this from a worker thread.
    *
    * @param frame is called once connected, so that an unreachable peer costs no memory
-   * @return the frame in the ack, which is empty if the peer has no channels
+   * @return the frame in the ack, which is empty if the peer does not support channels
    */
   CompletableFuture<byte[]> sendStream(
       Node to, int seqNo, Supplier<byte[]> frame, long connectTimeoutNanos);

@@ -54,7 +54,7 @@ public final class ChannelSession {
     memberPolling = new MemberPolling(this);
   }
 
-  /** Sets the generator of this session's id, which all sessions of the node share. */
+  /** Sets the generator of this session's id. A node keeps one generator across its restarts. */
   synchronized void numberWith(SessionIds ofTheNode) {
     ids = ofTheNode;
   }
@@ -128,8 +128,10 @@ public final class ChannelSession {
   }
 
   /**
-   * Returns whether an inbound link on the channel will report the sender's failure or shutdown, or
-   * recently has. See {@link Receiver#hasLinkFrom} for {@code successor}.
+   * Returns whether an inbound link from the sender will tell the channel's handler that the sender
+   * has failed or shut down, or recently did so.
+   *
+   * @param successor the sender's new session id if it has restarted, or else 0
    */
   boolean hasLinkFrom(String sender, String channel, long successor) {
     var current = receiver;
@@ -243,8 +245,8 @@ public final class ChannelSession {
   }
 
   /**
-   * Tells the receiver and the restart check which session of the named member answered a ping that
-   * was sent at {@code askedAt}, so that they can detect a restart.
+   * Passes on the session id with which a member answered a ping sent at {@code askedAt}. The id
+   * changes at every start, so the answer shows whether the member has restarted.
    */
   void sessionAnswered(String name, long session, long askedAt) {
     var current = receiver;
@@ -304,7 +306,10 @@ public final class ChannelSession {
     return receiver().receive(data);
   }
 
-  /** Handles an ack for a channel's ping. The frame is empty if the peer has no channels. */
+  /**
+   * Handles the ack of a ping that carried channel data. The frame is empty if the peer does not
+   * support channels.
+   */
   public void onAck(int seqNo, byte[] frame) {
     var current = pings;
     if (current != null) {

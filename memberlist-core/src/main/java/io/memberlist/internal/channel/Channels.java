@@ -44,9 +44,9 @@ public final class Channels {
   }
 
   /**
-   * Returns whether a channel carries a feature's control messages, as opposed to events or cache
-   * evictions. Dropping those at shutdown needs no warning: no member needs them afterwards, and
-   * the feature itself warns of a missing answer or job run.
+   * Returns whether a channel carries this library's control messages, such as requests or job
+   * coordination. Dropping them at shutdown needs no warning: no member needs them afterwards, and
+   * the feature that uses the channel warns of a missing answer or job run itself.
    */
   static boolean isForCoordination(String name) {
     return COORDINATION.contains(name);

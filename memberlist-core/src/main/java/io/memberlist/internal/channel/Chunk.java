@@ -15,7 +15,10 @@ final class Chunk {
   /** The approximate memory of a chunk and its place in the backlog, without the messages. */
   private static final int OVERHEAD_BYTES = 160;
 
-  /** The memory of one entry of {@link #named}. An entry stays after its receiver has confirmed. */
+  /**
+   * The memory that a chunk uses for each receiver that was addressed by name. It stays in use even
+   * after that receiver has confirmed the chunk.
+   */
   private static final int NAME_BYTES = 4;
 
   final ChannelBuffer channelBuffer;
@@ -24,7 +27,7 @@ final class Chunk {
   final byte[] bytes;
   final int messages;
 
-  /** Selects the receivers, or is null if they were named. */
+  /** Selects the receivers of a broadcast. It is null if the receivers were addressed by name. */
   final @Nullable Predicate<Node> filter;
 
   /** The links of the named receivers, or null if a filter selects them. */

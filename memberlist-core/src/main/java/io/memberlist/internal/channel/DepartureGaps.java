@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reports possible message loss (a gap) when a member's process ends, on the channels that have no
- * link from it, since its first messages may never have arrived. This applies if the member was
+ * Reports possible message loss (a gap) when a member's process ends, on the channels where nothing
+ * has arrived from it: all that it sent there may have been lost. This applies if the member was
  * declared dead, restarted while suspected, or left or restarted while this node was paused or
  * unreachable.
  */
@@ -28,9 +28,9 @@ final class DepartureGaps {
   private DepartureGaps() {}
 
   /**
-   * Reports possible message loss on the channels that have no link from a departed member: if it
-   * was declared dead, or if it left around a time when this node was paused or unreachable. Call
-   * this after {@link Receiver#memberChanged}.
+   * Reports possible message loss from a member that was declared dead, or that left around a time
+   * when this node was paused or unreachable. Channels with an inbound link from the member are
+   * skipped, as the link reports its own losses. Call this after {@link Receiver#memberChanged}.
    */
   static void report(Node member, ChannelSession session) {
     var handlerQueues = withoutLink(member.name(), 0, session);
@@ -50,9 +50,9 @@ final class DepartureGaps {
 
   /**
    * Reports possible message loss from a member that restarted while it or this node was paused or
-   * unreachable. Channels on which a link reports that already are skipped.
+   * unreachable. A channel is skipped if its inbound link from the old process reports the loss.
    *
-   * @param successor the id of the member's new session
+   * @param successor the member's session id after the restart
    */
   static void restarted(Node member, long successor, ChannelSession session) {
     var handlerQueues = withoutLink(member.name(), successor, session);

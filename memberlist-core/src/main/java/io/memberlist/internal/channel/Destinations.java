@@ -13,23 +13,23 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sender's copy of the member table. Nodes that are dead or have left stay in it until their
- * messages have expired, so that a node which returns misses nothing. Until the local node sends a
- * message or needs a relay, only the members that it pings or that change are copied.
+ * The sender's copy of the member table. Nodes that are dead or have left stay in it until the
+ * messages for them have expired, so that a node which returns misses nothing. Members are copied
+ * on demand, until this node first sends a message or needs a relay; then all are copied.
  */
 final class Destinations {
 
   /**
-   * How long an unused peer is kept while it is not in the member list. This exceeds the maximum
-   * age of a message, so a peer that is removed and rediscovered gets no message twice.
+   * How long an unused peer is kept while it is not in the member list. Recent broadcasts are
+   * replayed to a rediscovered peer, so this exceeds their maximum age to prevent duplicates.
    */
   private static final long RETENTION_NANOS = Backlog.MAX_AGE_NANOS + TimeUnit.SECONDS.toNanos(10);
 
   private static final int RELAY_CANDIDATES = 3;
 
   /**
-   * How long a relay candidate has to answer before another member is asked instead. Without this
-   * wait, a slow network would cause all members to be asked.
+   * How long the search for a relay waits for a pinged member to answer before it pings another one
+   * instead. Without this wait, all members would be pinged on a slow network.
    */
   private static final long CANDIDATE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -59,7 +59,10 @@ final class Destinations {
     local.listed = true;
   }
 
-  /** Returns a counter of peer updates and removals, which invalidates cached filter results. */
+  /**
+   * Returns a counter that grows whenever a peer is updated or removed. A cached list of a
+   * broadcast's receivers is valid only while the counter stays the same.
+   */
   long version() {
     return version;
   }

@@ -31,7 +31,10 @@ final class Dispatcher implements Transmitter.Context {
    */
   private static final long KEEP_ALIVE_NANOS = MILLISECONDS.toNanos(500);
 
-  /** A peer without channels is asked again after this long, since it may have been upgraded. */
+  /**
+   * How long to trust an ack which showed that a peer does not support channels. After that, new
+   * messages for the peer cause another check, since it may have been upgraded.
+   */
   private static final long PLAIN_ACK_VALID_NANOS = MILLISECONDS.toNanos(5000);
 
   private static final long QUEUE_RETRY_NANOS = MILLISECONDS.toNanos(2);
@@ -206,8 +209,9 @@ final class Dispatcher implements Transmitter.Context {
   }
 
   /**
-   * Hands the messages for a peer without channels back to the local handler as refused. Messages
-   * from before the peer entered the member list are dropped. Returns when to call again.
+   * Empties the link to a peer that does not support channels, and returns when to call again. Its
+   * messages go to the local {@code ChannelHandler.refused} callback, except that those sent before
+   * the peer entered the member list are just dropped.
    */
   private long refuseAll(Link link, long now) {
     var peer = link.peer;
@@ -215,8 +219,8 @@ final class Dispatcher implements Transmitter.Context {
     for (var old = link.oldest(); old != null && old.sentAt < peer.listedAt; old = link.oldest()) {
       link.dropOldest();
     }
-    // Ask again later: if the peer has been upgraded since its last answer, it must be told that it
-    // has missed these messages.
+    // Check again later whether the peer supports channels. If it has been upgraded since its last
+    // answer, it must be told that it has missed the messages that are refused here.
     if (link.lastMessageAt > peer.askedAt) {
       ask(peer, peer.answeredAt + PLAIN_ACK_VALID_NANOS);
     }
@@ -224,8 +228,8 @@ final class Dispatcher implements Transmitter.Context {
   }
 
   /**
-   * Hands the chunks before the offset back to the local handler as refused. Returns false if the
-   * handler queue fills up first.
+   * Removes the messages before the offset, which the peer cannot accept, and queues them for the
+   * local {@code ChannelHandler.refused} callback. Returns false if that queue fills up first.
    */
   private boolean handBack(Link link, long offset, Refusal reason) {
     var handlerQueue = handlerQueues.get(link.channel);
@@ -269,8 +273,8 @@ final class Dispatcher implements Transmitter.Context {
   }
 
   /**
-   * Returns when to retry a link whose local handler queue is full. The delay grows with the age of
-   * the messages, since the handler may be stuck.
+   * Returns when to try again to pass a link's messages to this node's own handler, whose queue is
+   * full. The delay grows with the age of the messages, since the handler may be stuck.
    */
   private long retryQueue(Link link, long now) {
     setUnsettled(link, true);

@@ -20,7 +20,7 @@ record Drain(ChannelSession session) {
   /** How long a shutdown waits for members to confirm that the links are closed. */
   private static final long CLOSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-  /** How long a shutdown waits for handlers, like for the node's other delegates. */
+  /** How long a shutdown waits for channel handlers. Other application callbacks get as long. */
   private static final long HANDLER_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   /** Waits for members to confirm the messages sent so far, and returns the time that remains. */

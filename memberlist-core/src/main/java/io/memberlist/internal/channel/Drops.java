@@ -19,9 +19,9 @@ final class Drops {
   }
 
   /**
-   * Records a dropped chunk as lost if its receiver has been in the member list since it was sent,
-   * or was never a member, because the name may then be a mistake. A chunk for a departed member is
-   * not counted: that member reports the loss itself if it returns.
+   * Counts a dropped chunk and notes it for the log, if its receiver has been a member ever since
+   * the chunk was sent, or has never been one (the name may be a mistake). A chunk for a departed
+   * member is ignored: that member reports the loss itself if it returns.
    */
   void add(Link link, Chunk chunk, Metric reason) {
     var peer = link.peer;

@@ -9,13 +9,16 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Waits for the first frame of a link that another member has reported to this node, and runs a
- * callback if none arrives in time. If the link was reported as ended, the wait is also cancelled
- * when its sender still answers pings, since the reporting member was then the unreachable one.
+ * Waits for a sender's first frame after a third member has said that this node may be missing its
+ * messages, and runs a callback if none arrives in time. If that member called the sender gone but
+ * the sender still answers pings, the wait is cancelled: the third member was the unreachable one.
  */
 final class ExpectedLinks {
 
-  /** The maximum number of awaited links. A further one times out at once, which reports a gap. */
+  /**
+   * The maximum number of links whose first frame this node waits for at a time. For any further
+   * link, possible message loss is reported without waiting.
+   */
   static final int MAX_LINKS = 1024;
 
   /**
@@ -24,23 +27,27 @@ final class ExpectedLinks {
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   /**
-   * How many ticks (10 s) to wait for a sender that is still in the member list. It may just be
-   * slow, or it may have restarted without being declared dead.
+   * How many ticks (10 s) to wait for the first frame of a sender that is still in the member list,
+   * before reporting message loss. The sender may just be slow, or it may have restarted without
+   * being declared dead.
    */
   private static final int MAX_TICKS = 40;
 
   /**
-   * How many ticks (1 s) to wait once the sender has left or been declared dead. If it is in fact
-   * still running, it retransmits twice a second.
+   * How many ticks (1 s) to wait for the first frame of a sender that has left or been declared
+   * dead. That is enough because a sender that is in fact still running retransmits twice a second.
    */
   private static final int MAX_TICKS_IF_GONE = 4;
 
-  /** If a link is reported as ended, its sender is pinged at once and must answer by this tick. */
+  /**
+   * When another member reports a sender as stopped or failed, this node pings that sender at once.
+   * Without an answer by this timer tick, it reports possible message loss.
+   */
   private static final int ANSWER_TICK = 2;
 
   /**
-   * The tick at which the sender of a link that was reported as ended is pinged a second time. A
-   * sender that answered the first ping while shutting down has stopped by then.
+   * The timer tick at which a sender that another member has reported as gone is pinged a second
+   * time. The sender may have answered the first ping while shutting down, but has stopped by then.
    */
   private static final int ASK_AGAIN_TICK = 3;
 

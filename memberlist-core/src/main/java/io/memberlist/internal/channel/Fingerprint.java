@@ -5,16 +5,16 @@ import io.memberlist.channel.Channel;
 import java.io.IOException;
 
 /**
- * Distinguishes members that run the Go memberlist from releases of this library without channels.
- * Go compresses every message on a stream, even an ack that becomes larger; this library never does
- * that.
+ * Finds out whether a member that does not support channels runs the Go memberlist or an older
+ * release of this library. Go compresses every message over TCP, even an ack that becomes larger;
+ * this library never compresses such an ack.
  */
 @FunctionalInterface
 public interface Fingerprint {
 
   /**
-   * Pings a member over a stream, and waits for the answer. A Go program whose compression is
-   * switched off is not recognised.
+   * Pings a member over TCP, and returns whether its ack is compressed, which identifies the Go
+   * memberlist. A Go program whose compression is switched off is not recognised.
    *
    * @throws IOException if the member does not answer
    */

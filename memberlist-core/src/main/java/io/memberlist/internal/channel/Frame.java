@@ -37,7 +37,8 @@ public sealed interface Frame {
     /** The channel is not open, so everything before {@link Receipt#next} was skipped. */
     NOT_OPEN,
     /**
-     * The target answered with an ack without a frame. Only a relay puts this status on the wire.
+     * The receiver does not support channels: it answered with an ordinary ack. This status is sent
+     * only by a member that forwarded the frame, to inform the original sender.
      */
     NO_CHANNELS
   }
@@ -119,17 +120,18 @@ public sealed interface Frame {
   }
 
   /**
-   * The answer to a data frame.
+   * The receiver's answer to a data frame.
    *
-   * @param session the id of the receiver's session
-   * @param uptime the nanoseconds since that session began
-   * @param next the offset up to which the receiver needs nothing more
+   * @param session the receiver's session id, which changes at every start
+   * @param uptime the nanoseconds since that start
+   * @param link the id of the link (byte stream) that the data frame belongs to, or 0 if ignored
+   * @param next the offset in that stream up to which the receiver needs nothing more
    */
   record Receipt(Status status, long session, long uptime, long link, long next) implements Frame {
 
     private static final byte TYPE = 2;
 
-    /** Represents an ack without a frame, which is how a peer without channels answers. */
+    /** Stands for an ordinary ack, which is how a peer that does not support channels answers. */
     static final Receipt NO_CHANNELS = new Receipt(Status.NO_CHANNELS, 0, 0, 0, 0);
 
     @Override

@@ -16,9 +16,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls to the application for one channel, made one at a time on a worker that is taken only
- * while there are calls. Adding a call never starts it, so that it is safe under a lock; {@link
- * #wake} does.
+ * Queues the calls to one channel's handler, and runs them one at a time on a worker thread that is
+ * held only while there are calls. Adding a call is safe under a lock because it starts no worker;
+ * call {@link #wake} afterwards to start one.
  */
 final class HandlerQueue {
 
@@ -32,8 +32,8 @@ final class HandlerQueue {
   private static final int CALL_BYTES = 128;
 
   /**
-   * A sender with at most this many bytes waiting may exceed the queue's capacity by half, so that
-   * a sender which keeps the queue full cannot starve it.
+   * A sender with at most this many bytes to deliver may fill the queue to 150% of its capacity, so
+   * that a heavy sender which keeps the queue full cannot starve light senders.
    */
   private static final int SMALL_BACKLOG_BYTES = 2048;
 
@@ -47,7 +47,7 @@ final class HandlerQueue {
 
   private static final long QUICK_NANOS = 100_000;
 
-  /** A call, with the number of messages that it delivers. */
+  /** A queued call to the handler, with its memory use and the number of messages it delivers. */
   private record Call(Runnable action, int bytes, int messages, long queuedAt) {}
 
   final String name;
@@ -63,7 +63,10 @@ final class HandlerQueue {
   private int queuedTasks;
   private @Nullable Call current;
 
-  /** How many messages of the current call have reached the handler, and when the latest did. */
+  /**
+   * How many messages of the batch being delivered have been passed to the handler. {@link
+   * #begunAt} is roughly when the latest of them was passed.
+   */
   private final AtomicInteger begun = new AtomicInteger();
 
   private volatile long begunAt;
@@ -128,18 +131,19 @@ final class HandlerQueue {
     add(() -> handler.refused(member, reason, messages), messages.retainedBytes(), 0);
   }
 
-  /** Queues a gap, which is logged and counted when the handler is told. */
+  /** Queues a notice of possible message loss, which is logged and counted on delivery. */
   void addGap(Gap gap, Level level, String reason) {
-    // Lost introductions (see LossReporter) need no gap: the member that forwarded them sends them
-    // again when it sees this node return from being suspected or dead.
+    // On the INTRODUCTIONS channel, members tell this node of senders that cannot reach it. A loss
+    // there needs no report: they tell it again when it returns from being suspected or dead.
     if (!name.equals(LossReporter.INTRODUCTIONS)) {
       addGap(() -> tell(gap, level, reason));
     }
   }
 
   /**
-   * Queues a notice of possible message loss for a departed or restarted member that has no link on
-   * this channel. It is skipped if the handler says that the member does not send on the channel.
+   * Queues a notice that messages from a departed or restarted member may have been lost before any
+   * of them arrived. It is skipped if the handler says that the member does not send on this
+   * channel.
    */
   void addDeparture(Node member, String reason) {
     addGap(
@@ -151,7 +155,10 @@ final class HandlerQueue {
         });
   }
 
-  /** Queues the notice that a sender has closed its link. It counts towards {@link #MAX_GAPS}. */
+  /**
+   * Queues the notice that a sender has shut down cleanly. It shares the limit {@link #MAX_GAPS}
+   * with the queued notices of message loss.
+   */
   void addStop(String sender) {
     addGap(() -> handler.senderStopped(sender));
   }
@@ -222,8 +229,9 @@ final class HandlerQueue {
   }
 
   /**
-   * Returns whether there are running or queued calls to wait for. Returns false while the queue is
-   * marked overdue, and on the handler's own thread, which cannot wait for itself.
+   * Returns whether there are running or queued calls to wait for. Returns false if the shutdown
+   * has given up on them ({@code overdue}), and on the handler's own thread, which cannot wait for
+   * itself.
    */
   synchronized boolean needsWaitingFor() {
     boolean busy = !closed && (draining || !calls.isEmpty());

@@ -23,14 +23,15 @@ final class InboundLink {
   long heardAt;
 
   /**
-   * Whether the sender seems to have restarted: the latest answer from its name had a session id
-   * other than {@link #senderSession}.
+   * Whether the sender seems to have restarted since it opened this link. A node gets a new session
+   * id at every start, and the sender's latest answer had one other than {@link #senderSession}.
    */
   boolean superseded;
 
   /**
-   * The channels on which another session of the sender still had open links when this link began.
-   * Those links were ended then, so these channels already know of the restart.
+   * If this link's first frame revealed that the sender had restarted, the channels on which the
+   * old process still had open links. Their handlers were told of possible message loss then, and
+   * need no second report.
    */
   List<String> endedChannels = List.of();
 

@@ -16,14 +16,16 @@ final class Introducer {
   private static final long CHECK_NANOS = MILLISECONDS.toNanos(100);
 
   /**
-   * How long to wait for a receipt from a receiver that has answered on the link before. After
-   * that, the receiver may have been replaced by a process that does not know the link.
+   * How long to wait for a receipt from a receiver that has answered before. After that, it may
+   * have restarted and know nothing of the waiting messages, so a third member may be asked to tell
+   * it.
    */
   private static final long DOUBT_NANOS = MILLISECONDS.toNanos(1000);
 
   /**
-   * The initial delay before a member is asked again to tell the receiver of the link, since the
-   * member that was asked first may stop too. The delay doubles each time.
+   * While a receiver is unreachable, this node repeatedly asks a random member to tell it that
+   * messages are waiting, since a single such member might stop before doing so. This is the first
+   * pause between those requests; it doubles each time.
    */
   private static final long FIRST_PAUSE_NANOS = MILLISECONDS.toNanos(500);
 
@@ -38,8 +40,8 @@ final class Introducer {
   }
 
   /**
-   * Asks another member to tell the peer of this link, if the peer seems unreachable and messages
-   * are waiting for it. Returns when to call again.
+   * If the link's receiver seems unreachable, asks a third member to tell it that this node has
+   * messages waiting for it, so that it can detect their loss. Returns when to call again.
    */
   long serve(Link link, long now) {
     var peer = link.peer;

@@ -7,14 +7,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Runs single steps of a node's shutdown early, for an application that keeps its node sending
- * while the application itself shuts down. All methods do nothing for a stopped node or a mock.
+ * Supports shutting a node down late, so that the application can still send during its own
+ * shutdown. These methods do the steps that cannot wait that long, such as letting message handlers
+ * finish. They do nothing for a stopped node or a mock.
  */
 public final class LateShutdown {
 
   private LateShutdown() {}
 
-  /** Keeps the member table current after a leave until the shutdown, even if nothing is sent. */
+  /**
+   * Makes the node poll other members for membership changes from when it leaves the cluster until
+   * it shuts down, even if it sends no messages. Nobody gossips to a node that has left.
+   */
   public static void keepMembersCurrent(Memberlist node) {
     sessionOf(node).ifPresent(session -> session.memberPolling.neverRest());
   }
@@ -25,7 +29,10 @@ public final class LateShutdown {
         .ifPresent(session -> session.await(session.host.whenNotified(), timeout.toNanos()));
   }
 
-  /** Tells the watchers of the application's own channels now that the node is about to stop. */
+  /**
+   * Queues the {@code NodeWatcher.stopping} callback of each channel that the application opened
+   * itself, without waiting for the node's shutdown to do so.
+   */
   public static void tellWatchers(Memberlist node) {
     sessionOf(node).ifPresent(ChannelSession::stopApplicationChannels);
   }

@@ -10,14 +10,14 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 final class Lateness {
 
   /**
-   * The estimate returns to 0 after this long without a sample. Otherwise it would stay high on a
-   * broken network path, where no answer arrives to lower it.
+   * The estimated queueing delay returns to 0 after this long without a sample. Otherwise it would
+   * stay high on a broken network path, where no answer arrives to lower it.
    */
   private static final long FORGET_AFTER_NANOS = SECONDS.toNanos(5);
 
   /**
-   * The upper limit of the estimate. A sender waits for a multiple of the estimate before it tries
-   * a relay or a stream, and that wait must end long before the messages expire.
+   * The upper limit of the estimated queueing delay. A sender waits a multiple of that delay for an
+   * answer before it tries a relay or TCP, and that wait must end long before the messages expire.
    */
   private static final long MAX_NANOS = SECONDS.toNanos(8);
 

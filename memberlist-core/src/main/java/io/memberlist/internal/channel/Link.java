@@ -29,10 +29,13 @@ final class Link {
   private final Backlog backlog;
   private final ArrayDeque<Chunk> chunks = new ArrayDeque<>(2);
 
-  /** The link's random id. Each session of the peer gets a new id, and the offsets start over. */
+  /** The link's random id. When the peer restarts, a new id is drawn and the offsets start over. */
   long id;
 
-  /** The id of the peer's session to which the offsets apply, or 0 if there is none yet. */
+  /**
+   * The peer's session id, which changes when it restarts, or 0 if not known. The byte offsets
+   * below are valid only for that session.
+   */
   long peerSession;
 
   long confirmed;
@@ -64,15 +67,18 @@ final class Link {
   long introductionPause;
 
   /**
-   * Whether another member may have told the peer to expect this link. The peer must then get a
-   * frame even if there is no message for it, or it would report a loss.
+   * Whether a third member may have told the peer that this node has messages for it. The peer must
+   * then get a frame even if no message is left, or it would time out and report message loss.
    */
   private boolean expected;
 
   /** When the dispatcher has to process this link again. */
   long dueAt = Long.MAX_VALUE;
 
-  /** Whether the peer has yet to confirm messages, a gap, or that the link is idle or closed. */
+  /**
+   * Whether the peer has yet to confirm messages, or a notice that messages were dropped or that
+   * the link is idle or closed.
+   */
   boolean unsettled;
 
   Link(Peer peer, String channel, Backlog backlog) {
@@ -89,7 +95,10 @@ final class Link {
     announced = Activity.ACTIVE;
   }
 
-  /** Adds chunks from the history to a link that has not transmitted anything. */
+  /**
+   * Merges earlier broadcasts that a newly discovered peer has missed into the queue, in the order
+   * of sending. The link must not have transmitted anything yet.
+   */
   void catchUp(List<Chunk> missed) {
     missed.forEach(this::append);
     var all = new ArrayList<>(chunks);
@@ -119,7 +128,7 @@ final class Link {
     return chunk;
   }
 
-  /** Removes the oldest chunk, which the peer may lack. */
+  /** Removes the oldest chunk although the peer has not confirmed it, and records the loss. */
   void dropOldest() {
     lostAt = Math.max(lostAt, removeOldest().sentAt);
   }
@@ -132,10 +141,10 @@ final class Link {
   }
 
   /**
-   * Restarts the link's offsets for the peer's current session. That session gets the messages sent
-   * since it began, and is told of a gap if some of them are gone. Its start time is known only to
-   * within a round trip, so a chunk from that interval is dropped if the peer's previous session
-   * may have received it.
+   * Resets the link for a peer that has restarted or answered for the first time. The peer gets the
+   * messages sent since its start, and is told if some of them are gone. Its start time is known
+   * only to within a round trip, so a chunk from that interval is dropped if the peer may have
+   * received it before the restart.
    */
   void bind(long newId) {
     for (var chunk = oldest(); chunk != null; chunk = oldest()) {

@@ -9,19 +9,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A notice that a sender has sent messages on a channel. It reaches a member through a third
- * member, so that the loss can be detected even if no frame of the sender ever arrived.
+ * A notice that a sender has sent messages on a channel. A third member passes it to a receiver,
+ * which can then detect that it missed them even if nothing from the sender ever arrived.
  *
- * @param session the id of the sender's session
- * @param lastMessageAt the uptime of the local node at the last message
- * @param receiver the member that the messages are for, or {@link #ANYBODY}
+ * @param session the sender's session id, which changes at every start
+ * @param lastMessageAt the time of the sender's last message, on this node's uptime clock
+ * @param receiver the member that the messages are for, or {@link #ANYBODY} if that is not known
  */
 public record LinkReport(
     long session, String sender, String channel, long lastMessageAt, String receiver) {
 
   /**
-   * The receiver in the report of an ended link. The reporting member received the messages itself,
-   * and does not know who else they were for.
+   * The value of {@code receiver} in a report that a sender has stopped or failed. The reporting
+   * member received that sender's messages itself, and does not know who else they were for.
    */
   static final String ANYBODY = "";
 
@@ -29,8 +29,8 @@ public record LinkReport(
   record Key(long session, String channel, String receiver) {}
 
   /**
-   * Returns true if this reports a link that has ended, and false if it announces a link that is
-   * still trying to reach the named receiver.
+   * Returns true if this report says that the sender has stopped or failed, and false if it says
+   * that the sender is still trying to reach the named receiver.
    */
   public boolean hasEnded() {
     return receiver.equals(ANYBODY);
@@ -57,9 +57,10 @@ public record LinkReport(
   }
 
   /**
-   * Reads a report, whose receiver may be left out, and ignores what later versions may append.
+   * Parses a report. The receiver field is optional, and any bytes after it are ignored, so that
+   * later versions can add fields.
    *
-   * @throws IllegalArgumentException if the bytes are not one
+   * @throws IllegalArgumentException if the bytes are not a valid report
    */
   static LinkReport decode(byte[] bytes, long now) {
     var in = ByteBuffer.wrap(bytes);
@@ -76,9 +77,9 @@ public record LinkReport(
   }
 
   /**
-   * Returns the reports at the start of a frame's payload, with {@code lastMessageAt} set to minus
-   * their age. A frame does not say where a message begins, so this stops at the first bytes that
-   * are not a whole report.
+   * Extracts the reports from a captured frame, for the command-line decoder. Times are relative: a
+   * message that was 2 s old has a {@code lastMessageAt} of -2 s. A payload may begin or end in the
+   * middle of a report, so parsing stops at the first bytes that are not a whole report.
    */
   public static List<LinkReport> in(Frame.Data frame) {
     var reports = new ArrayList<LinkReport>();

@@ -24,7 +24,8 @@ final class LocalHealth {
   private static final long RECOVERY_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   /**
-   * Whether the node has left or is shutting down. It then retries without allowing for overload.
+   * Whether this node has left the cluster or is shutting down. It then retransmits unanswered
+   * packets after the shortest time-out, whereas it normally waits longer while it is overloaded.
    */
   boolean stopping;
 

@@ -59,8 +59,9 @@ final class LossReporter {
   }
 
   /**
-   * Returns whether the channel is one of the two internal channels for link reports. On those, a
-   * sender's failure or shutdown is not reported.
+   * Returns whether this is one of the two internal channels on which members tell each other of
+   * messages that they may have missed. The failure or shutdown of a sender on these two channels
+   * causes no such report itself.
    */
   static boolean owns(String channel) {
     return channel.equals(REPORTS) || channel.equals(INTRODUCTIONS);
@@ -124,8 +125,9 @@ final class LossReporter {
   }
 
   /**
-   * Handles a link report from another member. The report says that a link has ended, or that a
-   * sender cannot reach this node, or asks this node to forward it to an unreachable receiver.
+   * Handles another member's report of messages that may not have arrived. It says that their
+   * sender has stopped or failed, or cannot reach this node, or cannot reach a third member. In the
+   * last case, this node forwards the report to that member.
    */
   void reported(String from, byte[] report) {
     LinkReport link;
@@ -147,9 +149,9 @@ final class LossReporter {
   }
 
   /**
-   * Handles the report that a link has ended. If its sender is still in the member list, it is
-   * pinged before a loss is reported: the reporting member may have had a network outage itself,
-   * and declared all senders dead.
+   * Handles another member's report that a sender has stopped or failed. A sender that is still in
+   * this node's member list is pinged before message loss is reported: the other member may have
+   * had a network outage itself, and declared all senders dead.
    */
   private void ended(LinkReport link, String reason) {
     var state = host.node(link.sender()).map(Node::state).orElse(NodeState.DEAD);
@@ -161,9 +163,9 @@ final class LossReporter {
   }
 
   /**
-   * Forwards a sender's report to the receiver that it names. A receiver that is not in the member
-   * table may have been unreachable since before this node started, and gets the report when it
-   * appears. Queuing a message at once would let a peer use unlimited memory with made-up names.
+   * Forwards a sender's report of waiting messages to the receiver that it cannot reach. An unknown
+   * receiver may have been unreachable since before this node started, so the report is kept in a
+   * bounded map until it appears. Sending at once would let made-up names use unlimited memory.
    */
   private void passOn(LinkReport link) {
     var receiver = link.receiver();
@@ -176,15 +178,16 @@ final class LossReporter {
         remember(absences, receiver, new Absence(from, STILL_AWAY));
       }
     }
-    // The receiver is looked up again because it may have appeared meanwhile.
+    // Look up an unknown receiver again: it may have joined since the first look-up.
     if (!unknown || host.node(receiver).isPresent()) {
       report(link, receiver);
     }
   }
 
   /**
-   * Reports possible message loss to the channel's handler, unless this node has the link itself,
-   * has reported it before, or started after its last message.
+   * Tells the channel's handler that messages from the reported sender may have been lost. Does
+   * nothing if this node started after the last of them, has told the handler before, or has its
+   * own inbound link from that sender, which detects losses itself.
    */
   private void missed(LinkReport link, String reason) {
     var handlerQueue = session.handlerQueues.get(link.channel());
