@@ -14,9 +14,12 @@ import java.io.UncheckedIOException;
  *
  * <pre>
  * 1 run number cache             clear the cache
- * 2 run number cache kind text   evict a key
- * 3 run number cache sender age  that sender is gone, and this was its last known eviction
- * 4 run number ""                an echo: once returned, no eviction up to this one is in flight
+ * 2 run number cache kind text   evict the key with type tag "kind" and value "text"
+ * 3 run number cache sender age  the member "sender" is gone, and made this, its last known
+ *                                eviction from the cache, "age" nanoseconds ago
+ * 4 run number ""                an echo: a member that awaits this eviction sends it to the
+ *                                evicting member, which sends it back behind its evictions, to
+ *                                show that none up to this one is still in flight
  * </pre>
  */
 sealed interface CacheMessage {
@@ -46,16 +49,18 @@ sealed interface CacheMessage {
   /**
    * Reports the last known eviction from a cache by the member {@code gone}, which has stopped or
    * failed. The receiver uses it to find out whether it has missed that eviction.
+   *
+   * @param ageNanos how long before this report the eviction happened, as far as the reporter knows
    */
   record LastHeard(Id id, String cache, String gone, long ageNanos) implements CacheMessage {}
 
   /**
-   * Checks whether evictions are still in flight. An instance that waits for an eviction sends this
-   * to the eviction's sender, which returns it on the eviction channel, so that it arrives after
-   * all earlier evictions.
+   * A ping that shows when the evictions up to {@code id} are no longer in flight. An instance that
+   * waits for an eviction sends this to the evicting member, which sends it back on the eviction
+   * channel, behind all its earlier evictions.
    *
-   * <p>Releases that do not know this type never receive it: their events carry no {@link Mark} to
-   * wait for, and they send no echoes themselves.
+   * <p>Releases that do not know this type never receive it: their events name no eviction to wait
+   * for, and they send no echoes themselves.
    */
   record Echo(Id id) implements CacheMessage {
     @Override

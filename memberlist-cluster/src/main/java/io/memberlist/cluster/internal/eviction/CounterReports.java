@@ -41,9 +41,9 @@ final class CounterReports {
   }
 
   /**
-   * If this instance is a reporter, sends the latest eviction by a departed sender, for each cache,
-   * to the members that have joined or are alive again. Even a new member may have been running,
-   * unreachable, at the time of that eviction.
+   * Tells members that have joined or are alive again about each cache's latest eviction by a
+   * departed member, so that they can check whether they missed it. Even a new member may have been
+   * running, unreachable, at that time. Only the first two live instances by name send this report.
    */
   void membersChanged() {
     var before = alive;
@@ -58,9 +58,10 @@ final class CounterReports {
   }
 
   /**
-   * Records that a sender has stopped or failed and, if this instance is a reporter, reports the
-   * sender's last evictions. If the sender ran this application, the report goes to all members
-   * that share caches; otherwise only to the instances of this application.
+   * Records that a sender has stopped or failed and, if this instance is one of the first two live
+   * ones by name, reports the sender's last evictions. If the sender ran this application, the
+   * report goes to all members that share caches; otherwise only to the instances of this
+   * application.
    */
   void senderEnded(String sender) {
     var lasts = counters.end(sender);

@@ -16,6 +16,8 @@ final class Counters {
    * The last known eviction from one cache, within one numbered sequence of a sender's evictions. A
    * restart of the sender begins a new sequence.
    *
+   * @param at when the eviction arrived here, in nanoseconds of the node's clock; an estimate if
+   *     another member has reported it
    * @param ended whether the sender has stopped or failed, so that no more evictions are expected
    */
   record Last(String sender, String cache, Id id, long at, boolean ended) {}
@@ -39,7 +41,10 @@ final class Counters {
     }
   }
 
-  /** Returns whether this eviction, or a later one of the same sequence and cache, is recorded. */
+  /**
+   * Returns whether the given eviction is recorded, or a later one that its sender made from the
+   * same cache without restarting in between.
+   */
   boolean has(Last last) {
     var known = oldestFirst.get(new Source(last.sender, last.id.run(), last.cache));
     return known != null && known.id.number() >= last.id.number();

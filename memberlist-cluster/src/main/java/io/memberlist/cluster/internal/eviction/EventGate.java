@@ -67,8 +67,8 @@ public final class EventGate {
    * Runs {@code delivery} for a received event, at once or after waiting for its sender's
    * evictions. Every message of the event channel must go through this method.
    *
-   * @param mark the result of {@link #mark} on the sender; empty if there is no eviction to wait
-   *     for
+   * @param mark identifies the sender's last eviction before the event, as encoded by {@link
+   *     #mark}; empty if there is no eviction to wait for
    */
   public void add(String sender, byte[] mark, int size, Runnable delivery) {
     long arrivedAt = nextArrivedAt == null ? events.nanoTime() : nextArrivedAt;
@@ -102,8 +102,8 @@ public final class EventGate {
 
   /**
    * Switches to blocking mode for the shutdown: this call waits until all held events are
-   * delivered, and later events are waited for in {@code add}. A timer cannot be used, because the
-   * node drops its timers when it stops.
+   * delivered, and from now on {@code add} blocks until its event is delivered. A timer cannot
+   * deliver them later, because the node drops its timers when it stops.
    */
   public void stopping() {
     stopping = true;

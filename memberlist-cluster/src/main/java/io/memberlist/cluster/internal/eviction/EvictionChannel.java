@@ -64,8 +64,9 @@ public final class EvictionChannel implements AutoCloseable {
     default void replaced(long evictions) {}
 
     /**
-     * Returns whether a member that does not support channels is an application that needs
-     * evictions. If so, its evictions are passed to {@link #refused}.
+     * Returns whether a member that does not support channels still needs evictions, as an
+     * application on an older version of this library does. If so, the evictions addressed to it
+     * are passed to {@link #refused}.
      */
     default boolean isApplication(Node member) {
       return false;
@@ -111,21 +112,24 @@ public final class EvictionChannel implements AutoCloseable {
   private static final Duration BETWEEN_CLEARS = Duration.ofSeconds(1);
 
   /**
-   * How long to wait for an eviction that another member has reported before treating it as lost.
-   * The report can arrive before the eviction itself, especially after a network outage.
+   * How long to wait for an eviction that this node knows of only from a third member's report,
+   * before treating it as lost. The report can overtake the eviction, especially after a network
+   * outage.
    */
   private static final Duration OVERTAKING = Duration.ofMillis(500);
 
   /**
-   * An allowance for network latency, which makes an eviction that another member reports seem more
-   * recent than it is. If the eviction seems to be from within this time after the node's start, it
-   * is assumed to predate the start.
+   * An allowance for the travel time of a report about a past eviction. The report gives the
+   * eviction's age, so latency makes the eviction seem more recent. One that seems to be from
+   * within this time after the node's start is assumed to predate the start, and is not treated as
+   * missed.
    */
   private static final Duration TRAVEL = Duration.ofMillis(100);
 
   /**
-   * For this many probe intervals after this node was paused or unreachable, a member that is found
-   * to be gone may have departed during that absence, with evictions that never arrived here.
+   * How many probe intervals this node is given to catch up on the member list after it was paused
+   * or unreachable. A member found to be gone in that time may have departed during the absence,
+   * with evictions that never arrived here.
    */
   private static final int CATCH_UP_PROBES = 60;
 
@@ -186,9 +190,9 @@ public final class EvictionChannel implements AutoCloseable {
     this.sender = sender;
     this.listener = listener;
     this.reportChannel = node.channel("memberlist.caches.reports", new Reports());
-    // Opened only for compatibility. After losing contact, the first release with channels asks
-    // here which members kept running. If it gets no answer, it clears its caches, as this version
-    // does. If the channel were closed, it would get a refusal and would not clear them.
+    // This channel ignores all messages, and is open only for peers on an older release. After
+    // losing contact, such a peer asks here which members kept running. Getting no answer makes it
+    // clear its caches, as this version does; the refusal from a closed channel would not.
     this.rollCall = node.channel("memberlist.caches.roll-call", ChannelHandler.NONE);
     this.reports = new CounterReports(node, reportChannel, peers, counters);
     this.clears = new Debouncer<>(channel, GATHER, BETWEEN_CLEARS, (all, misses) -> clear(misses));
@@ -208,8 +212,9 @@ public final class EvictionChannel implements AutoCloseable {
   }
 
   /**
-   * Returns whether the sender's evictions up to {@code mark} have yet to be applied here. If it is
-   * unclear whether they will arrive, this also asks the sender with an {@link Echo}. Thread-safe.
+   * Returns whether this node has yet to apply the evictions of member {@code from}, up to the one
+   * that {@code mark} identifies. If it is unclear whether they will arrive, this also sends that
+   * member an {@link Echo}, which comes back after any evictions still in flight. Thread-safe.
    */
   boolean isBehind(String from, Mark mark, long markArrivedAt) {
     if (progress.hasApplied(from, mark, markArrivedAt)
@@ -326,8 +331,9 @@ public final class EvictionChannel implements AutoCloseable {
   }
 
   /**
-   * Handles the report channel: sends each echo back on the eviction channel, and passes other
-   * messages to the eviction channel's handler. Message loss on the report channel is ignored.
+   * Receives reports of departed members' last evictions, and passes them to the main handler. Also
+   * returns each echo (a ping) to its sender on the eviction channel, so that it arrives after this
+   * node's earlier evictions. The loss of a report or an echo is ignored.
    */
   private final class Reports implements ChannelHandler {
 

@@ -8,7 +8,10 @@ public interface EvictionPeers {
   /** Returns whether a member runs the same application, and so has the same caches. */
   boolean isInstance(Node member);
 
-  /** Returns whether a member is an application at all, unlike an agent or a Go program. */
+  /**
+   * Returns whether a member runs any application, this one or another, as opposed to being a bare
+   * cluster node such as a standalone agent or a Go memberlist program.
+   */
   boolean isApplication(Node member);
 
   /**

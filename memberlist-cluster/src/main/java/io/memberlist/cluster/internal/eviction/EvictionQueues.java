@@ -35,7 +35,7 @@ final class EvictionQueues {
   }
 
   private static final class Cache {
-    /** The callbacks of the received clear requests that wait for the next actual clear. */
+    /** One callback for each pending request to clear this cache. The next clear runs them all. */
     final List<Runnable> due = new ArrayList<>();
 
     long clearedAt;

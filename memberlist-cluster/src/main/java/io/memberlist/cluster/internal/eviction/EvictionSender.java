@@ -48,8 +48,9 @@ public final class EvictionSender {
   }
 
   /**
-   * Makes the next eviction begin a new sequence with a new random ID. Otherwise a higher number
-   * after a restart of the node would hide from receivers that an earlier eviction was lost.
+   * Restarts the numbering of evictions, under a new random sequence ID. If the numbering continued
+   * across a restart of the node, a receiver that saw a higher number would wrongly conclude that
+   * it had missed no eviction from before the restart.
    */
   synchronized void endRun() {
     number = 0;

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre> run (8) | number (8) | age (8) | flags (1) </pre>
  *
+ * @param id identifies the eviction by the random ID of its sender's sequence of evictions ({@code
+ *     run}) and its position in that sequence ({@code number})
  * @param ageNanos a lower bound on the time between sending the eviction and sending the event
  * @param ownOnly whether the sender's evictions go to no other application; bit 0 of the flags
  */

@@ -23,7 +23,7 @@ final class Progress {
     /** The highest sequence number up to which no more evictions are expected to arrive. */
     long arrived;
 
-    /** The numbers that have arrived and are yet to be applied, in ascending order. */
+    /** The sequence numbers of the evictions received but not yet applied, in ascending order. */
     final Set<Long> unapplied = new LinkedHashSet<>();
 
     /**
@@ -36,8 +36,9 @@ final class Progress {
   }
 
   /**
-   * The maximum number of eviction sequences tracked. Beyond it, the least recently used one is
-   * dropped, which may later cost one extra round trip to its sender.
+   * The maximum number of eviction sequences tracked; a sender begins one each time it starts.
+   * Beyond it, the least recently used one is dropped, which may later cost one extra round trip to
+   * its sender.
    */
   private static final int MOST_RUNS = 10_000;
 
@@ -81,8 +82,8 @@ final class Progress {
   }
 
   /**
-   * Returns whether all of a sender's evictions up to {@code mark} have been applied, or can be
-   * ignored because they were made before this node started.
+   * Returns whether all of a sender's evictions up to the one that {@code mark} identifies have
+   * been applied, or can be ignored because they were made before this node started.
    */
   synchronized boolean hasApplied(String sender, Mark mark, long markArrivedAt) {
     var run = run(sender, mark.id());
@@ -96,9 +97,9 @@ final class Progress {
   }
 
   /**
-   * Returns whether to ask the sender now about an eviction that is being waited for. The eviction
-   * may never arrive if it was lost, or was sent just before this node started. An unanswered
-   * request is repeated at most once per {@code pauseNanos}.
+   * Returns whether to ask the sender now whether the awaited eviction {@code id} is still in
+   * flight. It may never arrive if it was lost, or was sent just before this node started. An
+   * unanswered request is repeated at most once per {@code pauseNanos}.
    */
   synchronized boolean shouldAsk(String sender, Id id, long now, long pauseNanos) {
     var run = run(sender, id);

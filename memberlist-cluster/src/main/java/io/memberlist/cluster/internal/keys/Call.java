@@ -158,8 +158,9 @@ public final class Call {
   }
 
   /**
-   * Adds the reasons in one member's report why the operation cannot continue. Failed members count
-   * even if only a peer reports them, because this node may have started after they failed.
+   * Adds to {@code obstacles} the reasons in one member's report why the key change cannot
+   * continue. A failed ("missing") member blocks the change even if only a peer reports it, because
+   * this node may have started after that failure.
    */
   private void addObstacles(String member, Report report, Map<String, String> obstacles) {
     if (!report.obstacle().isEmpty()) {

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Hands the new primary key to nodes that start with only the old key, between a rotation and the
- * removal of the old key. On such a node, it accepts the new key.
+ * removal of the old key. This class is also the receiving side, which installs the key on such a
+ * node.
  *
  * <p>Only a key that a rotation has made primary is offered, because all members hold that key. A
  * key that was merely configured is never offered, because an outdated configuration could then
@@ -58,7 +59,8 @@ final class Newcomers implements KeyHandover {
       int held = ring.size();
       ring.add(key);
       if (ring.size() == held) {
-        // The keyring already has the key, perhaps because another seed answered first.
+        // The keyring already has the key, perhaps because another member handed it over first.
+        // Report success only if a rotation or such a hand-over has made it the primary key.
         return agreed.contains(fingerprint);
       }
       ring.use(key);

@@ -9,6 +9,8 @@ import java.util.List;
  * A member's answer to one step of a key rotation or removal.
  *
  * @param obstacle why the member has refused the step, or empty if it has applied it
+ * @param ticket the random token that the member issued in the first step. It refuses later steps
+ *     without its newest token, which shuts out the requests of an earlier rotation or removal.
  * @param keys the fingerprints of its keys, the primary one first
  * @param strangers the live members in its member list to which the step was not sent
  * @param missing the failed members that it expects to return and to which the step was not sent

@@ -11,7 +11,8 @@ import java.util.Map;
  * The request that is sent to all members in one round of a key rotation or removal.
  *
  * @param tickets for each member addressed, the token that it issued in the first round ({@code
- *     CLAIM}); 0 in that round itself
+ *     CLAIM}); 0 in that round itself. A member refuses later rounds without its newest token,
+ *     which shuts out the requests of an earlier rotation or removal.
  * @param fingerprint identifies the key to rotate to or to remove
  * @param key the new key in an {@code INSTALL} step, otherwise empty
  */

@@ -21,12 +21,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exchanges announcements with the members that may be instances of an application whose owners
- * this node tracks. Once a node has asked another for its announcement, both send each other every
- * later change.
+ * Exchanges announcements (an instance's application, readiness and shards) with the members that
+ * may run an application whose key owners this node tracks. Once a node has asked another for its
+ * announcement, both send each other every later change.
  *
- * <p>Member tags would need no extra messages, but the node's metadata may be full or be controlled
- * by a {@code Delegate}.
+ * <p>Publishing this state in the node's gossiped metadata would need no extra messages, but the
+ * metadata may be full or be controlled by the user's {@code Delegate}.
  */
 final class Announcements {
 
@@ -37,9 +37,9 @@ final class Announcements {
   private static final long UNLISTED_NANOS = SECONDS.toNanos(60);
 
   /**
-   * How many peers are remembered beyond the size of the member list. Announcements of further
-   * senders are dropped; any possible instance among them is asked for its announcement once it
-   * appears in the member list.
+   * How many more peers are remembered than the member list has entries. At the limit, messages
+   * from unknown senders are dropped. If such a sender may run a tracked application, it is asked
+   * for its state once it appears in the member list.
    */
   private static final int MOST_UNLISTED = 1024;
 
@@ -81,14 +81,18 @@ final class Announcements {
     return local;
   }
 
-  /** Reads the member list, and notes whom to ask because it is new or may have been restarted. */
+  /**
+   * Reads the member list, and marks the peers that are new or may have restarted, so that the next
+   * {@code send} asks them to announce their state.
+   */
   void readMembers() {
     var members = new TreeMap<String, Node>();
     node.members().forEach(member -> members.put(member.name(), member));
     var before = local;
     local = members.remove(node.config().name());
     if (local != null && before != null && local.incarnation() != before.incarnation()) {
-      // A new incarnation may mean that peers declared this node dead and stopped updating it.
+      // This node's incarnation number rises when it refutes a rumor of its failure. Peers may have
+      // declared it dead and stopped sending it their state, so ask them all for that again.
       askAll();
     }
     members.keySet().forEach(name -> peers.computeIfAbsent(name, key -> new Peer()));
@@ -119,9 +123,9 @@ final class Announcements {
   }
 
   /**
-   * Marks a peer to be asked for its announcement again, after a message was lost or refused. This
-   * bypasses the {@code candidates} filter, because a lost message may have been the peer's request
-   * for the local announcement.
+   * Marks a peer for a new exchange of announcements (each side's ownership state), after a message
+   * was lost or refused. This applies even to a peer whose application this node does not track,
+   * because the lost message may have been that peer's request for this node's state.
    */
   void askAgain(String name) {
     var peer = peers.get(name);
@@ -153,7 +157,8 @@ final class Announcements {
       return;
     }
     if (peer.said != null && !peer.refusedOnce) {
-      // The refusal may date from before the member opened its channel and announced itself.
+      // The peer refused a message as if its channel were closed, yet it has sent its state on that
+      // channel. The refusal may date from before it opened the channel, so retry once.
       peer.refusedOnce = true;
       askAgain(name);
     } else {
@@ -164,8 +169,8 @@ final class Announcements {
   }
 
   /**
-   * Sends the local announcement to the peers that are marked to be asked for theirs, and to the
-   * peers in contact with this node that lack its current version.
+   * Sends this node's state, {@code own}, to two groups: the peers whose state it needs, with a
+   * request to reply, and the peers that already exchange state with it but lack this version.
    */
   void send(Announcement own, Collection<String> applications) {
     var brief = own.withoutRoster();
@@ -192,7 +197,8 @@ final class Announcements {
   }
 
   /**
-   * Sends a final announcement to the peers that are in contact or have been asked. Thread-safe.
+   * Sends this node's final state to the peers that exchange state with it, or have been asked to.
+   * Thread-safe.
    */
   void sayGoodbye(Announcement own) {
     send(audience, own, Announcement.TELL);
@@ -213,7 +219,10 @@ final class Announcements {
     return peer != null && peer.member != null && peer.said != null;
   }
 
-  /** Returns the members that may be instances of the application and have not answered yet. */
+  /**
+   * Returns the members that may run the application and have not yet answered this node's request
+   * to announce their state.
+   */
   List<String> awaited(String application) {
     return members(peer -> peer.awaited).stream()
         .filter(member -> candidates.test(application, member))

@@ -5,9 +5,10 @@ import java.time.Duration;
 import java.util.Collection;
 
 /**
- * Builds and sends the local announcement. Its roster, the set of instances among which shards are
- * divided, is costly to change: every instance sends it to every other. So it is only included if
- * this instance uses shards, and is updated at most once per tick.
+ * Builds and sends the message that tells peers this instance's ownership state. Its roster, the
+ * set of instances among which shards are divided, is costly to change: every instance sends it to
+ * every other. So the roster is only included if this instance uses shards, and is updated at most
+ * once per 200 ms timer tick.
  */
 final class Announcer {
 
@@ -23,8 +24,9 @@ final class Announcer {
   }
 
   /**
-   * Sends the local announcement to the peers that need it. Returns how much longer the rate limit
-   * may delay a changed roster, or zero if no change is waiting.
+   * Sends this instance's state to the peers that need it. Changes of the roster (the instances
+   * among which shards are divided) are rate-limited. Returns how much longer such a change may
+   * remain unsent, or zero if none is waiting.
    */
   Duration announce(boolean ready, ApplicationOwners own, Collection<String> applications) {
     var shards = own.shardSets();
@@ -40,8 +42,8 @@ final class Announcer {
   }
 
   /**
-   * Called every 200 ms to allow one more change of the announced set of instances. Returns whether
-   * a change is waiting.
+   * Resets the rate limit under which the set of instances announced to peers may change only once
+   * per tick (200 ms). Returns whether the limit has held back a change that must now be sent.
    */
   boolean tick() {
     renewed = false;

@@ -29,8 +29,8 @@ final class Applications {
   private final Map<String, ApplicationOwners> all = new ConcurrentHashMap<>();
 
   /**
-   * The applications whose members are asked for announcements. Any thread may add an application
-   * to {@link #all}; a task on the channel then adds it here.
+   * The applications whose members this node asks whether they are ready to own keys. Any thread
+   * may add an application to {@link #all}; a task on the channel then adds it here.
    */
   private final Set<String> followed = new TreeSet<>();
 
@@ -51,7 +51,10 @@ final class Applications {
     all.put(own, ownOwners);
   }
 
-  /** Returns the owners of an application, and starts tracking them on first use. Thread-safe. */
+  /**
+   * Returns the view of which instances own the named application's keys, and starts tracking that
+   * application on first use. Thread-safe.
+   */
   ApplicationOwners get(String name) {
     var found = all.get(name);
     if (found != null) {
@@ -102,8 +105,8 @@ final class Applications {
   }
 
   /**
-   * Returns whether all members that may run the local application have answered, or the wait for
-   * them has timed out.
+   * Returns whether all members that may run the local application have told this node whether they
+   * are ready to own keys, or the wait for them has timed out.
    */
   boolean hasHeardFromAll() {
     return hasHeardFromAll(own);

@@ -15,7 +15,7 @@ public final class Division {
   private final long[] hashes;
   private final ShardAssignment roster;
 
-  /** Creates the division among the given names, which must be sorted. */
+  /** Creates the assignment of keys and shards to the instances with these (sorted) names. */
   Division(List<String> names) {
     this.names = List.copyOf(names);
     this.hashes = names.stream().mapToLong(Hash::ofInstance).toArray();
@@ -40,7 +40,10 @@ public final class Division {
     return names;
   }
 
-  /** Returns the index of the key's owner among the names, or -1 if there are none. */
+  /**
+   * Returns the index in {@code names} of the instance that owns the key with the given hash, or -1
+   * if there are no instances.
+   */
   int ownerOf(long key) {
     int owner = hashes.length == 0 ? -1 : 0;
     long best = Long.MIN_VALUE;
@@ -54,7 +57,7 @@ public final class Division {
     return owner;
   }
 
-  /** Returns the index of the shard's owner among the names, or -1 if there are none. */
+  /** Returns the index in {@code names} of the shard's owner, or -1 if there are no instances. */
   int ownerOf(ShardSet set, int shard) {
     return names.isEmpty() ? -1 : roster.ownerOf(set, shard);
   }

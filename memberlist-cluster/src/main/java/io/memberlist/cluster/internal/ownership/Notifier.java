@@ -57,7 +57,7 @@ final class Notifier {
     lane.close();
   }
 
-  /** Tells the listener on the calling thread that keys have moved. */
+  /** Tells the listener, on the calling thread, that keys have changed owners. */
   void deliverNow() {
     keysMoved.set(true);
     deliver();

@@ -6,7 +6,13 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.function.BiPredicate;
 
-/** The validated settings for key ownership. */
+/**
+ * The validated settings for key ownership.
+ *
+ * @param takeoverDelay how long an instance waits before it owns a newly assigned key or shard
+ * @param minMembers how many instances, including this one, must be reachable for it to own keys
+ * @param candidates tests whether a member may be running the application with the given name
+ */
 public record OwnershipSettings(
     String application,
     Duration takeoverDelay,

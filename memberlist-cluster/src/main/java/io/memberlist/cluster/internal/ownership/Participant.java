@@ -98,9 +98,9 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
    * timer has detected the pause.
    */
   Share share() {
-    // Read the quorum before the decision. After a pause, the quorum becomes good again only once
-    // the old decision has been replaced, so this order never returns a share from before the
-    // pause.
+    // Read the quorum first. After a process pause, isGood() turns true again only once the field
+    // decision has been recomputed, so this order never returns keys from before the pause, which
+    // another instance may have taken over.
     boolean good = quorum.isGood();
     var latest = decision;
     return good && isInForce(latest) ? latest.share : Share.NOTHING;
@@ -192,8 +192,9 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
   }
 
   /**
-   * Returns false: ownership learns of failed members from the member list, so it needs no call of
-   * {@link #missed} for a member that it has never heard from.
+   * Returns false, so that a member never heard on this channel is assumed to have sent nothing,
+   * and its failure causes no call of {@link #missed}. This class learns of failures from the
+   * member list instead.
    */
   @Override
   public boolean maySend(Node member) {
@@ -218,12 +219,16 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
   }
 
   private void shardsAdded() {
-    peers.askAll(); // The answers show whether another instance has a different count.
+    // Ask the peers for their state, to see if any has a different number of shards in the new set.
+    peers.askAll();
     refresh();
     notifier.shardsMayHaveMoved();
   }
 
-  /** Brings everything up to date with the member list and the announcements. */
+  /**
+   * Rereads the member list if it has changed, sends this instance's state to the peers that need
+   * it, and recomputes which keys and shards this instance owns.
+   */
   void refresh() {
     long version = node.membershipVersion();
     if (version != membershipVersion || version == 0) {
@@ -269,8 +274,8 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
   }
 
   private Status statusWith(Share share, boolean willing) {
-    // Check the channel too: if another thread has closed it, the quorum looks as it does after a
-    // process pause, and the status would wrongly be TAKING_OVER.
+    // Check the channel too: if another thread has closed it, the quorum check fails as after a
+    // process pause and leaves the share empty, which would wrongly yield TAKING_OVER below.
     if (!willing || !channel.isRunning()) {
       return Status.NOT_READY;
     }
@@ -286,8 +291,9 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
   }
 
   /**
-   * Confirms a peer only after its announcement has been processed against the current member list.
-   * By then, this instance has given up the keys that now belong to that peer.
+   * Returns whether to give {@code caller} the confirmation that it awaits before it takes over
+   * keys. It gets that only once the state that it announced has been processed against the current
+   * member list, because by then this instance has given up those keys.
    */
   @Override
   public boolean acknowledges(String caller) {

@@ -22,7 +22,8 @@ final class ShardAssignment {
   static final ShardAssignment EMPTY = new ShardAssignment(new long[0]);
 
   /**
-   * The maximum number of instances in an announced roster, which bounds the memory used per peer.
+   * The maximum number of instances in an assignment that is sent to or received from a peer. It
+   * bounds the memory used per peer.
    */
   private static final int MOST_INSTANCES = 4096;
 
@@ -61,7 +62,10 @@ final class ShardAssignment {
     }
   }
 
-  /** Returns the index of the shard's owner. The roster must not be empty. */
+  /**
+   * Returns the index in {@code hashes} of the instance that owns the shard. There must be at least
+   * one instance.
+   */
   int ownerOf(ShardSet set, int shard) {
     return owners.computeIfAbsent(set, this::divide)[shard];
   }

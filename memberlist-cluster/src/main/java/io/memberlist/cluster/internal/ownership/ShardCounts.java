@@ -11,13 +11,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prevents instances that use different counts for the same shard set from being ready at the same
- * time. The instance that comes second waits, and leaves all work to the others. They need not
- * cooperate, so this also works when they run an older version.
+ * Prevents instances that disagree on the number of shards in a named set from being ready to own
+ * shards at the same time. The instance that comes second waits, and leaves all work to the others.
+ * They need not cooperate, so this also works when they run an older version.
  */
 final class ShardCounts {
 
-  /** A local shard set for which another ready instance uses a different count. */
+  /**
+   * A disagreement on the number of shards in a set: the peer {@code instance}, which is ready to
+   * own shards, has {@code otherCount} of them in the set with the same name as {@code own}.
+   */
   record Conflict(ShardSet own, int otherCount, String instance) {}
 
   /**
@@ -25,15 +28,19 @@ final class ShardCounts {
    */
   private volatile Map<ShardSet, String> others = Map.of();
 
-  /** The shard sets in which this instance owns its share, and did so before any conflict arose. */
+  /**
+   * The shard sets in which this instance took up its shards while no peer disagreed on the number
+   * of shards. A later disagreement does not take those shards away at once.
+   */
   private volatile Set<ShardSet> owned = Set.of();
 
   private @Nullable Conflict conflict;
   private long conflictSince;
 
   /**
-   * Records the shard sets of the other ready instances, and looks for one whose count differs from
-   * the local count. Returns whether that conflict has appeared, changed or ended.
+   * Records the shard sets of the other ready instances, and looks for one that has the name of a
+   * local set but a different number of shards. Returns whether that conflict has appeared, changed
+   * or ended.
    */
   boolean update(List<ShardSet> own, Map<String, List<ShardSet>> byInstance, long now) {
     var sets = new HashMap<ShardSet, String>();
@@ -60,9 +67,10 @@ final class ShardCounts {
   }
 
   /**
-   * Returns whether a conflict of shard counts forbids this instance to be ready. If both sides are
-   * already ready, they use different time-outs so that only one withdraws: the side that has not
-   * owned the shards yet or, if that is a tie, the side with the higher count.
+   * Returns whether this instance must own nothing for now, because a peer disagrees on the number
+   * of shards in a set. If both have already {@code announced} that they are ready to own shards,
+   * they use different time-outs so that only one backs off: the one that has not owned the shards
+   * yet or, if that is a tie, the one with the higher number.
    */
   boolean mustWait(boolean announced, long now) {
     if (conflict == null) {
@@ -79,8 +87,9 @@ final class ShardCounts {
   }
 
   /**
-   * Returns whether this instance may own shards of a set. It may not if a ready peer uses a
-   * different count, unless it already owned its share before that conflict. Thread-safe.
+   * Returns whether this instance may own shards of a set. It may not if a ready peer disagrees on
+   * the number of shards in the set, unless this instance owned its shards before the disagreement
+   * arose. Thread-safe.
    */
   boolean mayOwn(ShardSet set) {
     return owned.contains(set) || conflictOver(set) == null;

@@ -8,10 +8,10 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The keys and shards that the local instance owns: those assigned to it by the current {@link
- * Division} and by every division replaced within the takeover delay. So it loses a key at once,
- * but gains a key only after that delay. A shard that another instance assigns to itself is
- * excluded; see {@link ShardAssignment}.
+ * The keys and shards that the local instance owns: those that the current assignment ({@link
+ * Division}) and all recently replaced ones agree in giving to it. So it loses a key at once, but
+ * gains one only after a delay, in which the previous owner can give it up. A shard that another
+ * instance assigns to itself is excluded; see {@link ShardAssignment}.
  */
 final class Share {
 

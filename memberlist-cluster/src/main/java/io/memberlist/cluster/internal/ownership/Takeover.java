@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 
 /**
  * Delays the takeover of keys when the set of instances changes, so that the previous owners have
- * time to give them up. A replaced {@link Division} keeps restricting what this instance owns until
- * the takeover delay has passed.
+ * time to give them up. Until the delay has passed, this instance owns only the keys that both the
+ * old and the new assignment ({@link Division}) give it.
  */
 final class Takeover {
 
@@ -31,11 +31,13 @@ final class Takeover {
   }
 
   /**
-   * Makes {@code division} the current one, and returns what this instance owns now. The same
-   * object is returned while the divisions in force and {@code dissent} stay the same.
+   * Switches to a new assignment of keys and shards, and returns what this instance owns now: newly
+   * assigned ones count only after {@code delay}. The same object is returned until the assignment
+   * or {@code dissent} changes, or a delay ends.
    *
-   * @param lag how long it may take until this division is announced to the peers; added to the
-   *     delay
+   * @param dissent the peers that divide shards among a different set of instances, grouped by that
+   *     set; a shard that such a peer assigns to itself is left to it
+   * @param lag how long it may take until the peers are told of the assignment; added to the delay
    */
   Share update(
       Division division, Map<ShardAssignment, Set<String>> dissent, long now, Duration lag) {

@@ -98,7 +98,7 @@ final class Asker {
             try {
               send(request, body, timeout.minusNanos(channel.nanoTime() - start));
             } catch (IllegalArgumentException e) {
-              // The request is larger than the node's send backlog.
+              // The request is larger than the node's buffer for outgoing messages.
               end(request, new Failure<>(owner, Failure.Cause.BAD_REQUEST, e.toString()));
             }
           }

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 final class OpenRequest<A> {
 
   /**
-   * A placeholder for the member to ask until the key's owner is known. No member has this name.
+   * Stands in for the recipient's name while a request is addressed to the owner of a key, and that
+   * owner is not known yet. No member has this name.
    */
   static final String UNKNOWN = "";
 

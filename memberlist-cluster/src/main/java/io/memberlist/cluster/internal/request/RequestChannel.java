@@ -75,8 +75,9 @@ public final class RequestChannel implements ChannelHandler, NodeWatcher {
   }
 
   /**
-   * Returns false: there is no need to be told that requests of a failed member may have been lost,
-   * because that member no longer waits for answers.
+   * Returns false, so that a member never heard on this channel is assumed to have sent nothing,
+   * and its failure is not reported as possible message loss. A lost request of a failed member
+   * does not matter, because that member no longer waits for the answer.
    */
   @Override
   public boolean maySend(Node member) {

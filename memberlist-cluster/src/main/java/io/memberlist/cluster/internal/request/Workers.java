@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Workers {
 
-  /** A running task. It counts against the limit unless it waits for requests of its own. */
+  /**
+   * A running task. It counts against the concurrency limit, except while a request that it has
+   * sent is still unanswered.
+   */
   private static final class Turn {
     final int generation;
     final String kind;
@@ -57,14 +60,17 @@ final class Workers {
     this.limit = limit;
   }
 
-  /** Runs a task, or queues it. The caller bounds the queue. */
+  /**
+   * Runs a task, or queues it if the concurrency limit is reached. The queue is unbounded, so the
+   * caller must limit how many tasks it submits.
+   */
   void execute(Runnable task) {
     execute("", task);
   }
 
   /**
-   * Runs a task, or queues it. Tasks are grouped by {@code kind} for fairness; kinds are never
-   * forgotten while the node runs, so there must be few.
+   * Runs a task, or queues it. Running tasks are counted per {@code kind}, so that one kind cannot
+   * starve the others. The counters are kept while the node runs, so there must be few kinds.
    */
   void execute(String kind, Runnable task) {
     synchronized (this) {
@@ -154,7 +160,8 @@ final class Workers {
     var worker = takeWorker();
     worker.execute(
         () -> {
-          // Tasks can nest: in a simulation, a waiting task runs other tasks on its own thread.
+          // Restore the previous value afterwards, because tasks can nest: in a simulated cluster,
+          // a task that waits runs other tasks on its own thread.
           var outer = current.get();
           current.set(turn);
           try {

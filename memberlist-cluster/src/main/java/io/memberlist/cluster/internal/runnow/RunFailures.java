@@ -10,7 +10,11 @@ public final class RunFailures {
 
   private RunFailures() {}
 
-  /** Returns the exception for a job and the instance that was to run it, if there is one. */
+  /**
+   * Returns the exception that explains why an on-demand run of {@code job} has failed.
+   *
+   * @param instance the instance that was to run the job, or empty if there is none
+   */
   public static RunNowException of(Reason reason, String job, String instance) {
     var text =
         switch (reason) {

@@ -31,16 +31,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends requests for on-demand runs to the instance that holds the job, and serves such requests
- * from other instances.
+ * Sends requests to run a scheduled job right now to the instance that is elected to run that job,
+ * and serves such requests from other instances.
  */
 public final class RunRequests implements ChannelHandler, NodeWatcher {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.cluster.coordinator");
 
   /**
-   * How long to keep looking for the instance that holds a job. This allows for a hand-over in
-   * progress, or for a new instance to exchange its list of jobs with the others.
+   * How long to keep looking for the instance that is elected to run a job. This allows time for
+   * the job to move between instances, or for a new instance to exchange its list of jobs with the
+   * others.
    */
   private static final Duration SEARCH = Duration.ofSeconds(1);
 
@@ -91,9 +92,10 @@ public final class RunRequests implements ChannelHandler, NodeWatcher {
   }
 
   /**
-   * Opens the channel for on-demand runs of an election's jobs.
+   * Opens the channel for on-demand runs of the jobs that {@code election} assigns to instances.
    *
-   * @param jobs starts a local job without blocking, and closes the given turn when the job ends
+   * @param jobs starts the named job locally without blocking, and closes the given {@link Turn}
+   *     (the permission for one run) when the job ends
    * @param trusted whether only members can send to the node; if not, remote requests are refused
    */
   public static RunRequests open(
@@ -136,9 +138,10 @@ public final class RunRequests implements ChannelHandler, NodeWatcher {
   }
 
   /**
-   * Sends the request to the given instance, or runs the job directly if that is this instance. A
-   * message to itself would be refused unless {@link #trusted}, and cannot be exempted from that
-   * check, because anybody could forge the sender's name.
+   * Sends the request to the given instance, or runs the job directly if that is this instance.
+   * Sending to itself would not always work: on a network that is not {@link #trusted}, a node
+   * refuses all requests, even those in its own name, because anybody could forge the sender's
+   * name.
    */
   private void send(Call call, String instance) {
     if (instance.equals(node.config().name())) {
@@ -259,8 +262,9 @@ public final class RunRequests implements ChannelHandler, NodeWatcher {
   }
 
   /**
-   * Returns false: failures are detected from the member list, so this handler needs no report of
-   * missed messages for a member that has never sent on this channel.
+   * Returns false, so that a member never heard on this channel is assumed to have sent nothing,
+   * and its failure is not reported as possible message loss. This class learns of failures from
+   * the member list instead.
    */
   @Override
   public boolean maySend(Node member) {
@@ -273,8 +277,8 @@ public final class RunRequests implements ChannelHandler, NodeWatcher {
   }
 
   /**
-   * Fails all pending calls. A node that fails does not call this method, so the owner of this
-   * object must call it in that case.
+   * Fails all pending {@code runNow} calls. The local node calls this on an orderly shutdown, but
+   * not when it stops because of a failure; the owner of this object must call it then.
    */
   @Override
   public void stopping() {

@@ -78,9 +78,9 @@ final class Confirmation {
   }
 
   /**
-   * Returns whether to keep waiting after the time-out, and warns once. Instances that do not
-   * answer are given up on. An instance that answers without confirming this one is still waited
-   * for, because it may be doing this instance's work.
+   * Returns whether an awaited instance still answers, after the time-out, that it does not know
+   * this one. The wait then continues, because that instance may have taken over this one's work.
+   * Instances that do not answer at all are given up on. Either case logs one warning.
    */
   private boolean isDenied(Stream<String> awaited, long now) {
     Predicate<String> denies = name -> heartbeat.hasAnswered(name, now - PATIENCE_NANOS);

@@ -34,8 +34,9 @@ final class Heartbeat {
   private final Map<String, Answer> answers = new HashMap<>();
 
   /**
-   * The members that cannot answer because they do not have the channel open, each with its
-   * incarnation at the time when it refused a message.
+   * The members that have refused a message because they do not have the channel open, and so
+   * cannot answer. Each maps to its incarnation number at that time; the entry is dropped when that
+   * number changes, as it may after a restart.
    */
   private final Map<String, Long> mute = new HashMap<>();
 
@@ -120,8 +121,8 @@ final class Heartbeat {
   }
 
   /**
-   * Returns whether the named instance's latest answer confirms that it knows this instance, and is
-   * for a roll call sent at or after {@code since}.
+   * Returns whether the named instance's latest answer confirms that it lists this instance as a
+   * member, and replies to a query sent at or after {@code since}.
    */
   boolean hasConfirmed(String name, long since) {
     var answer = answers.get(name);
@@ -129,8 +130,8 @@ final class Heartbeat {
   }
 
   /**
-   * Returns whether the named instance has answered a roll call sent at or after {@code since},
-   * whether or not it knew this instance.
+   * Returns whether the named instance has answered, with yes or no, a roll call ("do you list me
+   * as a member?") sent at or after {@code since}.
    */
   boolean hasAnswered(String name, long since) {
     var answer = answers.get(name);
@@ -138,8 +139,9 @@ final class Heartbeat {
   }
 
   /**
-   * Counts the instances towards a majority: this one, those that have confirmed a roll call sent
-   * at or after {@code since}, and those that cannot answer but are alive in the member list.
+   * Counts the instances towards a majority: this one, those that confirmed its membership when
+   * asked at or after {@code since}, and those that do not have the channel open ({@code mute}) but
+   * are alive in the member list.
    */
   long countPresent(long since) {
     return 1

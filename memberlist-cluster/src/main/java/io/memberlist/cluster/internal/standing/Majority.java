@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  * slow for that: an isolated member of a cluster of twenty suspects only one peer per probe, and
  * considers others alive for almost a minute.
  *
- * <p>The instances form a ring in the order of their names. On every beat (two ticks), each sends a
- * roll call to the next one only, so its steady traffic does not grow with the cluster. On each
- * side of a partition, some instance gets no answer. That instance calls all instances and, if too
- * few answer within a tick, sends an alarm that makes the rest of its side call all instances too.
+ * <p>The instances form a ring in the order of their names. On every beat (two timer ticks of 200
+ * ms), each polls the next one only, so its steady traffic does not grow with the cluster. On each
+ * side of a partition, some instance gets no answer. That instance polls all instances and, if too
+ * few answer within a tick, sends an alarm that makes the rest of its side poll all instances too.
  *
  * <p>A partition is detected within 1.9 s: two beats, one tick until the alarm, the time-out for
  * answers, and up to one tick to notice that time-out.
@@ -91,8 +91,9 @@ final class Majority {
     var fromHere = Comparator.comparing((String name) -> name.compareTo(local) < 0);
     next = ring.stream().min(fromHere.thenComparing(Comparator.naturalOrder())).orElse(null);
     nextCalledAt = now;
-    // Call all instances if the next one in the ring has not confirmed. Do so too while any
-    // instance cannot answer: it is not in the ring, so only a full count notices when it is gone.
+    // Normally only the next instance by name is polled. Poll all if the last one polled did not
+    // confirm this instance's membership. Do so too while any instance is mute (does not have the
+    // channel open): it is never polled, so only a full count notices when it is gone.
     if (!counting && (silent || heartbeat.hasMute())) {
       count(now);
       alarmDue = silent;

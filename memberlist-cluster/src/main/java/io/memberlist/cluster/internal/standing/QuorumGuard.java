@@ -41,13 +41,16 @@ public final class QuorumGuard {
     /** Called when {@link #isConfirmed} or {@link #hasMajority} has changed. */
     void standingChanged();
 
-    /** Called every {@link #TICK}, so that the feature needs no periodic timer of its own. */
+    /**
+     * Called every {@link #TICK}, so that the implementing class needs no periodic timer of its
+     * own.
+     */
     default void tick() {}
   }
 
   /**
-   * The period of the timer that detects process pauses and sends the roll calls to other
-   * instances.
+   * The period of the timer that detects process pauses and asks other instances whether they still
+   * list this one as a member.
    */
   public static final Duration TICK = Duration.ofMillis(200);
 
@@ -94,22 +97,23 @@ public final class QuorumGuard {
   }
 
   /**
-   * Returns whether no confirmation by other instances is outstanding. After a process pause this
-   * is false at once, even before the next tick, until they have confirmed this instance again.
+   * Returns false while this instance waits for the others to confirm that they list it as a
+   * member. After a process pause it is false at once, even before the timer has detected the
+   * pause, until they have confirmed that again.
    */
   public boolean isConfirmed() {
     return isAwake() && confirmed;
   }
 
   /**
-   * Returns whether enough instances answer. Turns false within two seconds of an outage that
-   * leaves too few of them reachable.
+   * Returns whether at least {@code minMembers} instances, including this one, are reachable. Turns
+   * false within two seconds of an outage that leaves too few of them reachable.
    */
   public boolean hasMajority() {
     return inMajority;
   }
 
-  /** Returns how many pauses have been noticed. */
+  /** Returns how many process pauses, such as long garbage collections, have been detected. */
   public long pauses() {
     return pauses.get();
   }
@@ -199,8 +203,8 @@ public final class QuorumGuard {
     lastTick = now;
     majority.update(now);
     if (majority.isHeld() && !wasInMajority) {
-      // A majority has just been reached. Wait for all instances to confirm this one, because those
-      // that have not answered yet may still consider it dead.
+      // Enough instances for a majority have just become reachable. Still wait for all to confirm
+      // that they list this one as a member: those yet to answer may still consider it dead.
       confirmation.begin(now);
     }
     confirmed = !paused && confirmation.isComplete(now);
