@@ -19,20 +19,21 @@ import org.jspecify.annotations.Nullable;
 final class AdoptedRuns {
 
   /**
-   * How often to repeat the request to the application to run an adopted due time. An application
-   * that is still starting does not know its jobs yet.
+   * How often to ask the application again for the code of a scheduled run that was taken over from
+   * a peer. An application that is still starting does not know its jobs yet.
    */
   private static final long ASK_AGAIN_NANOS = Duration.ofSeconds(1).toNanos();
 
   /**
-   * How long to wait for the application to supply the code for an adopted due time. The time
-   * counts only once the application has reported some due time of that job.
+   * How long to wait for the application to supply the code of a scheduled run that was taken over
+   * from a peer. The timeout starts only once the local scheduler has reported any run of that job.
    */
   private static final long PATIENCE_NANOS = Duration.ofSeconds(5).toNanos();
 
   /**
-   * The range in which a job's due times may be adopted from peers: after the last one that was
-   * skipped here, and before the first one that the local application reported.
+   * The range of scheduled times for which this instance may take over a job's pending runs from
+   * peers: after the last run that it skipped, and before the first that its own scheduler
+   * reported.
    */
   private static final class Unseen {
     long lastSkipped = Long.MIN_VALUE;
@@ -48,7 +49,10 @@ final class AdoptedRuns {
     this.application = application;
   }
 
-  /** Returns whether the application can run a due time that its scheduler has not reported. */
+  /**
+   * Returns whether this instance can take over pending runs from peers. That needs the
+   * application's callback, which supplies the code for a run that the local scheduler never fired.
+   */
   boolean isPossible() {
     return application != null;
   }
@@ -76,8 +80,9 @@ final class AdoptedRuns {
   }
 
   /**
-   * Asks the application to supply the code to run for a due time, at most once a second. Returns
-   * false if the caller should give up: there is no callback, it threw, or the wait has timed out.
+   * Asks the application, at most once a second, for the code of a run that was taken over from a
+   * peer. Returns false if the run should be skipped: the application has no callback for this, the
+   * callback threw, or the code has not arrived in time.
    */
   boolean askFor(DueTime time) {
     if (application == null) {

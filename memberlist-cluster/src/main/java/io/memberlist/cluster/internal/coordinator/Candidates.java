@@ -61,8 +61,9 @@ final class Candidates {
   private static final int MOST_STRANGERS = 100;
 
   /**
-   * For this long after it starts, an instance that finds a future start time in the metadata of a
-   * peer without a status assumes that its own clock is wrong, and ranks itself behind that peer.
+   * For this long after startup, this instance blames its own clock if a peer's metadata shows a
+   * start time in the future, and ranks itself as younger than that peer. This applies only to
+   * peers that have not reported their uptime.
    */
   private static final long NEWCOMER_NANOS = Duration.ofSeconds(10).toNanos();
 
@@ -206,9 +207,9 @@ final class Candidates {
   }
 
   /**
-   * Returns whether the peer has restarted since it entered the member list, which shows in an
-   * uptime shorter than its time in the list. A delayed status looks the same, so a start time that
-   * matches the original metadata rules out a restart.
+   * Returns whether the peer has restarted since it entered the member list: its reported uptime is
+   * shorter than its time in the list. A message that was delayed also reports too short an uptime,
+   * so this returns false if the peer's start time is unchanged.
    */
   private boolean isFromALaterProcess(Status status, Peer peer) {
     boolean sameStart = peer.listedStart > Roster.BY_NAME && status.start() == peer.listedStart;
@@ -217,9 +218,9 @@ final class Candidates {
   }
 
   /**
-   * Records that a peer has refused a message on the coordinator's channel. If the peer has sent a
-   * status before, the refusal may be outdated, so this returns a new peer whose status must be
-   * requested again.
+   * Records that a peer has rejected an election message, and so takes no part in the election. If
+   * the peer has sent a status before, the rejection may be outdated. This then returns a fresh
+   * {@link Peer} in its place, whose status the caller must request.
    */
   Optional<Peer> refused(Peer peer, Refusal reason) {
     if (peer.status != null) {
@@ -249,9 +250,9 @@ final class Candidates {
   }
 
   /**
-   * Updates the readiness of this instance and its peers. A change counts once it has lasted 3 s.
-   * If this instance is the coordinator, becoming ready counts at once, as it keeps the role
-   * anyway.
+   * Updates whether this instance and its peers are ready for work, which ranks them first in the
+   * election. A change counts once it has lasted 3 s. If this instance is already the coordinator,
+   * becoming ready counts at once, because that does not move the role.
    */
   void observeReadiness(boolean ready, boolean coordinator, long now) {
     readiness = ready && coordinator ? new Readiness(true) : readiness;
@@ -322,8 +323,9 @@ final class Candidates {
   }
 
   /**
-   * Remembers an instance that requests this one's status while it is not in the local member list.
-   * Any other status only updates the sender's entry, if it has one.
+   * Tracks strangers: instances that request this one's status while they are not in the local
+   * member list. Such a request adds or renews the sender's entry. Otherwise an existing entry gets
+   * the new status, but keeps the time of its last request.
    */
   void followStranger(String name, Status status) {
     boolean hasRoom = strangers.size() < MOST_STRANGERS || strangers.containsKey(name);

@@ -23,8 +23,9 @@ final class Clocks {
   private long offset;
 
   /**
-   * Like {@link #offset}, but raised if the application reports a due time that is still in the
-   * future by this clock, since the scheduler's clock must have reached that time.
+   * An estimate of the job scheduler's time of day minus the monotonic time. It starts as {@link
+   * #offset}, and is raised when the scheduler fires a run that seems to lie in the future, since
+   * the scheduler's clock must have reached that time.
    */
   private long reportedOffset;
 
@@ -78,8 +79,8 @@ final class Clocks {
   void heard(Peer peer, long itsMillis) {
     long lead = itsMillis - millis();
     warnIfAhead(peer, lead);
-    // Without the scheduler's clock, the lead was measured with the node's clock. Due times need
-    // not follow that clock, so the lead is used only for the warning above.
+    // If the application has not supplied its scheduler's clock, the lead was measured with the
+    // node's clock. Jobs may be scheduled by a different clock, so only warn, and store no lead.
     peer.clockLead = schedulerClock == null ? 0 : lead;
   }
 

@@ -60,7 +60,10 @@ interface CoordinatorMessage {
       @Nullable Profile profile)
       implements CoordinatorMessage {
 
-    /** Creates a status without a profile, as older versions send it. */
+    /**
+     * Creates a status as older library versions send it, without the sender's readiness, clock and
+     * jobs (the {@code profile}).
+     */
     Status(
         long startId,
         long start,
@@ -293,10 +296,11 @@ interface CoordinatorMessage {
   }
 
   /**
-   * A scheduled run that is due and has not started, sent in a status so that the receiver can
-   * adopt it.
+   * A scheduled run that is due and has not started. It is sent to peers so that one whose own
+   * scheduler never fired it can still run it.
    *
-   * @param due in milliseconds since 1970
+   * @param due the scheduled time, in milliseconds since 1970
+   * @param ageNanos how long the run had been waiting when the message was sent
    * @param overlapped whether it became due during an earlier run of its job
    */
   record Waiting(String job, long due, long ageNanos, boolean overlapped) {

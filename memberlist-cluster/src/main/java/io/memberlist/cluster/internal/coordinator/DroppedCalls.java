@@ -7,13 +7,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Warns of coordinator-only calls that ran on no instance, once per name in each period without a
- * coordinator. A failure takes time to detect, so this includes calls that were recently left to a
- * coordinator that turns out to have failed. Thread-safe.
+ * Warns when work that only the coordinator may do was requested but ran on no instance. Each call
+ * name is logged once per period without a coordinator. A failure takes time to detect, so this
+ * includes calls that this instance recently ignored because it relied on a coordinator that turns
+ * out to have failed. Thread-safe.
  */
 final class DroppedCalls {
 
-  /** How long an instance can have been gone before it is suspected. */
+  /** How long an instance may have been down before the failure detector suspects it. */
   private static final long UNNOTICED_NANOS = Duration.ofSeconds(5).toNanos();
 
   private static final int MOST_NAMES = 1000;
@@ -43,8 +44,9 @@ final class DroppedCalls {
   }
 
   /**
-   * Warns, once, that a call runs nowhere because the elected instance has no coordinator-only work
-   * of its own.
+   * Warns, once, that a coordinator-only call runs on no instance. This instance leaves the call to
+   * the coordinator, but the application there has no coordinator-only code, so it never makes the
+   * call.
    */
   synchronized void leftToIdle(String call) {
     if (!warnedOfIdle) {

@@ -18,14 +18,18 @@ final class DueTime {
   /** This instance's progress towards starting the run. */
   enum State {
     WAITING,
-    /** The code to run is missing, and the application has been asked to supply it. */
+    /**
+     * This instance knows only the job's name and scheduled time, as for a run taken over from a
+     * peer, and has asked the application for the code to run.
+     */
     ASKED_FOR,
     /** The other instances have been told that the run is about to start. */
     ANNOUNCED,
     /** This instance has announced the run, but a peer knows of a conflicting announcement. */
     DISPUTED,
     /**
-     * The run was started through the {@code later} callback, as the caller had stopped waiting.
+     * The run was started through a callback, because the scheduler's thread had already stopped
+     * waiting for the permission to run it.
      */
     STARTED_LATE
   }
@@ -34,29 +38,30 @@ final class DueTime {
   final long due;
 
   /**
-   * Gives the caller that reported this due time the permission to run the job on its own thread.
-   * The future is done once the caller has stopped waiting.
+   * The future on which the scheduler's thread waits after reporting this run as due. It yields the
+   * permission to run the job on that thread, or empty if the thread is to stop waiting.
    */
   final CompletableFuture<Optional<Turn>> caller;
 
   /**
-   * Runs the job if the caller is no longer waiting. Null until the application supplies the code,
-   * as for a due time that was adopted from a peer or left out by the scheduler.
+   * The callback that runs the job if permission comes after the scheduler's thread has stopped
+   * waiting. For a run that the local scheduler never fired, such as one taken over from a peer, it
+   * is null until the application supplies it.
    */
   @Nullable Consumer<Turn> later;
 
   State state = State.WAITING;
   long since;
 
-  /** The phase of the job's duty when this due time was queued. */
+  /** The state of the election for this job at the time when this run was queued. */
   Phase cameIn = Phase.STARTING;
 
   /** The peer that was responsible for the job when this due time was queued, if any. */
   @Nullable Peer cameUnder;
 
   /**
-   * Whether this run is to be skipped: the local scheduler left it out while no other instance held
-   * the job, or due times piled up behind a catch-up run of the job.
+   * Whether this run is to be skipped. Either the local scheduler missed it while no other instance
+   * was responsible for the job, or it is part of a backlog behind a run that started late.
    */
   boolean leftOut;
 
@@ -96,7 +101,10 @@ final class DueTime {
   long announcedAt;
   final Set<String> confirmedBy = new HashSet<>();
 
-  /** Creates a due time that has no waiting caller and no code to run yet. */
+  /**
+   * Creates a run that the local scheduler did not fire, so no thread waits to execute it, and
+   * there is no callback to run it yet.
+   */
   DueTime(String job, long due) {
     this(job, due, CompletableFuture.completedFuture(Optional.empty()), null);
   }

@@ -69,11 +69,11 @@ final class Duty {
   }
 
   /**
-   * Enters the election for this duty. Unless the duty is handed over, this instance waits for the
-   * rest of the settle time before taking it.
+   * Enters the election for this duty (a job or the coordinator role). Unless the previous holder
+   * hands it over, this instance takes it only after the settle time, a configured delay.
    *
-   * @param quietNanos the part of the settle time that has already passed: the time since this
-   *     instance started or another one went away
+   * @param quietNanos the part of that delay that has already passed: the time since this instance
+   *     started or another one went away
    */
   void begin(long now, long quietNanos) {
     begun = true;
@@ -99,9 +99,9 @@ final class Duty {
   }
 
   /**
-   * Withdraws from the election for this duty. If {@code mayStay} is set and the duty is free, this
-   * instance may first take it for up to a second, to start pending runs that would otherwise be
-   * lost.
+   * Withdraws from the election for this duty (a job or the coordinator role) before a shutdown. If
+   * {@code mayStay} is set and no instance holds the duty, this instance may first take it for up
+   * to a second, to start pending runs that no peer could take over.
    */
   void retire(long now, boolean mayStay) {
     if (!retired) {
@@ -125,8 +125,9 @@ final class Duty {
   }
 
   /**
-   * Checks whether a peer's status hands this duty over. A peer that has not added the job may
-   * still have run it as the coordinator, so its release of the coordinator role counts instead.
+   * Records a hand-over if a peer's status says that this duty (a job or the coordinator role) has
+   * been released. A peer that has not registered the job may still have run it as the coordinator,
+   * so for such a peer the release of the coordinator role counts.
    */
   void heard(String sender, Status status, long now) {
     var claim = Objects.requireNonNullElse(line.claimIn(status), status.claimOfRole());
@@ -173,8 +174,8 @@ final class Duty {
       dueTimes.waitForManualRun(now);
     }
     boolean mayStart = role().occupies() && shared.quorum().isGood() && !turns.holdsScheduledRuns();
-    // While this instance waits for its first join, treat due times as in STARTING even though it
-    // holds the duty: the instances that it has not reached yet may have a holder too.
+    // An instance that elected itself before joining the cluster treats its scheduled runs as if
+    // nobody were elected yet (STARTING): the peers it has not reached may have elected another.
     boolean unjoined = phase == Phase.HERE && shared.joinWait().isHolding();
     dueTimes.update(unjoined ? Phase.STARTING : phase, mayStart, vacancy.isLong(), loss);
   }
@@ -186,9 +187,10 @@ final class Duty {
   }
 
   /**
-   * Releases a duty that this instance has stepped down from, unless it must still wait for running
-   * work. Until the hand-over timeout it waits for the work of all duties that it is giving up, so
-   * that jobs move together with the coordinator role.
+   * Releases this duty (a job or the coordinator role) to the next instance, if this one has
+   * stepped down and need not wait for running work. Until the hand-over timeout it waits for the
+   * work of every duty that it is giving up ({@code anyIsDraining}), so that they all move
+   * together.
    */
   void finishHandOver(long now, boolean anyIsDraining) {
     warnedOfWait &= role() == Role.DRAINING;
@@ -259,9 +261,10 @@ final class Duty {
   }
 
   /**
-   * Returns whether the hand-over may wait for running work beyond its timeout, which an instance
-   * that is not stopping does to avoid overlapping with the next holder. For the coordinator role
-   * this holds up other work too, so that wait ends at the maximum lateness.
+   * Returns whether this instance may delay a hand-over beyond its timeout until running work ends.
+   * An instance that is not stopping does so, to avoid overlapping with its successor's runs.
+   * Delaying the coordinator role blocks other work too, so the {@code maxLateness} setting limits
+   * that wait.
    */
   private boolean mayWaitLonger(long now) {
     return available

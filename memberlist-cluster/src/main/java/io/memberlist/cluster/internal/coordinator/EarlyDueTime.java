@@ -9,15 +9,16 @@ import java.time.Instant;
 import java.util.function.Consumer;
 
 /**
- * A scheduled run that the application reports before the node has started. It is deferred in
- * {@link Turns} like a call without a due time, and so runs only if this instance takes the duty
- * before it sees another holder.
+ * A scheduled run that becomes due before the local cluster node has started. It waits for the
+ * election, and runs here only if this instance is elected for the job before it sees another
+ * instance elected.
  */
 record EarlyDueTime(Shared shared, String job, long due, Consumer<Turn> later) {
 
   /**
-   * How long to wait, after leaving the run to another instance, before warning that it ran
-   * nowhere. An instance that started together with this one should have run it by then.
+   * How long to wait, after leaving this run to the elected instance, before warning that no
+   * instance has run it. If that instance started together with this one, it should have done so by
+   * then.
    */
   private static final Duration PATIENCE = Duration.ofSeconds(3);
 

@@ -79,8 +79,9 @@ final class JobRecords {
   }
 
   /**
-   * Updates a job's last failure from a new outcome. An earlier lost run becomes the last failure,
-   * unless this outcome is from that very run, whose instance was then only unreachable.
+   * Updates a job's last failure from a new outcome. An earlier run that is recorded as lost (its
+   * instance vanished mid-run) becomes the last failure, unless this outcome is the result of that
+   * same run, which shows that the instance was only unreachable.
    */
   private void noteFailures(Outcome outcome) {
     var run = runOf(outcome);

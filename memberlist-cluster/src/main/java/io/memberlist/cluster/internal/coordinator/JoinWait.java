@@ -55,17 +55,18 @@ final class JoinWait {
   }
 
   /**
-   * Returns the time since both the join wait and the initial settle time ended, which is negative
-   * until then. May be called from any thread.
+   * Returns the time since both startup delays ended: the wait to join the cluster, and the wait
+   * before the first election. It is negative until then. May be called from any thread.
    */
   long nanosSinceEnd() {
     return sinceEndNanos;
   }
 
   /**
-   * Records that this instance holds a duty, if it is still trying to join the others.
+   * Records that this instance has elected itself, for a job or as the coordinator, while still
+   * trying to join the others. Does nothing at any other time.
    *
-   * @param withRuns whether the duty has scheduled runs, in which case their delay is logged once
+   * @param withRuns whether it has scheduled runs that must wait for the join, which is logged once
    */
   void hasDuty(boolean withRuns, long now) {
     if (!holding || now != searchedAt) {

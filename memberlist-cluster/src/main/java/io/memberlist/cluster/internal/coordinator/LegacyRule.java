@@ -6,9 +6,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Elects the coordinator as legacy versions of this library (those without channels) do, so that
- * all instances agree while such a version is present. The instance with the earliest start time in
- * its metadata wins, once the set of live instances has been unchanged for the settle time.
+ * Elects the coordinator as legacy versions of this library do, which cannot exchange election
+ * messages, so that all instances agree while such a version is present. The instance with the
+ * earliest start time in its metadata wins, once the set of live instances has been unchanged for
+ * the configured settle time.
  */
 final class LegacyRule {
 

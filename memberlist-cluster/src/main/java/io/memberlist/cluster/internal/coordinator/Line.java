@@ -42,8 +42,10 @@ final class Line {
   }
 
   /**
-   * Returns the sender's state in this duty, or null if the sender lacks the job. While an older
-   * version is present, its state in the coordinator role is used for a job that it lacks.
+   * Returns the sender's election state for this job (for the coordinator role if {@code job} is
+   * null), or null if the sender lacks the job. While any instance runs an older library version,
+   * jobs stay with the coordinator, so the sender's state for that role stands in for a missing
+   * job.
    */
   @Nullable Claim claimIn(Status status) {
     var claim = job == null ? null : status.claim(job);
@@ -88,8 +90,9 @@ final class Line {
   }
 
   /**
-   * Returns the readiness by which a peer is ranked. If it is unknown, or an older version is
-   * present, this instance's own readiness is used, so that the start time decides.
+   * Returns whether to rank a peer as ready for work. If that is unknown, or any instance runs a
+   * library version that does not report it, the peer counts as exactly as ready as this instance,
+   * so that the start time breaks the tie.
    */
   private boolean isReady(Peer peer) {
     boolean local = candidates.isReady();
@@ -113,8 +116,9 @@ final class Line {
   }
 
   /**
-   * Returns whether the named job belongs to this duty. Jobs that no peer has added belong to the
-   * coordinator role.
+   * Returns whether the instance elected here is responsible for the named job. The election for a
+   * job covers only that job. The election of the coordinator ({@code job == null}) covers every
+   * job that no peer has registered.
    */
   boolean covers(String name) {
     return job != null

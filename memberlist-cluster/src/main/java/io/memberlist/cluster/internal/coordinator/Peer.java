@@ -35,7 +35,10 @@ final class Peer {
 
   @Nullable Status status;
 
-  /** Why the member takes no part in the election, if it has refused a message. */
+  /**
+   * The reason that the member rejected an election message, and so takes no part in the election.
+   * Null while it takes part.
+   */
   @Nullable Refusal refusal;
 
   /** The ID of the status request that the member has yet to answer, or 0. */
@@ -45,8 +48,9 @@ final class Peer {
   long askedAt;
 
   /**
-   * Whether the member has answered a status request. If so, it has seen this instance's uptime,
-   * and has had the chance to correct its own start time for clock skew.
+   * Whether the member has answered a status request. The request carries this instance's uptime,
+   * so the member has then had the chance to correct its rank if clock skew made it seem the older
+   * of the two.
    */
   boolean introduced;
 
@@ -57,7 +61,8 @@ final class Peer {
 
   /**
    * Whether the member was already in the member list before this instance received its first
-   * status from any peer. Such a member may hold a duty without this instance knowing.
+   * status message from any peer. Such a member may have been elected, as the coordinator or for a
+   * job, without this instance knowing.
    */
   boolean found;
 
@@ -127,9 +132,9 @@ final class Peer {
   }
 
   /**
-   * Returns whether the member may be the coordinator although no status has arrived from it. For
-   * example, it cannot answer a restarted instance while its member list still has that instance's
-   * old address.
+   * Returns whether this member may be the coordinator although it has sent no status message yet.
+   * For example, after the local instance restarts at a new address, the member cannot answer while
+   * it still lists the old address.
    */
   boolean mayHoldUnheard() {
     return found && status == null && takesPart();

@@ -17,8 +17,8 @@ final class PendingRuns {
   private final Map<String, Deque<DueTime>> queues = new LinkedHashMap<>();
 
   /**
-   * The jobs whose queues the next review visits. Reviewing every queue after each event of a
-   * single job would take time quadratic in the number of jobs.
+   * The jobs whose queues must be checked again for runs to start or drop. Checking every queue
+   * after each event of a single job would take time quadratic in the number of jobs.
    */
   private final Set<String> toReview = new LinkedHashSet<>();
 

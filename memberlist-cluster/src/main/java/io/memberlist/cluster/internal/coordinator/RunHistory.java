@@ -89,11 +89,11 @@ final class RunHistory {
   }
 
   /**
-   * Records a peer's announcement of a run. Returns false instead if a different run is already
-   * known for the same or a later due time.
+   * Records that a peer is about to start a run, and returns true. Returns false instead if that
+   * conflicts with another known run of the job, scheduled for the same or a later time.
    *
-   * @param clockIsBehind whether the peer's clock is behind, in which case a later run is no
-   *     conflict
+   * @param clockIsBehind whether the peer's clock is behind, in which case a known run for a later
+   *     time is no conflict
    */
   boolean announced(Run run, boolean clockIsBehind) {
     var known = covering(run.job(), run.due());
@@ -105,9 +105,9 @@ final class RunHistory {
   }
 
   /**
-   * Records a run from an end report or a peer's status, if it supersedes the known run of its job.
-   * For the same due time, only the end supersedes an announcement. A run far in the future never
-   * replaces a plausible one, which is still needed to prevent duplicate runs.
+   * Stores a run as the latest of its job, if it is scheduled later than the stored run or reports
+   * the end of that run. A run far in the future comes from a wrong clock, and never replaces a
+   * plausible one, which is still needed to prevent duplicate runs.
    */
   void add(Run run) {
     var known = runs.get(run.job());

@@ -42,8 +42,9 @@ final class RunsToPassOn {
   }
 
   /**
-   * Marks the pending runs as passed on after a status was sent to all peers, if any peer can adopt
-   * them. That peer then reports them if they are lost, so this instance need not when it stops.
+   * Marks the pending runs that were just sent to all peers as passed on, if any peer can take them
+   * over. That peer logs them as skipped if they never run, so this instance need not do so when it
+   * stops.
    */
   void toldAll() {
     if (candidates.any(this::canAdopt)) {

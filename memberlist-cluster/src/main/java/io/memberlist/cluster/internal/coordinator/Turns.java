@@ -11,13 +11,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * Grants the turns (permissions to run work once) of one duty, counts the open ones, and keeps
- * deferred calls. Thread-safe.
+ * Grants turns (permissions to run work once) for one job or for the coordinator role, counts those
+ * in use, and keeps the requests that must wait. Thread-safe.
  *
- * <p>One call of a periodic job stays deferred for as long as another instance holds the job.
- * Otherwise an instance that lives for less than a period would never run it. When the job moves
- * here, that call runs once the last run is a period ago, and the local scheduler's timing applies
- * from its next call on.
+ * <p>While a periodic job runs on another instance, one request from the local scheduler is kept
+ * waiting. Otherwise an instance that lives for less than a period would never run the job. When
+ * the job moves here, that request is granted one period after the job's last run. Later runs
+ * follow the local scheduler's timing.
  */
 final class Turns {
 
@@ -37,8 +37,8 @@ final class Turns {
     final Call call;
 
     /**
-     * Whether the call arrived during an on-demand run or the run of another deferred call. It then
-     * runs after that run ends, without waiting for a full period.
+     * Whether this call arrived while its job was already running here, triggered manually or by an
+     * earlier deferred call. It then starts when that run ends, instead of one job interval later.
      */
     final boolean behindRun;
 
@@ -57,13 +57,16 @@ final class Turns {
   private final Runnable drained;
   private final Map<Object, Deferred> deferred = new LinkedHashMap<>();
 
-  /** The deferred calls that are running, which an equal call must not overlap. */
+  /**
+   * The calls that had to wait and are now running, by key. A new call with the same key must not
+   * start until the running one has ended.
+   */
   private final Map<Object, Deferred> beingMade = new HashMap<>();
 
   /**
-   * For each periodic job whose very first run was a deferred call, when that run started. The
-   * scheduler's next call is dropped if it comes within half a period, so that the delay at startup
-   * does not cause two runs in quick succession.
+   * For each periodic job whose very first run had to wait at startup, when that run finally began.
+   * If the scheduler fires again within half a period, that firing is dropped, so that the job does
+   * not run twice in quick succession.
    */
   private final Map<Object, Long> firstRuns = new HashMap<>();
 
@@ -73,9 +76,10 @@ final class Turns {
   private volatile boolean manual;
 
   /**
-   * Creates the turns of one duty.
+   * Creates the source of run permissions for one job or for the coordinator role.
    *
-   * @param drained runs when the last running work ends after this instance has stepped down
+   * @param drained runs when the last running work ends after this instance has given up the job or
+   *     role
    */
   Turns(Shared shared, Runnable drained) {
     this.shared = shared;
@@ -181,7 +185,10 @@ final class Turns {
             }));
   }
 
-  /** Returns a turn that runs {@code ended} when it is closed. */
+  /**
+   * Returns a permission to run work once, which counts as running work until it is closed. The
+   * first close runs {@code ended}.
+   */
   synchronized Turn open(Runnable ended) {
     open++;
     var closed = new AtomicBoolean();
@@ -204,8 +211,8 @@ final class Turns {
   }
 
   /**
-   * Drops the deferred calls, except those of periodic jobs, because another instance has taken the
-   * duty and runs the same calls itself.
+   * Drops the calls that were waiting for the election, because another instance has won it and its
+   * application makes the same calls. Calls of periodic jobs are kept, in case the job moves here.
    */
   synchronized void forget() {
     var forgotten =
@@ -219,7 +226,12 @@ final class Turns {
     deferred.remove(job);
   }
 
-  /** Sets the phase, which decides whether calls are run, deferred or dropped from now on. */
+  /**
+   * Sets the state of the election, which decides whether requested work is run, deferred or
+   * dropped from now on.
+   *
+   * @param idleHolder whether the elected instance is a peer that exchanges no election messages
+   */
   synchronized void enter(Phase current, boolean idleHolder) {
     holderIsIdle = idleHolder;
     phase = current;

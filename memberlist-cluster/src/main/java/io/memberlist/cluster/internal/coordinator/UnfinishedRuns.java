@@ -24,7 +24,10 @@ final class UnfinishedRuns {
   private final Channel channel;
   private final Candidates candidates;
 
-  /** For each job, the local monotonic time until which it is, or last was, held back. */
+  /**
+   * For each job that a stopping instance left running, the local monotonic time before which it
+   * must not start again. The time may be in the past.
+   */
   private final Map<String, Long> ends = new HashMap<>();
 
   UnfinishedRuns(Channel channel, Candidates candidates) {
@@ -33,8 +36,8 @@ final class UnfinishedRuns {
   }
 
   /**
-   * Forgets all held-back jobs when the node starts. Peers report those that are still held back
-   * when they answer a status request.
+   * Forgets, when the node starts, which jobs are blocked because a stopping instance left them
+   * running. Peers report the blocks that still apply when they answer a status request.
    */
   synchronized void reset() {
     ends.clear();
@@ -48,8 +51,9 @@ final class UnfinishedRuns {
   }
 
   /**
-   * Holds a job back for the reported time. Further reports are ignored until that time is over, so
-   * that instances which repeat the report to each other do not extend the wait.
+   * Blocks new runs of a job that a stopping instance left running, for the time given in the
+   * report. Further reports are ignored until then, so that instances which repeat the report to
+   * each other do not extend the wait.
    */
   synchronized void heard(Unfinished run) {
     if (ends.size() >= RunHistory.MOST_JOBS) {
@@ -66,8 +70,8 @@ final class UnfinishedRuns {
   }
 
   /**
-   * Returns the jobs that are still held back, each with its remaining time, for sending to a peer
-   * that may have missed the original report.
+   * Returns the jobs that must not start yet because a stopping instance left them running, each
+   * with its remaining wait. They are sent to a peer that may have missed that instance's report.
    */
   synchronized List<Unfinished> all() {
     return ends.keySet().stream()
@@ -80,7 +84,11 @@ final class UnfinishedRuns {
     return nanosSinceWait(job) < 0;
   }
 
-  /** Returns the nanoseconds since the job was last held back; negative while it still is. */
+  /**
+   * Returns the nanoseconds since the end of the wait for a run of this job that a stopping
+   * instance left unfinished. It is negative during the wait, and {@code Long.MAX_VALUE} if there
+   * was none.
+   */
   synchronized long nanosSinceWait(String job) {
     var end = ends.get(job);
     return end == null ? Long.MAX_VALUE : channel.nanoTime() - end;
