@@ -183,8 +183,9 @@ final class ChannelBuffer {
   }
 
   /**
-   * Removes the link of a departed peer, and drops its queued messages. Only those beyond the
-   * maximum age are recorded as lost here, because the backlog keeps recent broadcasts for replay.
+   * Removes a departed peer's link and drops its messages. The time of the newest lost one is kept,
+   * so that the peer can be told of the loss if it returns. That time is capped at a minute ago,
+   * because newer broadcasts can still be replayed, or are recorded when the backlog drops them.
    */
   void remove(Link link, long now) {
     while (link.oldest() != null) {

@@ -117,12 +117,15 @@ public final class ChannelSession {
     return current != null && current.knows(link);
   }
 
-  /** Returns the handler queues of the application's channels, in the order of their names. */
+  /**
+   * Returns the handler queues of the channels that the application or this library's features have
+   * opened, in the order of their names. The two channels of {@link LossReporter} are not included.
+   */
   List<HandlerQueue> openHandlerQueues() {
     return channels.keySet().stream().map(handlerQueues::get).filter(Objects::nonNull).toList();
   }
 
-  /** Returns what the handlers of the application's channels are doing. */
+  /** Returns what the handlers of the open channels are doing. */
   public List<HandlerState> handlerStates() {
     return openHandlerQueues().stream().map(HandlerQueue::state).toList();
   }

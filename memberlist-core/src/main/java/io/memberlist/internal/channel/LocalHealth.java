@@ -24,8 +24,8 @@ final class LocalHealth {
   private static final long RECOVERY_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   /**
-   * Whether this node has left the cluster or is shutting down. It then retransmits unanswered
-   * packets after the shortest time-out, whereas it normally waits longer while it is overloaded.
+   * Whether this node is leaving the cluster, has left or is shutting down. It then retransmits
+   * unanswered packets without the rate limits and longer time-outs that overload normally causes.
    */
   boolean stopping;
 

@@ -274,9 +274,9 @@ final class Peer {
       session = receipt.session();
       startedAfter = earliestStart;
       startedBefore = now - receipt.uptime() + drift;
-      // Assume that the peer's previous process stopped soon after its last answer (stoppedAt).
-      // Later answers may have been lost, so also assume that it ran at least until
-      // STOPPED_AFTER_NANOS before the new process started.
+      // If the peer left and is now a new process (handedOver), assume that the old one stopped
+      // soon after its last answer (stoppedAt). Later answers may have been lost, so also assume
+      // that it ran at least until STOPPED_AFTER_NANOS before the new process started.
       long endedBefore = Math.max(stoppedAt, startedBefore - STOPPED_AFTER_NANOS);
       predecessorEndedBefore =
           handedOver ? Math.min(startedBefore - FASTEST_START_NANOS, endedBefore) : startedBefore;

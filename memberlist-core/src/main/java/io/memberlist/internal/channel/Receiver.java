@@ -55,8 +55,8 @@ final class Receiver {
   private static final int MAX_QUIET_TICKS_AFTER_LEAVE = 7;
 
   /**
-   * For this long after a link has closed or failed, news that its sender is dead or has left is
-   * not reported as message loss, because the channel's handler knows already. Later news is
+   * For up to this long after a link has closed or failed, news that its sender is dead or has left
+   * is not reported as message loss, because the channel's handler knows already. Later news is
    * assumed to be about a new process with the same name.
    */
   private static final long VERDICT_NANOS = TimeUnit.SECONDS.toNanos(30);

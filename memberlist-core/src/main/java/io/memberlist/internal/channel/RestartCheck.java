@@ -142,9 +142,9 @@ final class RestartCheck {
       return;
     }
     if (!wasAbsent(answer) && reportIfSuspected(name, answer)) {
-      // Leave the member's old start time in startedBy, so that its restart is reported again if
-      // this node later finds that it was paused or unreachable itself. Some channel handlers
-      // ignore the report unless they know of such an outage.
+      // Do not update startedBy, so that this restart can be detected and reported again if this
+      // node later finds that it was paused or unreachable itself. The handler for cache evictions
+      // may ignore the restart of another application unless it knows of such an outage.
       return;
     }
     long now = session.host.uptime();

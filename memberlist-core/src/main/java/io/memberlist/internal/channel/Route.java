@@ -70,7 +70,7 @@ final class Route {
 
   /**
    * Returns the lower bound of the retransmission time-out, which assumes no queueing delay. A node
-   * that has left or is shutting down always uses this bound.
+   * that has left or is shutting down never raises its time-out to allow for such a delay.
    */
   private long shortestTimeout() {
     return Math.min(MIN_TIMEOUT_NANOS + 2 * roundTrip.low(), MAX_TIMEOUT_NANOS);

@@ -26,8 +26,9 @@ final class Waiters {
   }
 
   /**
-   * Registers a future that completes when all chunks (groups of sent messages) numbered up to
-   * {@code last} have been confirmed or dropped. A null {@code channel} means all channels.
+   * Registers a future that completes when the receivers have confirmed all chunks (groups of sent
+   * messages) numbered up to {@code last}, or the notice that they were dropped. Receivers that are
+   * gone do not count. A null {@code channel} means all channels.
    */
   void forChunks(@Nullable String channel, long last, CompletableFuture<@Nullable Void> done) {
     Predicate<Link> pending =
