@@ -262,9 +262,9 @@ final class Duty {
 
   /**
    * Returns whether this instance may delay a hand-over beyond its timeout until running work ends.
-   * An instance that is not stopping does so, to avoid overlapping with its successor's runs.
-   * Delaying the coordinator role blocks other work too, so the {@code maxLateness} setting limits
-   * that wait.
+   * It does so to avoid overlapping with its successor's runs, unless it is withdrawing, lacks its
+   * quorum, or an older library version is present. Delaying the coordinator role blocks other work
+   * too, so the {@code maxLateness} setting limits that wait.
    */
   private boolean mayWaitLonger(long now) {
     return available

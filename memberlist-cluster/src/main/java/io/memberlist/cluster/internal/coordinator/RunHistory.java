@@ -106,8 +106,8 @@ final class RunHistory {
 
   /**
    * Stores a run as the latest of its job, if it is scheduled later than the stored run or reports
-   * the end of that run. A run far in the future comes from a wrong clock, and never replaces a
-   * plausible one, which is still needed to prevent duplicate runs.
+   * the end of that run. A run far in the future comes from a wrong clock, and always loses to a
+   * plausible one, which is needed to prevent duplicate runs.
    */
   void add(Run run) {
     var known = runs.get(run.job());

@@ -14,10 +14,10 @@ import java.util.function.Consumer;
  * Grants turns (permissions to run work once) for one job or for the coordinator role, counts those
  * in use, and keeps the requests that must wait. Thread-safe.
  *
- * <p>While a periodic job runs on another instance, one request from the local scheduler is kept
- * waiting. Otherwise an instance that lives for less than a period would never run the job. When
- * the job moves here, that request is granted one period after the job's last run. Later runs
- * follow the local scheduler's timing.
+ * <p>While another instance is elected for a periodic job, one request from the local scheduler is
+ * kept waiting. Otherwise an instance that lives for less than a period would never run the job.
+ * When the job moves here, that request is granted once the job's last run is at least a period
+ * ago. Later runs follow the local scheduler's timing.
  */
 final class Turns {
 
@@ -78,8 +78,8 @@ final class Turns {
   /**
    * Creates the source of run permissions for one job or for the coordinator role.
    *
-   * @param drained runs when the last running work ends after this instance has given up the job or
-   *     role
+   * @param drained runs when the last running work ends after this instance has stepped down from
+   *     the job or role
    */
   Turns(Shared shared, Runnable drained) {
     this.shared = shared;

@@ -43,7 +43,8 @@ final class CounterReports {
   /**
    * Tells members that have joined or are alive again about each cache's latest eviction by a
    * departed member, so that they can check whether they missed it. Even a new member may have been
-   * running, unreachable, at that time. Only the first two live instances by name send this report.
+   * running, unreachable, at that time. Of the instances that were already alive, only the first
+   * two by name send this report.
    */
   void membersChanged() {
     var before = alive;

@@ -190,9 +190,10 @@ public final class EvictionChannel implements AutoCloseable {
     this.sender = sender;
     this.listener = listener;
     this.reportChannel = node.channel("memberlist.caches.reports", new Reports());
-    // This channel ignores all messages, and is open only for peers on an older release. After
-    // losing contact, such a peer asks here which members kept running. Getting no answer makes it
-    // clear its caches, as this version does; the refusal from a closed channel would not.
+    // This channel ignores all messages, and is open only for peers on the first release that had
+    // channels. After losing contact, such a peer asks here which members kept running. Getting no
+    // answer makes it clear its caches, as this version does; the refusal from a closed channel
+    // would not.
     this.rollCall = node.channel("memberlist.caches.roll-call", ChannelHandler.NONE);
     this.reports = new CounterReports(node, reportChannel, peers, counters);
     this.clears = new Debouncer<>(channel, GATHER, BETWEEN_CLEARS, (all, misses) -> clear(misses));

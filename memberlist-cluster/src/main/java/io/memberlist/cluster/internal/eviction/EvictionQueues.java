@@ -35,7 +35,10 @@ final class EvictionQueues {
   }
 
   private static final class Cache {
-    /** One callback for each pending request to clear this cache. The next clear runs them all. */
+    /**
+     * One callback for each request to clear this cache that has left its sender's queue but is not
+     * yet satisfied. The next clear runs them all.
+     */
     final List<Runnable> due = new ArrayList<>();
 
     long clearedAt;

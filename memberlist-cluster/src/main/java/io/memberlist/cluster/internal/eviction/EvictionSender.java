@@ -49,7 +49,7 @@ public final class EvictionSender {
 
   /**
    * Restarts the numbering of evictions, under a new random sequence ID. If the numbering continued
-   * across a restart of the node, a receiver that saw a higher number would wrongly conclude that
+   * across a restart of the node, a receiver that saw a higher number could wrongly conclude that
    * it had missed no eviction from before the restart.
    */
   synchronized void endRun() {

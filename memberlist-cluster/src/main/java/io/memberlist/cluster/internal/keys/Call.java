@@ -159,8 +159,8 @@ public final class Call {
 
   /**
    * Adds to {@code obstacles} the reasons in one member's report why the key change cannot
-   * continue. A failed ("missing") member blocks the change even if only a peer reports it, because
-   * this node may have started after that failure.
+   * continue. A failed ("missing") member that the user has not dismissed blocks the change even if
+   * only a peer reports it, because this node may have started after that failure.
    */
   private void addObstacles(String member, Report report, Map<String, String> obstacles) {
     if (!report.obstacle().isEmpty()) {

@@ -21,9 +21,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exchanges announcements (an instance's application, readiness and shards) with the members that
- * may run an application whose key owners this node tracks. Once a node has asked another for its
- * announcement, both send each other every later change.
+ * Exchanges announcements (an instance's application, readiness and shard sets) with the members
+ * that may run an application whose key owners this node tracks. Once a node has asked another for
+ * its announcement, both send each other every later change.
  *
  * <p>Publishing this state in the node's gossiped metadata would need no extra messages, but the
  * metadata may be full or be controlled by the user's {@code Delegate}.
@@ -83,7 +83,8 @@ final class Announcements {
 
   /**
    * Reads the member list, and marks the peers that are new or may have restarted, so that the next
-   * {@code send} asks them to announce their state.
+   * {@code send} asks for their state if they may run a tracked application or already exchange
+   * state with this node.
    */
   void readMembers() {
     var members = new TreeMap<String, Node>();

@@ -98,9 +98,9 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
    * timer has detected the pause.
    */
   Share share() {
-    // Read the quorum first. After a process pause, isGood() turns true again only once the field
-    // decision has been recomputed, so this order never returns keys from before the pause, which
-    // another instance may have taken over.
+    // Read the quorum first. After a process pause, isGood() turns true again only once
+    // this.decision has been recomputed, so this order never returns keys from before the pause,
+    // which another instance may have taken over.
     boolean good = quorum.isGood();
     var latest = decision;
     return good && isInForce(latest) ? latest.share : Share.NOTHING;

@@ -19,7 +19,8 @@ final class ShardCounts {
 
   /**
    * A disagreement on the number of shards in a set: the peer {@code instance}, which is ready to
-   * own shards, has {@code otherCount} of them in the set with the same name as {@code own}.
+   * own shards, defines a set with the same name as {@code own}, but with {@code otherCount}
+   * shards.
    */
   record Conflict(ShardSet own, int otherCount, String instance) {}
 

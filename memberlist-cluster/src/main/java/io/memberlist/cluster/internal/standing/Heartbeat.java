@@ -36,7 +36,7 @@ final class Heartbeat {
   /**
    * The members that have refused a message because they do not have the channel open, and so
    * cannot answer. Each maps to its incarnation number at that time; the entry is dropped when that
-   * number changes, as it may after a restart.
+   * number changes, as it may after a restart, or when the member sends a message.
    */
   private final Map<String, Long> mute = new HashMap<>();
 
