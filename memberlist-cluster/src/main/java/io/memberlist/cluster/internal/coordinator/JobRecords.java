@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** The latest run of each job that has ended on any instance. Thread-safe. */
 final class JobRecords {
 
-  /** An outcome, with the local monotonic time at which it was stored and from which it ages. */
+  /** A run's outcome and the local monotonic time it was stored, used to keep its age current. */
   private record Entry(Outcome outcome, long at) {
     Outcome asOf(long now) {
       return outcome.olderBy(Math.max(0, now - at));

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public record JobView(
     Job job, AddedBy addedBy, Job.@Nullable Run lost, Job.@Nullable Run lastFailure) {
 
-  /** Whether a job was added by a running instance, only by a failed one, or by none. */
+  /** Whether a job was registered by a running instance, only by a failed one, or by none. */
   public enum AddedBy {
     RUNNING_INSTANCE,
     FAILED_INSTANCE,

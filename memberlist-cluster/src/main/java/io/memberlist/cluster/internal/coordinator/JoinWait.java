@@ -4,13 +4,15 @@ import java.time.Duration;
 
 /**
  * Holds scheduled runs back while a newly started instance is still trying to join the others. The
- * instance can still become the coordinator meanwhile, so that unscheduled calls do not wait.
+ * instance can still become the coordinator meanwhile, so that unscheduled coordinator-only work
+ * does not wait.
  */
 final class JoinWait {
 
   /**
-   * How long scheduled runs stay on hold after the join if this instance elected itself while it
-   * was alone. Others may have done the same, and they need this time to agree on one holder.
+   * How long scheduled runs stay on hold after joining the cluster if this instance elected itself
+   * while it was alone. Others may have done the same, and they need this time to agree on which
+   * instance runs each job.
    */
   private static final long AGREEMENT_NANOS = Duration.ofSeconds(2).toNanos();
 
@@ -36,7 +38,10 @@ final class JoinWait {
     heldUntilUptime = 0;
   }
 
-  /** Re-evaluates whether scheduled runs are held back. Call this before updating the duties. */
+  /**
+   * Re-evaluates whether scheduled runs must wait for this instance to join the cluster. Call this
+   * before updating the elections for the jobs and the coordinator role.
+   */
   void update(long now) {
     boolean searching = settings.searching().getAsBoolean();
     long uptime = candidates.uptimeNanos();
@@ -84,16 +89,19 @@ final class JoinWait {
   }
 
   /**
-   * Returns whether a peer may have been holding back its scheduled runs when the due time was
-   * queued, because it had recently started and had not yet joined this instance, or had only just
-   * done so.
+   * Returns whether a peer may have been holding back its scheduled runs when the given run was
+   * queued here, because the peer had recently started and had not yet joined this instance, or had
+   * only just done so.
    */
   boolean mayHaveHeldBack(Peer peer, DueTime time) {
     return time.since - peer.upSince < CoordinatorSettings.nanos(settings.joinWait())
         && time.since - peer.listedAt < 2 * AGREEMENT_NANOS;
   }
 
-  /** Returns whether scheduled runs must wait. May be called from any thread. */
+  /**
+   * Returns whether scheduled runs must wait because this instance is still joining the cluster, or
+   * has only just joined. May be called from any thread.
+   */
   boolean isHolding() {
     return holding;
   }

@@ -19,9 +19,10 @@ final class LegacyRule {
   private @Nullable String named;
 
   /**
-   * Creates the rule when an instance of a legacy version is found.
+   * Creates the fallback election rule when a peer is found whose library version is too old to
+   * exchange election messages.
    *
-   * @param changedAt when the instances last changed
+   * @param changedAt when the set of instances last changed
    * @param named the coordinator so far
    */
   LegacyRule(

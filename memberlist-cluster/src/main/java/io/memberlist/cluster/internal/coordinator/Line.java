@@ -8,12 +8,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The line of succession for one duty: ready instances first, and among equals the one that has
- * been running longest. Every instance is in line for the coordinator role. It is also in line for
- * a job, until it reports that it does not have that job.
+ * The line of succession for one job or the coordinator role: ready instances first, and among
+ * equals the one that has been running longest. Every instance is in line for the coordinator role.
+ * It is also in line for a job, until it reports that it does not have that job.
  *
- * <p>Older versions report neither jobs nor readiness. While one is present, every duty therefore
- * uses the line for the coordinator role, ordered by start time alone.
+ * <p>Older library versions report neither jobs nor readiness. While one is present, every job
+ * therefore uses the line for the coordinator role, ordered by start time alone.
  */
 final class Line {
 
@@ -62,8 +62,8 @@ final class Line {
   }
 
   /**
-   * Returns whether an instance that is not in the local member list reports that it holds this
-   * duty or is still handing it over.
+   * Returns whether a stranger (an instance that is not in the local member list) reports that it
+   * holds this job or coordinator role, or is still handing it over.
    */
   boolean isOccupiedByStranger() {
     return candidates.anyStranger(
@@ -73,7 +73,10 @@ final class Line {
         });
   }
 
-  /** Returns whether this duty is a job that at least one peer is known not to have. */
+  /**
+   * Returns whether this election is for a job that at least one peer is known not to have
+   * registered.
+   */
   boolean isLackedByAny() {
     var name = job;
     return name != null && candidates.any(peer -> peer.lacks(name));
@@ -110,7 +113,10 @@ final class Line {
         .orElse(null);
   }
 
-  /** Returns whether the peer is a candidate for this duty, and is not handing it over. */
+  /**
+   * Returns whether the peer is a candidate for this job or coordinator role, and is not handing it
+   * over.
+   */
   boolean isStaying(Peer peer) {
     return includes(peer) && roleOf(peer) != Role.DRAINING;
   }

@@ -8,10 +8,7 @@ import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Status;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What is known about another instance during one session, from the start of its node to the
- * shutdown.
- */
+/** What is known about another instance between one start of its node and the next shutdown. */
 final class Peer {
 
   final long listedAt;
@@ -49,8 +46,8 @@ final class Peer {
 
   /**
    * Whether the member has answered a status request. The request carries this instance's uptime,
-   * so the member has then had the chance to correct its rank if clock skew made it seem the older
-   * of the two.
+   * so the member has then had the chance to correct its rank in the election, which favors older
+   * instances, if clock skew made it seem the older of the two.
    */
   boolean introduced;
 
@@ -87,8 +84,8 @@ final class Peer {
   long clockLead;
 
   /**
-   * Whether the latest run that the member announced was over a minute in the future by the local
-   * clock, which means that the member's clock is ahead.
+   * Whether the latest job run that the member reported to its peers was scheduled over a minute in
+   * the future by the local clock, which means that the member's clock is ahead.
    */
   boolean announcesEarly;
 
@@ -115,13 +112,16 @@ final class Peer {
 
   /**
    * Returns whether the member takes part in the election, which is assumed until it refuses a
-   * message on the coordinator's channel.
+   * message on the election's channel.
    */
   boolean takesPart() {
     return refusal == null;
   }
 
-  /** Returns whether the member counts towards the minimum number of instances. */
+  /**
+   * Returns whether the member counts towards the minimum number of instances that an election
+   * needs ({@code minMembers}).
+   */
   boolean counts() {
     return takesPart() || announcedStart >= 0;
   }
@@ -162,8 +162,8 @@ final class Peer {
   }
 
   /**
-   * Returns whether the member is known not to have a job: its status does not include the job, or
-   * it has not opened the coordinator's channel at all.
+   * Returns whether the member is known not to have registered a job: its status message does not
+   * include the job, or it has not opened the channel for election messages at all.
    */
   boolean lacks(String job) {
     return refusal != null

@@ -11,7 +11,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The due times that are waiting on this instance, in one queue per job with the oldest first. */
+/**
+ * The scheduled runs that are waiting on this instance, in one queue per job with the oldest first.
+ */
 final class PendingRuns {
 
   private final Map<String, Deque<DueTime>> queues = new LinkedHashMap<>();
@@ -36,8 +38,8 @@ final class PendingRuns {
   }
 
   /**
-   * Inserts a due time into its job's queue in chronological order. Due times can be reported out
-   * of order after a pause, or if a job has several schedules.
+   * Inserts a scheduled run into its job's queue in chronological order. Runs can be reported as
+   * due out of order after the process was paused, or if a job has several schedules.
    */
   void insert(DueTime time) {
     var queue = queues.computeIfAbsent(time.job, job -> new ArrayDeque<>());
@@ -60,7 +62,10 @@ final class PendingRuns {
     toReview.addAll(queues.keySet());
   }
 
-  /** Calls the reviewer with the queue of each marked job, and removes the queues left empty. */
+  /**
+   * Calls the reviewer with the queue of waiting runs of each job in {@code toReview}, and removes
+   * the queues left empty.
+   */
   void review(Consumer<Deque<DueTime>> reviewer) {
     var jobs = List.copyOf(toReview);
     toReview.clear();

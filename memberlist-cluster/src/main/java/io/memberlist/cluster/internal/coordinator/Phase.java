@@ -1,31 +1,31 @@
 package io.memberlist.cluster.internal.coordinator;
 
 /**
- * The state of a duty (the coordinator role or a job) as this instance sees it. The phase decides
- * whether calls are run, deferred or dropped.
+ * The state of the election for one job or the coordinator role, as this instance sees it. The
+ * phase decides whether requests to run work are granted, deferred or dropped.
  */
 enum Phase {
-  /** This instance has not yet seen any instance hold the duty. */
+  /** This instance has not yet seen any instance hold the job or coordinator role. */
   STARTING,
-  /** This instance holds the duty. */
+  /** This instance holds the job or coordinator role. */
   HERE,
-  /** Another instance holds the duty. */
+  /** Another instance holds the job or coordinator role. */
   ELSEWHERE,
   /**
-   * An instance of a legacy version, which runs jobs without announcing them, holds the duty or is
-   * next to get it.
+   * An instance of an old library version, which runs jobs without telling its peers, holds the job
+   * or coordinator role, or is next to get it.
    */
   UNANNOUNCED,
   /**
-   * The holder has stepped down gracefully, and no instance has taken over yet. Unlike after a
-   * failure, it is known what has run, so work is kept for the next holder.
+   * The elected instance has stepped down gracefully, and no instance has taken over yet. Unlike
+   * after a failure, it is known what has run, so work is kept for the successor.
    */
   HAND_OVER,
   /**
-   * No instance holds the duty: the holder has failed, there are too few instances, or nobody took
-   * over after a hand-over.
+   * No instance holds the job or coordinator role: its holder has failed, there are too few
+   * instances, or nobody took over after a hand-over.
    */
   VACANT,
-  /** This instance has lost its majority, so there may be a holder that it cannot reach. */
+  /** This instance has lost contact with the majority, which may have elected another instance. */
   CUT_OFF
 }

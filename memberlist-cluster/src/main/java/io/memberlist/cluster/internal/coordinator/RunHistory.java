@@ -9,9 +9,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the latest announced run of each job, so that neither it nor an earlier due time is run
- * again. A run that lies far in the future, because a clock is ahead, does not block earlier due
- * times.
+ * Remembers for each job the latest scheduled run that an instance has said it is starting or
+ * skipping, so that neither it nor an earlier one is run again. A run that lies far in the future,
+ * because a clock is ahead, does not block earlier ones.
  */
 final class RunHistory {
 
@@ -23,8 +23,9 @@ final class RunHistory {
   private final Map<String, Run> runs = new LinkedHashMap<>();
 
   /**
-   * For each job, the latest due times that this instance has announced in a row. A job's entry is
-   * removed when a run by another instance is recorded.
+   * For each job, the scheduled times of the latest consecutive runs that this instance told its
+   * peers it was starting or skipping. A job's entry is removed when a run by another instance is
+   * recorded.
    */
   private final Map<String, TreeSet<Long>> series = new HashMap<>();
 
@@ -35,8 +36,8 @@ final class RunHistory {
   }
 
   /**
-   * Returns the job's latest run if it is for the given due time or a later one, and otherwise
-   * null. A later run is ignored if it lies far in the future, because it comes from a wrong clock.
+   * Returns the job's latest run if it was scheduled for {@code due} or later, and otherwise null.
+   * A later run is ignored if it lies far in the future, because it comes from a wrong clock.
    */
   @Nullable Run covering(String job, long due) {
     var run = runs.get(job);
@@ -47,8 +48,9 @@ final class RunHistory {
   }
 
   /**
-   * Returns whether this due time or a later one of its job has already been announced, so that it
-   * must not run. The announcement that this instance made for {@code time} does not count.
+   * Returns whether an instance has already announced that it is starting or skipping this
+   * scheduled run or a later one of the same job, so that this one must not run. The announcement
+   * that this instance made for {@code time} does not count.
    */
   boolean ranElsewhere(DueTime time) {
     var run = covering(time.job, time.due);
@@ -56,8 +58,8 @@ final class RunHistory {
   }
 
   /**
-   * Returns whether this instance has announced both an earlier and a later run of the job, but not
-   * the given one.
+   * Returns whether this instance has told its peers that it started or skipped both an earlier and
+   * a later run of the job, but not the given one.
    */
   boolean passedOver(DueTime time) {
     var own = series.get(time.job);
@@ -67,7 +69,7 @@ final class RunHistory {
         && !own.contains(time.due);
   }
 
-  /** Notes a run that this instance announces. */
+  /** Records a scheduled run that this instance tells its peers it is starting or skipping. */
   void addOwn(Run run) {
     var own = series.getOrDefault(run.job(), new TreeSet<>());
     put(run);

@@ -12,7 +12,7 @@ import java.util.Set;
  */
 final class RunsToPassOn {
 
-  /** The maximum number of due times in one status message. */
+  /** The maximum number of pending scheduled runs offered to peers in one status message. */
   static final int MOST = 1000;
 
   private final Channel channel;
@@ -33,7 +33,10 @@ final class RunsToPassOn {
     this.quorum = shared.quorum();
   }
 
-  /** Returns the pending runs to include in this instance's status, for peers to adopt. */
+  /**
+   * Returns the pending runs to include in this instance's status message, so that peers can take
+   * them over.
+   */
   List<Waiting> waiting() {
     long now = channel.nanoTime();
     return certain().stream()
@@ -72,7 +75,9 @@ final class RunsToPassOn {
         .toList();
   }
 
-  /** Returns the due times that would be lost if this instance stopped now. */
+  /**
+   * Returns the pending scheduled runs that no peer would take over if this instance stopped now.
+   */
   List<DueTime> unshared() {
     var adopted = candidates.any(this::canAdopt) ? Set.copyOf(certain()) : Set.<DueTime>of();
     return pendingRuns
@@ -85,15 +90,15 @@ final class RunsToPassOn {
 
   /**
    * Returns whether the peer can catch up on the run by itself: it was already up when the run
-   * became due, and it remains a candidate for the duty.
+   * became due, and it remains a candidate to run the job.
    */
   private boolean canMakeUpFor(Peer peer, DueTime time) {
     return line.isStaying(peer) && peer.upSince - time.since < 0;
   }
 
   /**
-   * Returns whether the peer can adopt runs that were due before it started: it supports that,
-   * remains a candidate for the duty, and has the same schedule.
+   * Returns whether the peer can take over scheduled runs that were due before it started: it
+   * supports that, remains a candidate to run the job, and has the same schedule.
    */
   private boolean canAdopt(Peer peer) {
     var job = line.job();

@@ -5,10 +5,10 @@ import io.memberlist.cluster.internal.standing.QuorumGuard;
 import java.util.concurrent.Executor;
 
 /**
- * The settings and services that all duties of one election share.
+ * The settings and services shared by the elections for the coordinator role and for each job.
  *
- * @param inTurn runs a task serialized with the channel's handler, and re-evaluates all duties
- *     before and after it
+ * @param inTurn runs a task serialized with the handling of election messages, and re-evaluates all
+ *     those elections before and after it
  */
 record Shared(
     CoordinatorSettings settings,

@@ -46,7 +46,9 @@ final class Skips {
     Election.LOG.warn("Skipped the deferred call {}: {}", call, why);
   }
 
-  /** Counts a call that came while there was no coordinator. */
+  /**
+   * Counts a request for coordinator-only work that was dropped because there was no coordinator.
+   */
   void droppedCall(String call, boolean warn) {
     count.incrementAndGet();
     if (warn) {

@@ -26,10 +26,11 @@ final class Turns {
   /**
    * A request for the permission to run work once.
    *
-   * @param scheduled whether a scheduler makes the call
-   * @param period {@link Period#NONE} unless the call is for a periodic job
-   * @param later receives the permission if the call is deferred and may run later
-   * @param leftToAnother runs if the call is dropped because another instance holds the duty
+   * @param scheduled whether a scheduler makes the request
+   * @param period {@link Period#NONE} unless the request is for a periodic job
+   * @param later receives the permission if the request is deferred and may run later
+   * @param leftToAnother runs if the request is dropped because another instance holds the job or
+   *     coordinator role
    */
   record Call(boolean scheduled, Period period, Consumer<Turn> later, Runnable leftToAnother) {}
 
@@ -37,8 +38,9 @@ final class Turns {
     final Call call;
 
     /**
-     * Whether this call arrived while its job was already running here, triggered manually or by an
-     * earlier deferred call. It then starts when that run ends, instead of one job interval later.
+     * Whether this request to run a job arrived while the job was already running here, triggered
+     * manually or by an earlier deferred request. It then starts when that run ends, instead of one
+     * job interval later.
      */
     final boolean behindRun;
 
@@ -58,8 +60,9 @@ final class Turns {
   private final Map<Object, Deferred> deferred = new LinkedHashMap<>();
 
   /**
-   * The calls that had to wait and are now running, by key. A new call with the same key must not
-   * start until the running one has ended.
+   * The requests to run work that had to wait and are now running, by the job name or other key
+   * that identifies the work. A new request with the same key must not start until the running one
+   * has ended.
    */
   private final Map<Object, Deferred> beingMade = new HashMap<>();
 
@@ -89,10 +92,12 @@ final class Turns {
   }
 
   /**
-   * Returns the permission to run a call now, or empty if the call is deferred or dropped.
+   * Returns the permission to run the requested work now, or empty if the request is deferred or
+   * dropped.
    *
-   * @param goodStanding whether this instance is running and has its quorum. Just after a pause it
-   *     has no quorum, even if the phase still says that it holds the duty.
+   * @param goodStanding whether this instance is running and is known to reach enough instances.
+   *     This is false just after the process was paused, even if {@code phase} still says that this
+   *     instance is elected.
    */
   Optional<Turn> call(Object call, Call request, boolean goodStanding) {
     long periodNanos = request.period.nanos();
@@ -106,8 +111,9 @@ final class Turns {
       }
       var running = beingMade.get(call);
       if (running != null) {
-        // An earlier deferred call is still running. Queue a fixed-rate call behind it, but not
-        // twice in a row, or a job that is slower than its rate would be catching up forever.
+        // An earlier, deferred run of this work is still in progress. Queue a fixed-rate run behind
+        // it, but not twice in a row, or a job that is slower than its rate would be catching up
+        // forever.
         if (request.period.isRate() && !running.behindRun) {
           deferred.put(call, new Deferred(request, true));
         }
@@ -157,7 +163,7 @@ final class Turns {
     return deferred.containsKey(call);
   }
 
-  /** Returns whether scheduled runs must wait, even if this instance has the duty. */
+  /** Returns whether scheduled runs must wait, even if this instance is elected to run them. */
   boolean holdsScheduledRuns() {
     return manual || shared.joinWait().isHolding();
   }
@@ -168,9 +174,10 @@ final class Turns {
   }
 
   /**
-   * Returns the permission for an on-demand run, or empty if other work of this duty is running.
+   * Returns the permission for an on-demand run, or empty if other work of this job is running.
    *
-   * @param ended runs once the returned turn is closed, serialized with the channel's handler
+   * @param ended runs once the returned permission is closed, serialized with the handling of
+   *     election messages
    */
   synchronized Optional<Turn> openManual(Runnable ended) {
     if (open > 0) {
@@ -211,8 +218,9 @@ final class Turns {
   }
 
   /**
-   * Drops the calls that were waiting for the election, because another instance has won it and its
-   * application makes the same calls. Calls of periodic jobs are kept, in case the job moves here.
+   * Drops the requests to run work that were waiting for the election, because another instance has
+   * won it and its application makes the same requests. Those for periodic jobs are kept, in case
+   * the job moves here.
    */
   synchronized void forget() {
     var forgotten =
@@ -221,7 +229,7 @@ final class Turns {
     deferred.values().removeAll(forgotten);
   }
 
-  /** Drops the deferred call of a job that has been removed. */
+  /** Drops the deferred request to run a job that has been removed. */
   synchronized void forget(String job) {
     deferred.remove(job);
   }
@@ -240,7 +248,7 @@ final class Turns {
     }
   }
 
-  /** Runs, keeps or drops each deferred call, according to the duty's current phase. */
+  /** Grants, keeps or drops each deferred request to run work, according to the election state. */
   void update(long now) {
     var actions = new ArrayList<Runnable>();
     synchronized (this) {
@@ -288,8 +296,9 @@ final class Turns {
   }
 
   /**
-   * Passes a turn to the application's callback. If the callback throws, for example because its
-   * executor rejects the task, closes the turn and reports the failure.
+   * Passes a turn (the permission to run work once) to the application's callback. If the callback
+   * throws, for example because its executor rejects the task, closes the turn and reports the
+   * failure.
    */
   static void give(Turn turn, Consumer<Turn> later, Consumer<String> failed) {
     try {

@@ -5,7 +5,10 @@ import static io.memberlist.UntrustedText.escape;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Measures how long no instance has had a duty, and warns when that is unusually long. */
+/**
+ * Measures how long no instance has held a job or the coordinator role, and warns when that is
+ * unusually long.
+ */
 final class Vacancy {
 
   private static final long GRACE_NANOS = Duration.ofSeconds(10).toNanos();
@@ -25,7 +28,8 @@ final class Vacancy {
   }
 
   /**
-   * Updates how long the duty has had no holder, and warns once if that is unusually long.
+   * Updates how long no instance has held the job or coordinator role, and warns once if that is
+   * unusually long.
    *
    * @param quietly suppresses the warning for a job, because the lack of a coordinator has already
    *     been logged
@@ -75,7 +79,10 @@ final class Vacancy {
             + others;
   }
 
-  /** Returns whether the duty has had no holder for long enough to warrant a warning. */
+  /**
+   * Returns whether no instance has held the job or coordinator role for long enough to warrant a
+   * warning.
+   */
   boolean isLong() {
     return warned;
   }
@@ -86,7 +93,10 @@ final class Vacancy {
     lengthNanos = 0;
   }
 
-  /** Returns for how long the duty has had no holder. May be called from any thread. */
+  /**
+   * Returns for how long no instance has held the job or coordinator role. May be called from any
+   * thread.
+   */
   Duration length() {
     return Duration.ofNanos(lengthNanos);
   }
