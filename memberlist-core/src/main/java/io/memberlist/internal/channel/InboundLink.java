@@ -8,7 +8,7 @@ import io.memberlist.internal.channel.Frame.Status;
 import io.memberlist.internal.log.LogEvent.Level;
 import java.util.List;
 
-/** The receiving end of a link: what has arrived from one session of one sender on one channel. */
+/** Tracks the messages that arrive on one channel from one run (session) of one sending node. */
 final class InboundLink {
 
   final String sender;
@@ -23,24 +23,28 @@ final class InboundLink {
   long heardAt;
 
   /**
-   * Whether the sender seems to have restarted since it opened this link. A node gets a new session
-   * id at every start, and the sender's latest answer had one other than {@link #senderSession}.
+   * Whether the sender seems to have restarted since it began this message stream. A node gets a
+   * new session id at every start, and the sender's latest answer to a ping had one other than
+   * {@link #senderSession}.
    */
   boolean superseded;
 
   /**
-   * If this link's first frame revealed that the sender had restarted, the channels on which the
-   * old process still had open links. Their handlers were told of possible message loss then, and
-   * need no second report.
+   * The channels that the sender's previous process had left open, if the start of this message
+   * stream revealed that the sender had restarted. This node's handlers for those channels were
+   * told of possible message loss then, and need no second report.
    */
   List<String> endedChannels = List.of();
 
-  /** The number of timer ticks since the last frame. No ticks pass while this node is paused. */
+  /**
+   * Counts timer ticks without data from the sender, to detect that it has fallen silent. Unlike
+   * clock time, ticks do not pass while this process is paused.
+   */
   int quietTicks;
 
   /**
-   * When the link was closed or its sender was reported as failed. It is reset to {@code NEVER}
-   * when the sender announces itself as alive, or sends a frame after the reported failure.
+   * When the sender closed this message stream or was reported as failed. It is reset to {@code
+   * NEVER} when the sender announces itself as alive, or sends again after the reported failure.
    */
   long endedAt = Link.NEVER;
 
@@ -55,7 +59,7 @@ final class InboundLink {
     return reassembly.next();
   }
 
-  /** Handles a frame, and adds the resulting messages and gaps to the handler queue. */
+  /** Handles incoming data, and queues its messages and any loss notices (gaps) for the handler. */
   Status receive(Data data, HandlerQueue handlerQueue, long now) {
     heard(data, now);
     reportSkipped(handlerQueue);
@@ -120,7 +124,7 @@ final class InboundLink {
     };
   }
 
-  /** Reports the messages that arrived before the channel was opened, if there were any. */
+  /** Tells the handler if messages were discarded because they came before the channel was open. */
   void reportSkipped(HandlerQueue handlerQueue) {
     if (skippedWhileNotOpen) {
       skippedWhileNotOpen = false;
@@ -130,8 +134,8 @@ final class InboundLink {
   }
 
   /**
-   * Returns whether the link is neither closed nor reported as failed. If the sender disappears in
-   * this state, messages may have been lost.
+   * Returns whether this message stream is neither closed nor its sender reported as failed. If the
+   * sender disappears in this state, messages may have been lost.
    */
   boolean isOpenEnded() {
     return activity != Activity.CLOSED && !failureReported;
@@ -141,7 +145,7 @@ final class InboundLink {
     return new LinkReport(senderSession, sender, channel, lastMessageAt, LinkReport.ANYBODY);
   }
 
-  /** Returns whether another frame is due soon: either more data, or the notice of being idle. */
+  /** Returns whether the sender should soon send either more data or a notice that it is idle. */
   boolean expectsMore() {
     return activity == Activity.ACTIVE && !failureReported;
   }
@@ -155,7 +159,7 @@ final class InboundLink {
     reassembly.release();
   }
 
-  /** Closes the link and frees its buffers, without notifying a handler. */
+  /** Closes this incoming message stream and frees its buffers, without notifying a handler. */
   void abandon() {
     skippedWhileNotOpen |= end > next();
     activity = Activity.CLOSED;

@@ -7,8 +7,8 @@ import io.memberlist.internal.channel.Recipients.Named;
 import java.util.List;
 
 /**
- * Sends introductions: if a link's frames may never have reached the receiver, another member is
- * asked to tell the receiver that the link has messages for it. The receiver can then report their
+ * Sends introductions: if this node's messages may never have reached a receiver, a third member is
+ * asked to tell the receiver that messages are waiting for it. The receiver can then report their
  * loss if this node stops before delivering them. This class runs under the sender's lock.
  */
 final class Introducer {
@@ -16,9 +16,9 @@ final class Introducer {
   private static final long CHECK_NANOS = MILLISECONDS.toNanos(100);
 
   /**
-   * How long to wait for a receipt from a receiver that has answered before. After that, it may
-   * have restarted and know nothing of the waiting messages, so a third member may be asked to tell
-   * it.
+   * How long to wait for an ack from a receiver that has answered before. After that, it may have
+   * restarted and not know that this node has messages for it, so a third member may be asked to
+   * tell it.
    */
   private static final long DOUBT_NANOS = MILLISECONDS.toNanos(1000);
 
@@ -40,8 +40,8 @@ final class Introducer {
   }
 
   /**
-   * If the link's receiver seems unreachable, asks a third member to tell it that this node has
-   * messages waiting for it, so that it can detect their loss. Returns when to call again.
+   * If the peer seems unreachable, asks a third member to tell it that this node has messages
+   * waiting for it, so that the peer can detect their loss. Returns when to call again.
    */
   long serve(Link link, long now) {
     var peer = link.peer;

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Supports shutting a node down late, so that the application can still send during its own
- * shutdown. These methods do the steps that cannot wait that long, such as letting message handlers
- * finish. They do nothing for a stopped node or a mock.
+ * Supports keeping a node running while its application shuts down, so that the application can
+ * still send. These methods do those steps of the node's shutdown that have to come earlier, such
+ * as letting message handlers finish. They do nothing for a stopped node or a mock.
  */
 public final class LateShutdown {
 
@@ -23,15 +23,15 @@ public final class LateShutdown {
     sessionOf(node).ifPresent(session -> session.memberPolling.neverRest());
   }
 
-  /** Waits until the event delegate has been told of all changes so far. */
+  /** Waits until the membership listener (event delegate) has been told of all changes so far. */
   public static void awaitEventDelegate(Memberlist node, Duration timeout) {
     sessionOf(node)
         .ifPresent(session -> session.await(session.host.whenNotified(), timeout.toNanos()));
   }
 
   /**
-   * Queues the {@code NodeWatcher.stopping} callback of each channel that the application opened
-   * itself, without waiting for the node's shutdown to do so.
+   * Queues the {@code NodeWatcher.stopping} callback now instead of at the node's shutdown, for
+   * each channel that was opened by the application rather than by this library.
    */
   public static void tellWatchers(Memberlist node) {
     sessionOf(node).ifPresent(ChannelSession::stopApplicationChannels);
@@ -46,8 +46,8 @@ public final class LateShutdown {
   }
 
   /**
-   * Excludes the handlers that are busy now from the shutdown's waits, and returns the names of
-   * their channels.
+   * Keeps the node's shutdown from waiting for the message handlers that are busy now, and returns
+   * the names of their channels.
    */
   public static List<String> giveUpOnBusyHandlers(Memberlist node) {
     return sessionOf(node)
@@ -56,8 +56,8 @@ public final class LateShutdown {
   }
 
   /**
-   * Returns the node's running session, if any. It is found through a temporary channel, because
-   * that also works if the node is wrapped in a decorator.
+   * Returns the internal state of the node's channels, if the node is running. It is found through
+   * a temporary channel, because that also works if the node is wrapped in a decorator.
    */
   private static Optional<ChannelSession> sessionOf(Memberlist node) {
     try (var channel = node.channel("memberlist.shutdown", ChannelHandler.NONE)) {

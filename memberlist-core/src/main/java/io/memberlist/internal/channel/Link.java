@@ -9,15 +9,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sending end of a link: the chunks that one peer has yet to confirm on one channel, as a
- * stream of numbered bytes. Bytes that were dropped leave a hole before {@link #first}, which is
- * how the receiver learns of a gap.
+ * The outgoing messages of one channel that one peer has yet to acknowledge, as a stream of
+ * numbered bytes. Dropped messages leave a hole before {@link #first}, the offset of the oldest
+ * queued byte, which is how the receiver learns of their loss.
  */
 final class Link {
 
   /**
-   * The offset at which a link starts if earlier messages were lost. The receiver reports a gap if
-   * the first offset is not 0.
+   * The offset at which the byte stream to the peer starts if earlier messages were lost. The
+   * receiver reports message loss (a gap) if the first offset is not 0.
    */
   private static final long OFFSET_AFTER_GAP = 1;
 
@@ -29,7 +29,10 @@ final class Link {
   private final Backlog backlog;
   private final ArrayDeque<Chunk> chunks = new ArrayDeque<>(2);
 
-  /** The link's random id. When the peer restarts, a new id is drawn and the offsets start over. */
+  /**
+   * The random id of this byte stream to the peer. When the peer restarts, a new id is drawn and
+   * the byte offsets start over.
+   */
   long id;
 
   /**
@@ -53,31 +56,31 @@ final class Link {
 
   long lastMessageAt;
 
-  /** The state of this link (active, idle or closed) that the peer has confirmed. */
+  /** The state of this message stream (active, idle or closed) that the peer has acknowledged. */
   Activity announced = Activity.ACTIVE;
 
   SendWindow sendWindow = new SendWindow();
 
   /**
-   * When another member was last asked to tell the peer that this link exists. The next such
-   * request waits for {@link #introductionPause}.
+   * When a third member was last asked to tell the unreachable peer that this node has messages for
+   * it (an introduction). The next such request waits for {@link #introductionPause}.
    */
   long introducedAt = NEVER;
 
   long introductionPause;
 
   /**
-   * Whether a third member may have told the peer that this node has messages for it. The peer must
-   * then get a frame even if no message is left, or it would time out and report message loss.
+   * Whether a third member may have told the peer to expect messages from this node. This node must
+   * then contact the peer even if no message is left, or the peer would time out and report a loss.
    */
   private boolean expected;
 
-  /** When the dispatcher has to process this link again. */
+  /** When the send loop must next check whether to send or resend anything to the peer. */
   long dueAt = Long.MAX_VALUE;
 
   /**
-   * Whether the peer has yet to confirm messages, or a notice that messages were dropped or that
-   * the link is idle or closed.
+   * Whether the peer has yet to acknowledge something: messages, a notice that messages were
+   * dropped, or a notice that this node has paused or finished sending on the channel.
    */
   boolean unsettled;
 
@@ -96,8 +99,8 @@ final class Link {
   }
 
   /**
-   * Merges earlier broadcasts that a newly discovered peer has missed into the queue, in the order
-   * of sending. The link must not have transmitted anything yet.
+   * Merges earlier broadcasts that a newly discovered peer has missed into its queue, in the order
+   * of sending. Nothing from this queue may have been transmitted yet.
    */
   void catchUp(List<Chunk> missed) {
     missed.forEach(this::append);
@@ -111,7 +114,7 @@ final class Link {
     return chunks.peek();
   }
 
-  /** Returns the offset of the first byte that the peer needs and can still get. */
+  /** Returns the offset of the first byte that is neither acknowledged by the peer nor dropped. */
   long needed() {
     return Math.max(confirmed, first);
   }
@@ -120,7 +123,7 @@ final class Link {
     return confirmed < first;
   }
 
-  /** Removes the oldest chunk, which has been delivered or is not meant for the peer. */
+  /** Removes the oldest batch of messages, which was delivered or is not meant for the peer. */
   Chunk removeOldest() {
     var chunk = chunks.remove();
     first += chunk.bytes.length;
@@ -128,7 +131,7 @@ final class Link {
     return chunk;
   }
 
-  /** Removes the oldest chunk although the peer has not confirmed it, and records the loss. */
+  /** Removes the oldest batch of messages without the peer's ack, and records the loss. */
   void dropOldest() {
     lostAt = Math.max(lostAt, removeOldest().sentAt);
   }
@@ -141,10 +144,10 @@ final class Link {
   }
 
   /**
-   * Resets the link for a peer that has restarted or answered for the first time. The peer gets the
-   * messages sent since its start, and is told if some of them are gone. Its start time is known
-   * only to within a round trip, so a chunk from that interval is dropped if the peer may have
-   * received it before the restart.
+   * Resets the byte stream for a peer that has restarted or answered for the first time. The peer
+   * gets the messages sent since its start, and is told if some of them are gone. Its start time is
+   * known only to within a round trip, so messages from that interval are dropped if the peer may
+   * have received them before the restart.
    */
   void bind(long newId) {
     for (var chunk = oldest(); chunk != null; chunk = oldest()) {
@@ -169,14 +172,17 @@ final class Link {
   }
 
   /**
-   * Returns whether the link has had anything to send, or the peer expects it. Only then must the
-   * peer be told when the link becomes idle or is closed.
+   * Returns whether there has been anything to send, or a third member may have told the peer to
+   * expect messages. Only then must the peer be told when this node pauses or finishes sending.
    */
   boolean isInUse() {
     return end > 0 || expected;
   }
 
-  /** Returns views of the bytes from the offset on, which stay valid without the lock. */
+  /**
+   * Returns views of {@code length} queued message bytes from the offset on. They stay valid after
+   * the caller releases the {@link Sender}'s lock.
+   */
   List<ByteBuffer> slice(long offset, int length) {
     var parts = new ArrayList<ByteBuffer>(2);
     long skip = offset - first;

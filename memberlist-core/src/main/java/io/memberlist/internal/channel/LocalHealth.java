@@ -37,8 +37,8 @@ final class LocalHealth {
   private volatile long veryLateAt = Link.NEVER;
 
   /**
-   * Records how late an answer was. One slow peer says nothing about this node, so the sample is
-   * the smaller of the delays of the last two different peers.
+   * Records how late an answer to a ping was, as a sign that this node is overloaded. One slow peer
+   * is no such sign, so the sample is the smaller of the delays of the last two different peers.
    */
   void answered(Route route, long lateBy, long now) {
     if (route != lastRoute) {
@@ -74,7 +74,8 @@ final class LocalHealth {
   }
 
   /**
-   * Returns whether the node's delay exceeds 20 ms now, and has exceeded 250 ms in the last 30 s.
+   * Returns whether the estimated delay with which this node handles acks and timers exceeds 20 ms
+   * now, and has exceeded 250 ms in the last 30 s.
    */
   boolean isOverloaded(long now) {
     return veryLateAt > now - RECOVERY_NANOS && lateness.get(now) > Route.MIN_TIMEOUT_NANOS;

@@ -15,23 +15,28 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Tells members about senders whose messages they may have missed entirely. A member that a sender
- * never reached has no inbound link on which it could detect the loss.
+ * never reached cannot detect the loss itself.
  *
  * <p>This node forwards introductions, in which a sender says that it has messages for a member
  * that it cannot reach. When a suspected or dead member returns, this node repeats the
- * introductions for it, and reports which of its own inbound links have ended meanwhile.
+ * introductions for it, and tells it which of the nodes that were sending to this one have stopped
+ * or failed meanwhile.
  */
 final class LossReporter {
 
   static final String REPORTS = "memberlist.witness";
   static final String INTRODUCTIONS = "memberlist.introductions";
 
-  /** The most entries in {@link #absences} and in {@link #links}. The oldest are evicted first. */
+  /**
+   * The size limit of both {@link #absences} (when members were unreachable) and {@link #links}
+   * (reports of messages that they may have missed). The oldest entries are evicted first.
+   */
   static final int MOST_REMEMBERED = 1024;
 
   /**
-   * Extends the period in which a member was suspected or dead, at both ends. A member is
-   * unreachable before it is suspected, and not every sender sees it return at once.
+   * Extends the period in which a member was suspected or dead at both ends, when deciding which
+   * messages it may have missed. A member is unreachable before it is suspected, and not every
+   * sender sees it return at once.
    */
   private static final long MARGIN_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -68,8 +73,8 @@ final class LossReporter {
   }
 
   /**
-   * Records when a member becomes suspected or dead. When it is alive again, sends it reports of
-   * the links whose messages it may have missed.
+   * Records when a member becomes suspected or dead. When it is alive again, tells it from which
+   * senders and on which channels it may have missed messages.
    */
   void memberChanged(Node node) {
     var missed = new ArrayList<LinkReport>();
@@ -94,8 +99,9 @@ final class LossReporter {
   }
 
   /**
-   * Records that an inbound link has ended, and reports it to the members that are alive again but
-   * were suspected or dead around the time of its last message.
+   * Records that a node that was sending to this one has stopped or failed. Reports that to the
+   * members that are alive again but were suspected or dead around the time of its last message,
+   * since they may have missed messages from it.
    */
   void linkEnded(LinkReport link) {
     var returned = new ArrayList<String>();
@@ -165,7 +171,8 @@ final class LossReporter {
   /**
    * Forwards a sender's report of waiting messages to the receiver that it cannot reach. An unknown
    * receiver may have been unreachable since before this node started, so the report is kept in a
-   * bounded map until it appears. Sending at once would let made-up names use unlimited memory.
+   * bounded map until the receiver appears. Sending at once would create a send queue per name, so
+   * made-up names could use unlimited memory.
    */
   private void passOn(LinkReport link) {
     var receiver = link.receiver();
@@ -178,7 +185,7 @@ final class LossReporter {
         remember(absences, receiver, new Absence(from, STILL_AWAY));
       }
     }
-    // Look up an unknown receiver again: it may have joined since the first look-up.
+    // If the report's receiver was not a known node above, check again: it may have just joined.
     if (!unknown || host.node(receiver).isPresent()) {
       report(link, receiver);
     }
@@ -186,8 +193,8 @@ final class LossReporter {
 
   /**
    * Tells the channel's handler that messages from the reported sender may have been lost. Does
-   * nothing if this node started after the last of them, has told the handler before, or has its
-   * own inbound link from that sender, which detects losses itself.
+   * nothing if this node started after the last of them, has told the handler before, or already
+   * tracks that sender's message stream and so detects losses directly.
    */
   private void missed(LinkReport link, String reason) {
     var handlerQueue = session.handlerQueues.get(link.channel());
@@ -216,7 +223,10 @@ final class LossReporter {
     }
   }
 
-  /** Logs if {@link #remember} has evicted an entry. Call this without holding the lock. */
+  /**
+   * Logs if {@link #remember} has evicted a record of an unreachable member or of possibly missed
+   * messages. Call this without holding this object's lock.
+   */
   private void logIfForgot() {
     if (forgot) {
       forgot = false;

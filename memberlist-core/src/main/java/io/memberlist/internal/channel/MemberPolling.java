@@ -18,16 +18,22 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class MemberPolling {
   private static final long INTERVAL_NANOS = MILLISECONDS.toNanos(500);
 
-  /** The polling interval is at least this long per known node, since large tables cost more. */
+  /**
+   * The polling interval is at least this long per known node, since each poll fetches another
+   * member's whole table of nodes, and large tables cost more.
+   */
   private static final long NANOS_PER_NODE = MILLISECONDS.toNanos(5);
 
   /**
-   * Polling stops this long after the leave or the last broadcast message, because a node may keep
-   * running for hours after it has left.
+   * Polling for new members stops this long after this node left the cluster or last broadcast a
+   * message, because a node may keep running for hours after it has left.
    */
   private static final long REST_AFTER_NANOS = SECONDS.toNanos(60);
 
-  /** How many members are polled at most just before shutdown, and how long each may take. */
+  /**
+   * How many members this node asks at most for their member tables just before it shuts down, and
+   * how long each may take to answer.
+   */
   private static final int LAST_ATTEMPTS = 4;
 
   private static final long ATTEMPT_NANOS = MILLISECONDS.toNanos(500);
@@ -49,8 +55,8 @@ final class MemberPolling {
   }
 
   /**
-   * Records whether the local node has left. A leave starts the polling if a channel is open, or if
-   * {@link #neverRest} was called.
+   * Records whether this node has left the cluster. It then gets no gossip, so it starts polling
+   * for new members if a channel is open, or if {@link #neverRest} asked to poll until shutdown.
    */
   void setLeft(boolean hasLeft) {
     left = hasLeft;
@@ -61,8 +67,9 @@ final class MemberPolling {
   }
 
   /**
-   * Makes this node poll for new members from its leave until its shutdown, instead of pausing
-   * after a minute without broadcasts. This is for callers that will shut the node down soon.
+   * Makes this node poll for new members from when it leaves the cluster until it shuts down,
+   * instead of pausing once it has broadcast nothing for a minute. This is for callers that will
+   * shut the node down soon.
    */
   void neverRest() {
     mayRest = false;
@@ -71,7 +78,10 @@ final class MemberPolling {
     }
   }
 
-  /** Notes a broadcast message. After a leave, this keeps polling going. */
+  /**
+   * Notes that this node has broadcast a message. If it has left the cluster, and so gets no
+   * gossip, it keeps polling for new members, which must get the message too.
+   */
   void messageSent() {
     if (left) {
       sent = true;

@@ -30,10 +30,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class OpenChannel implements Channel {
 
-  /** Longer delays are cut to this, so that adding one to the node's time cannot overflow. */
+  /** Caps delays and time-outs, so that adding them to the node's uptime cannot overflow. */
   private static final Duration LONGEST_DELAY = Duration.ofDays(36_500);
 
-  /** The value of {@code silentSince} while no {@link #backInTouch} notification is queued. */
+  /**
+   * The value of {@code silentSince} (when this node stopped hearing other nodes) while no
+   * notification that it hears them again is queued.
+   */
   private static final long NO_SILENCE = Long.MAX_VALUE;
 
   private record Attachment(
@@ -116,8 +119,9 @@ final class OpenChannel implements Channel {
   }
 
   /**
-   * Tells the watcher that this node hears other nodes again, and for how long it heard none. If
-   * such a notification is still queued, the two are merged and the earlier start time applies.
+   * Tells the {@link NodeWatcher} that this node hears other nodes again, and for how long it heard
+   * none. If such a notification is still queued, the two are merged and the earlier {@code
+   * silentSince} applies.
    */
   void backInTouch(long silentSince) {
     var current = attachment;
@@ -133,8 +137,8 @@ final class OpenChannel implements Channel {
   }
 
   /**
-   * Queues a call to the watcher unless the flag shows that one is queued already, so that calls
-   * cannot pile up behind a slow handler.
+   * Queues a callback to the {@link NodeWatcher} unless the flag shows that one is queued already,
+   * so that they cannot pile up behind a slow message handler, which uses the same queue.
    */
   private void tellWatcherUnless(AtomicBoolean queued, Consumer<NodeWatcher> call) {
     if (queued.compareAndSet(false, true)) {
@@ -224,8 +228,8 @@ final class OpenChannel implements Channel {
   }
 
   /**
-   * Applies the application's filter, and treats an exception as no match. The exception is logged
-   * later, because filters run under the sender's lock.
+   * Applies the application's recipient filter, and treats an exception as no match. Filters run
+   * under the {@link Sender}'s lock, so the exception is logged once that is released.
    */
   private boolean matches(Predicate<Node> filter, Node node) {
     try {
@@ -355,8 +359,8 @@ final class OpenChannel implements Channel {
   }
 
   /**
-   * Returns whether the member runs the Go memberlist, which unlike this library compresses even
-   * its acks over TCP. This implements {@link Fingerprint}.
+   * Returns whether the member runs the Go implementation of memberlist, which unlike this library
+   * compresses even its acks over TCP. Other packages call this through {@link Fingerprint}.
    */
   boolean isGoProgram(Node member) throws IOException {
     var session = requireRunning();

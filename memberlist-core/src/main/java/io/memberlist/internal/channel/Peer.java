@@ -17,9 +17,9 @@ final class Peer {
   private static final long IN_TOUCH_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   /**
-   * The initial value of {@link #patience}. A peer's start time is computed from the uptime in its
-   * answer, so it is only as exact as the round trip. If a new session's first answer takes longer
-   * than this, the sender waits for a faster one.
+   * The initial round-trip limit ({@link #patience}) for the first answer from a new or restarted
+   * peer; above it, this node waits for a faster answer. The peer's start time is computed from the
+   * uptime in its answer, so it is only as exact as the round trip.
    */
   private static final long PROMPT_ANSWER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -45,16 +45,16 @@ final class Peer {
   /**
    * A peer's answer to a ping.
    *
-   * @param session the peer's session id
+   * @param session the id that the peer gets anew at each start
    * @param askedAt when the ping was sent
-   * @param startedAfter the earliest time at which that session can have begun
+   * @param startedAfter the earliest time at which the peer can have started
    */
   record Answer(long session, long askedAt, long startedAfter) {}
 
   final String name;
   final Map<ChannelBuffer, Link> links = new LinkedHashMap<>();
 
-  /** A link without messages, whose frames only ask the peer for its session id. */
+  /** Carries no messages, only requests for the peer's session id, which changes at each start. */
   final Link hello;
 
   /** The peer's entry in the member table, or null if the name has never been in that table. */
@@ -73,33 +73,42 @@ final class Peer {
   /** When the peer last announced that it is alive, which may mean that it has restarted. */
   long aliveAt = Link.NEVER;
 
-  /** When the peer last changed in the member table, was heard, or was addressed by name. */
+  /**
+   * When the peer's membership entry last changed, or it was heard from or named as a recipient. A
+   * peer that is not in the member list is forgotten a fixed time after this.
+   */
   long usedAt;
 
-  /** When the peer was last pinged to find out whether it can serve as a relay. */
+  /** When the peer was last pinged to find out whether it can relay packets to other members. */
   long candidateAt = Link.NEVER;
 
-  /** When to ask the peer for its session id, or {@code Long.MAX_VALUE} if there is no need. */
+  /**
+   * When to send the peer a hello, a request for the id that it gets anew at each start, or {@code
+   * Long.MAX_VALUE} if there is no need.
+   */
   long helloAt = Long.MAX_VALUE;
 
   /**
-   * When a check for a restart of the peer was last requested. It is reset to {@code NEVER} once
-   * the peer answers a ping that was sent at that time or later.
+   * When this node last suspected that the peer had restarted, and decided to ask it. It is reset
+   * to {@code NEVER} once the peer answers a ping that was sent at that time or later.
    */
   long doubtedAt = Link.NEVER;
 
-  /** When the ping whose answer decided {@link #support} was sent, and when the answer came. */
+  /**
+   * When this node sent the ping whose answer showed whether the peer supports the channel
+   * protocol. {@code answeredAt} is when that answer came.
+   */
   long askedAt = Link.NEVER;
 
   long answeredAt = Link.NEVER;
   long session;
 
-  /** The earliest and the latest time at which {@link #session} can have begun. */
+  /** The earliest and the latest time at which the peer's current run can have started. */
   long startedAfter;
 
   long startedBefore;
 
-  /** The latest time at which the peer's previous session can have received a message. */
+  /** The latest time at which the peer can have received a message before its last restart. */
   long predecessorEndedBefore;
 
   private volatile @Nullable Answer lastAnswer;
@@ -110,9 +119,9 @@ final class Peer {
   private long newsAt = Link.NEVER;
 
   /**
-   * When an answer was ignored because its round trip was too long to compute the peer's start time
-   * from its uptime. It is reset to {@code Long.MAX_VALUE} when an answer is accepted, or a ping
-   * sent since then is answered.
+   * When an answer to a ping was ignored because it took too long to tell, from the uptime in it,
+   * when the peer started. It is reset to {@code Long.MAX_VALUE} when an answer is accepted, or a
+   * ping sent since then is answered.
    */
   private long ignoredAt = Long.MAX_VALUE;
 
@@ -168,16 +177,18 @@ final class Peer {
   }
 
   /**
-   * Returns whether frames should be sent to the peer: its address is known, and it is in the
-   * member list or was heard recently. A node that has left may still be finishing its requests.
+   * Returns whether to send to the peer: its address is known, and it is in the member list or was
+   * heard from recently. The latter counts because a node that has left the cluster may still be
+   * finishing its requests.
    */
   boolean isReachable(long now) {
     return (node != null || stranger != null) && (listed || heardAt > now - IN_TOUCH_NANOS);
   }
 
   /**
-   * Returns whether a flush, leave or shutdown waits for this peer's confirmations. That includes a
-   * restarted peer that has answered before gossip has put it back into the member list.
+   * Returns whether a flush, leave or shutdown of this node waits for this peer to acknowledge its
+   * messages. It waits for current members, and for a restarted peer that has answered before
+   * gossip has put it back into the member list.
    */
   boolean isAwaited(long now) {
     return listed
@@ -188,8 +199,8 @@ final class Peer {
   }
 
   /**
-   * Returns whether the latest answer came from the given session, for a ping that was sent at
-   * {@code since} or later. The caller need not hold the sender's lock.
+   * Returns whether the peer's latest answer was to a ping sent at {@code since} or later, and had
+   * the given session id, which changes at each restart. The caller needs no lock.
    */
   boolean hasAnswered(long bySession, long since) {
     var answer = lastAnswer;
@@ -205,23 +216,25 @@ final class Peer {
   }
 
   /**
-   * Returns the latest accepted answer that gave a session id, or null. The caller need not hold
-   * the sender's lock.
+   * Returns the peer's latest answer to a ping, or null. Answers that were outdated, too slow or
+   * from software without channel support do not count. The caller needs no lock.
    */
   @Nullable Answer lastAnswer() {
     return lastAnswer;
   }
 
   /**
-   * Updates the peer's session id, start time and support for channels from its answer to a ping.
-   * Returns true if the caller must act on it: the session is new, the support has been determined,
-   * or a requested check for a restart is complete. Outdated or too slow answers return false.
+   * Updates the peer's session id (new at each start), start time and support for channels from its
+   * answer to a ping. Returns true if the caller must act on it: the id is new, the support has
+   * been determined, or a suspected restart is confirmed or ruled out. Outdated or too slow answers
+   * return false.
    */
   boolean identify(Receipt receipt, long sentAt, long now) {
     boolean plain = receipt.status() == Status.NO_CHANNELS;
     boolean sameSession = !plain && receipt.session() == session;
     if (!sameSession && sentAt < answeredAt) {
-      // This delayed answer may come from a process that the known one has since replaced.
+      // This ping was sent before the peer's current process was identified (answeredAt), so the
+      // answer may come from the process that ran before a restart.
       return false;
     }
     long drift = receipt.uptime() / DRIFT_DIVISOR;
@@ -244,8 +257,8 @@ final class Peer {
     ignoredAt = Long.MAX_VALUE;
     patience = PROMPT_ANSWER_NANOS;
     boolean endsDoubt = doubtedAt != Link.NEVER && sentAt >= doubtedAt;
-    // Only a ping sent since the restart check was requested completes that check. An earlier ping
-    // may have reached a process that is gone by now.
+    // Since doubtedAt, this node has been in doubt whether the peer has restarted. Only a ping sent
+    // since then settles that: an earlier one may have reached a process that is gone by now.
     if (sentAt >= doubtedAt) {
       doubtedAt = Link.NEVER;
       helloAt = Long.MAX_VALUE;
@@ -274,9 +287,10 @@ final class Peer {
       session = receipt.session();
       startedAfter = earliestStart;
       startedBefore = now - receipt.uptime() + drift;
-      // If the peer left and is now a new process (handedOver), assume that the old one stopped
-      // soon after its last answer (stoppedAt). Later answers may have been lost, so also assume
-      // that it ran at least until STOPPED_AFTER_NANOS before the new process started.
+      // Estimate until when the peer's old process could receive messages. If it left the cluster
+      // and was replaced (handedOver), assume that it stopped soon after its last answer
+      // (stoppedAt). Later answers may have been lost, so also assume that it ran at least until
+      // STOPPED_AFTER_NANOS before the new process started.
       long endedBefore = Math.max(stoppedAt, startedBefore - STOPPED_AFTER_NANOS);
       predecessorEndedBefore =
           handedOver ? Math.min(startedBefore - FASTEST_START_NANOS, endedBefore) : startedBefore;

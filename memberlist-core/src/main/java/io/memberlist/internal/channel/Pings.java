@@ -47,7 +47,7 @@ final class Pings {
     return ++sequence | Integer.MIN_VALUE;
   }
 
-  /** Sends a packet. The callback runs on the thread that receives the ack, if one comes. */
+  /** Sends the frame in a UDP ping. The callback runs on the thread that gets the ack, if any. */
   void sendPacket(Node to, Frame frame, Consumer<Receipt> onReceipt) {
     int seqNo = nextSeqNo();
     long now = host.uptime();
@@ -63,7 +63,8 @@ final class Pings {
   }
 
   /**
-   * Passes an ack to its ping's callback. The frame is empty if the peer does not support channels.
+   * Passes an ack to its ping's callback. {@code frame} is the ack's payload, which is empty if the
+   * peer's software does not support channels.
    */
   void acked(int seqNo, byte[] frame) {
     Unanswered ping;
@@ -76,7 +77,7 @@ final class Pings {
     }
   }
 
-  /** Sends a frame over a stream, from a worker. The result is null if that fails. */
+  /** Sends the frame over TCP on a worker thread. Yields the peer's answer, or null on failure. */
   CompletableFuture<@Nullable Receipt> sendStream(Node to, Frame frame, long connectTimeoutNanos) {
     return sendStream(to, frame, connectTimeoutNanos, () -> {});
   }
@@ -92,7 +93,7 @@ final class Pings {
         .handle((answer, failure) -> failure == null ? receipt(answer) : null);
   }
 
-  /** Returns whether a node compresses its ack on a stream, or null if it does not answer. */
+  /** Pings a node over TCP. Yields whether its ack is compressed, or null if none comes. */
   CompletableFuture<@Nullable Boolean> compressesAck(Node to) {
     var answer = new CompletableFuture<@Nullable Boolean>();
     Runnable ask =
