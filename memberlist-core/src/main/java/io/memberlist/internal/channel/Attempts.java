@@ -7,10 +7,16 @@ import io.memberlist.internal.channel.Frame.Status;
 import io.memberlist.internal.channel.Transmitter.Context;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the data frames of links and processes their receipts, for both packets and streams. */
+/**
+ * Builds the frames that carry messages to a peer over UDP or TCP, and processes the peer's
+ * acknowledgements (receipts).
+ */
 final class Attempts {
 
-  /** A frame in flight. The record omits the payload, so it keeps no dropped messages in memory. */
+  /**
+   * A frame that has been sent and awaits its answer. The payload is omitted, so that messages
+   * which the sender drops meanwhile can be garbage-collected.
+   */
   record Attempt(
       Link link,
       SendWindow sendWindow,
@@ -45,13 +51,13 @@ final class Attempts {
   }
 
   /**
-   * Returns whether the relay answered with an ordinary ack instead of forwarding the frame. Its
-   * process has then been replaced by one that does not support channels, which this method records
-   * in the relay's {@code Peer}.
+   * Returns whether the member that was asked to forward the frame (the relay) just answered with
+   * an ordinary ping ack. Its process has then been replaced by one that does not support channels,
+   * which this method records in the relay's {@code Peer}.
    */
   boolean isPlainAckOfRelay(Attempt attempt, Receipt receipt, long now) {
-    // Compare by identity: only the constant stands for an ordinary ack. An equal receipt that was
-    // decoded from the relay's answer means that the final receiver does not support channels.
+    // Compare by identity: only the constant means that the pinged node itself lacks channels. An
+    // equal value decoded from a forwarding member's answer means that the final receiver does.
     @SuppressWarnings("ReferenceEquality")
     boolean plainAck = receipt == Receipt.NO_CHANNELS;
     if (plainAck && attempt.relay != null && attempt.relay.identify(receipt, attempt.sentAt, now)) {

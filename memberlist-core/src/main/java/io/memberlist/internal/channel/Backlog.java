@@ -22,12 +22,15 @@ final class Backlog {
   static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   /**
-   * The estimated memory of one entry in a link's queue of chunks. It allows for the queue's array
-   * being half empty.
+   * The estimated memory of one entry in a receiver's queue of message batches. It allows for the
+   * queue's array being half empty.
    */
   private static final int REFERENCE_BYTES = 8;
 
-  /** Is notified when a chunk is dropped from a link before the peer has confirmed it. */
+  /**
+   * Is notified when a batch of messages (chunk) is dropped from a peer's send queue (link) before
+   * the peer has acknowledged it.
+   */
   @FunctionalInterface
   interface DropListener {
     void dropped(Link link, Chunk chunk, Metric reason);
@@ -71,7 +74,7 @@ final class Backlog {
     return history;
   }
 
-  /** Notes that a link holds the chunk. */
+  /** Accounts for a batch of messages having been added to one more receiver's send queue. */
   void retain(Chunk chunk) {
     keep(chunk);
     bytes += REFERENCE_BYTES;
@@ -109,7 +112,7 @@ final class Backlog {
     }
   }
 
-  /** Drops the oldest chunks until the backlog is within its limits on size and age. */
+  /** Drops the oldest message batches until the backlog is within its limits on size and age. */
   void trim(long now) {
     while (historyBytes > limit / 4) {
       forgetOldest();
@@ -135,8 +138,8 @@ final class Backlog {
   }
 
   /**
-   * Drops the oldest chunk from all links, and from the broadcasts that are kept for replay. Each
-   * link's queue is ordered by age, so only its head has to be checked.
+   * Drops the oldest message batch from every receiver's send queue (link), and from the broadcasts
+   * that are kept for replay. Each queue is ordered by age, so only its head has to be checked.
    */
   private void dropOldest(Metric reason) {
     var chunk = chunks.iterator().next();

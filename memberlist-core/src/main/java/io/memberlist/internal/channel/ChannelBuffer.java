@@ -12,7 +12,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The sending side of one channel. It gathers messages into chunks, and hands those to links. */
+/**
+ * The sending side of one channel. It gathers messages into batches (chunks), and appends those to
+ * each receiver's send queue (link).
+ */
 final class ChannelBuffer {
 
   /**
@@ -32,14 +35,15 @@ final class ChannelBuffer {
   private @Nullable Recipients recipients;
 
   /**
-   * The send time of the newest message that can no longer be replayed. A member that is discovered
-   * later, but was already running at that time, is told that it may have missed messages.
+   * The send time of the newest message that can no longer be replayed to a newly discovered
+   * member. Such a member, if it was already running at that time, is told that it may have missed
+   * messages.
    */
   private long forgottenAt = Link.NEVER;
 
   /**
-   * The sequence number of the newest broadcast chunk that is no longer kept for replay to newly
-   * discovered members.
+   * The sequence number of the newest batch of broadcasts that is no longer kept for replay to
+   * newly discovered members.
    */
   private long forgottenNumber;
 
@@ -60,14 +64,14 @@ final class ChannelBuffer {
     return links;
   }
 
-  /** Returns whether the message can be added to the chunk that is being built. */
+  /** Returns whether the message can be added to the batch (chunk) that is being built. */
   boolean fits(Recipients to, byte[] message) {
     return messages == 0
         || (to.equals(recipients)
             && gathered.position() + Messages.PREFIX_BYTES + message.length <= chunkBytes);
   }
 
-  /** Copies a message that {@link #fits}. */
+  /** Appends a message to the batch that is being built. Check {@link #fits} first. */
   void gather(Recipients to, byte[] message) {
     int size = gathered.position() + Messages.PREFIX_BYTES + message.length;
     if (size > gathered.capacity()) {
@@ -80,8 +84,8 @@ final class ChannelBuffer {
   }
 
   /**
-   * Turns the gathered messages into a chunk, appends it to the recipients' links, and returns the
-   * number of messages.
+   * Turns the gathered messages into one batch (chunk), appends it to each recipient's send queue,
+   * and returns the number of messages.
    */
   int seal(long now) {
     int count = messages;
@@ -143,7 +147,8 @@ final class ChannelBuffer {
 
   /**
    * Queues this channel's recent broadcasts for a newly discovered member, which may have joined
-   * before they were sent. Those from before its start are removed once it has reported its uptime.
+   * before they were sent. Any that were sent before its process started are removed later, when
+   * its answer tells how long it has been running.
    */
   void welcome(Peer peer) {
     var missed = new ArrayList<Chunk>();
@@ -156,9 +161,9 @@ final class ChannelBuffer {
     }
     if (!missed.isEmpty() || forgottenAt != Link.NEVER) {
       var link = linkTo(peer);
-      // Broadcasts up to forgottenNumber can no longer be replayed to this peer. The peer can be
-      // told of missing messages only at the start of the link's queue, not in the middle, so drop
-      // any older chunks that are still queued.
+      // Broadcast batches up to forgottenNumber are no longer kept, so this peer cannot get them.
+      // The protocol can signal missing messages only at the start of the peer's send queue (link),
+      // not in the middle, so drop any older batches that are still queued.
       for (var old = link.oldest();
           old != null && old.number < forgottenNumber;
           old = link.oldest()) {
@@ -170,7 +175,7 @@ final class ChannelBuffer {
   }
 
   /**
-   * Records that a broadcast chunk is no longer kept for replay, so that members which are
+   * Records that a batch of broadcasts is no longer kept for replay, so that members which are
    * discovered later can be told that they may have missed messages.
    */
   void forgot(Chunk chunk) {
@@ -183,9 +188,10 @@ final class ChannelBuffer {
   }
 
   /**
-   * Removes a departed peer's link and drops its messages. The time of the newest lost one is kept,
-   * so that the peer can be told of the loss if it returns. That time is capped at a minute ago,
-   * because newer broadcasts can still be replayed, or are recorded when the backlog drops them.
+   * Removes a departed peer's send queue (link) and drops its messages. The send time of the newest
+   * lost one is kept, so that the peer can be told of the loss if it returns. That time is capped
+   * at a minute ago: newer broadcasts are either still kept for replay, and so not lost, or have
+   * their time recorded when they are discarded.
    */
   void remove(Link link, long now) {
     while (link.oldest() != null) {
@@ -195,7 +201,7 @@ final class ChannelBuffer {
     links.remove(link);
   }
 
-  /** Returns the bytes that the slowest member has yet to confirm. */
+  /** Returns how many bytes of this channel's messages the slowest member has yet to confirm. */
   long slowestBacklog() {
     long slowest = 0;
     for (var link : links) {

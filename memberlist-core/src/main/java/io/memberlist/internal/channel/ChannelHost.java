@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ChannelHost {
 
-  /** Returns the nanoseconds since this session of the node began. */
+  /** Returns the nanoseconds since the node's latest start. */
   long uptime();
 
   /** Converts a value of {@link #uptime} to wall-clock time. */
@@ -40,7 +40,10 @@ public interface ChannelHost {
    */
   default void scheduleSelfCheck() {}
 
-  /** Returns a future for when the node's event delegate has been told of all changes so far. */
+  /**
+   * Returns a future that completes when the node's membership listener (event delegate) has been
+   * told of all changes so far.
+   */
   default CompletableFuture<?> whenNotified() {
     return CompletableFuture.completedFuture(true);
   }
@@ -51,22 +54,22 @@ public interface ChannelHost {
 
   boolean hasLeft();
 
-  /** Returns all known nodes, including the local one and those that are gone. */
+  /** Returns all known nodes, including the local one and those that are dead or have left. */
   List<Node> allNodes();
 
   Optional<Node> node(String name);
 
-  /** Returns the bound on the bytes that wait for confirmation. */
+  /** Returns how many bytes of outgoing messages may be kept while they await acknowledgement. */
   int backlogBytes();
 
-  /** Returns how large a frame may be in a packet to the named node. */
+  /** Returns how many bytes of channel data (a frame) fit in a UDP ping to the named node. */
   int packetRoom(String to);
 
-  /** Sends a frame in a ping packet. A failure counts as a lost packet. */
+  /** Sends channel data (a frame) in a UDP ping. A failure to send counts as a lost packet. */
   void sendPacket(Node to, int seqNo, byte[] frame);
 
   /**
-   * Sends a frame in a ping over TCP. Call this from a worker thread.
+   * Sends channel data (a frame) in a ping over TCP. Call this from a worker thread.
    *
    * @param frame is called once connected, so that an unreachable peer costs no memory
    * @return the frame in the ack, which is empty if the peer does not support channels
@@ -74,10 +77,16 @@ public interface ChannelHost {
   CompletableFuture<byte[]> sendStream(
       Node to, int seqNo, Supplier<byte[]> frame, long connectTimeoutNanos);
 
-  /** Fetches a member's table, from a worker. The future completes when it has been merged. */
+  /**
+   * Fetches another member's table of known nodes. The future completes when that has been merged
+   * into this node's table. Call this from a worker thread.
+   */
   CompletableFuture<Void> pullMembers(Node from);
 
-  /** Pings a node over a stream, from a worker, and returns whether its ack was compressed. */
+  /**
+   * Pings a node over TCP, and returns whether its ack was compressed, which identifies the Go
+   * memberlist. Call this from a worker thread.
+   */
   CompletableFuture<Boolean> compressesAck(Node to, int seqNo);
 
   void count(Metric metric, long delta);

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChannelSession {
 
-  /** Identifies the sender of a frame by the source fields of the ping that carried it. */
+  /** Identifies the sender of channel data by the source fields of the ping that carried it. */
   @FunctionalInterface
   public interface Origin {
     /**
@@ -54,12 +54,17 @@ public final class ChannelSession {
     memberPolling = new MemberPolling(this);
   }
 
-  /** Sets the generator of this session's id. A node keeps one generator across its restarts. */
+  /**
+   * Sets the generator of the id for this session (one run of the node, from start to shutdown). A
+   * node keeps one generator across its restarts.
+   */
   synchronized void numberWith(SessionIds ofTheNode) {
     ids = ofTheNode;
   }
 
-  /** Returns the random id by which peers tell this session from others; never 0. */
+  /**
+   * Returns the random id by which peers tell this run of the node from its other runs; never 0.
+   */
   synchronized long id() {
     if (id == 0) {
       id = Objects.requireNonNull(ids).next(host.random());
@@ -110,7 +115,8 @@ public final class ChannelSession {
   }
 
   /**
-   * Returns whether this node has an inbound link with the report's sender, session and channel.
+   * Returns whether this node already tracks the incoming message stream (link) that another member
+   * has reported: one from the same run of the same sender, on the same channel.
    */
   boolean knows(LinkReport link) {
     var current = receiver;
@@ -119,7 +125,8 @@ public final class ChannelSession {
 
   /**
    * Returns the handler queues of the channels that the application or this library's features have
-   * opened, in the order of their names. The two channels of {@link LossReporter} are not included.
+   * opened, in the order of their names. The two internal channels on which members report missed
+   * messages ({@link LossReporter}) are not included.
    */
   List<HandlerQueue> openHandlerQueues() {
     return channels.keySet().stream().map(handlerQueues::get).filter(Objects::nonNull).toList();
@@ -131,10 +138,10 @@ public final class ChannelSession {
   }
 
   /**
-   * Returns whether an inbound link from the sender will tell the channel's handler that the sender
-   * has failed or shut down, or recently did so.
+   * Returns whether an incoming message stream (link) from the sender will tell the channel's
+   * handler that the sender has failed or shut down, or recently did so.
    *
-   * @param successor the sender's new session id if it has restarted, or else 0
+   * @param successor the id of the sender's new run if it has restarted, or else 0
    */
   boolean hasLinkFrom(String sender, String channel, long successor) {
     var current = receiver;
@@ -237,7 +244,10 @@ public final class ChannelSession {
     channels.values().forEach(channel -> channel.backInTouch(silentSince));
   }
 
-  /** Returns whether late receipts or timers show that this node is short of CPU. Never blocks. */
+  /**
+   * Returns whether late acknowledgements or timers show that this node is short of CPU. Never
+   * blocks.
+   */
   public boolean isOverloaded() {
     var current = sender;
     return current != null && current.isOverloaded();
@@ -248,8 +258,8 @@ public final class ChannelSession {
   }
 
   /**
-   * Passes on the session id with which a member answered a ping sent at {@code askedAt}. The id
-   * changes at every start, so the answer shows whether the member has restarted.
+   * Handles a member's answer to a ping sent at {@code askedAt}, which carries its session id. The
+   * id changes at every start, so the answer shows whether the member has restarted.
    */
   void sessionAnswered(String name, long session, long askedAt) {
     var current = receiver;
@@ -259,12 +269,12 @@ public final class ChannelSession {
     restarts.answered(name);
   }
 
-  /** Handles the frame of a ping packet whose origin is not known. */
+  /** Handles the channel data in a UDP ping whose source address is not known. */
   void onPacket(byte[] bytes, Consumer<byte[]> reply) {
     onPacket(bytes, name -> null, reply);
   }
 
-  /** Handles the frame of a ping packet. The reply may come later, or never. */
+  /** Handles the channel data in a UDP ping. The reply may come later, or never. */
   public void onPacket(byte[] bytes, Origin origin, Consumer<byte[]> reply) {
     var frame = closed ? null : Pings.parse(bytes, host);
     if (frame instanceof Data data) {
@@ -274,12 +284,12 @@ public final class ChannelSession {
     }
   }
 
-  /** Handles the frame of a stream ping whose origin is not known. */
+  /** Handles the channel data in a TCP ping whose source address is not known. */
   CompletableFuture<byte[]> onStream(byte[] bytes) {
     return onStream(bytes, name -> null);
   }
 
-  /** Handles the frame of a stream ping, and returns the reply, which is empty if there is none. */
+  /** Handles the channel data in a TCP ping, and returns the reply, or no bytes if it has none. */
   public CompletableFuture<byte[]> onStream(byte[] bytes, Origin origin) {
     var frame = closed ? null : Pings.parse(bytes, host);
     if (frame instanceof Forward forward) {
@@ -292,8 +302,9 @@ public final class ChannelSession {
   }
 
   /**
-   * Handles a data frame and returns its receipt. A request may come from a node that left before
-   * this node joined, and so is not in the member table. Its address is then saved for the reply.
+   * Handles a data frame and returns its acknowledgement. A request may come from a node that left
+   * before this node joined, and so is not in the member table. Its address is then saved for the
+   * reply.
    */
   private Receipt receive(Data data, Origin origin) {
     if (data.channel().equals(Channels.REQUESTS) && host.node(data.sender()).isEmpty()) {
@@ -321,8 +332,8 @@ public final class ChannelSession {
   }
 
   /**
-   * Waits, as part of a leave, until members have confirmed the messages sent so far. The shutdown
-   * may use the remainder of the time-out for messages that are sent after this call.
+   * Waits, as this node leaves the cluster, until members have confirmed the messages sent so far.
+   * The shutdown may use the remainder of the time-out for messages that are sent after this call.
    */
   public void drainForLeave(long timeoutNanos) {
     draining = true;
@@ -334,7 +345,8 @@ public final class ChannelSession {
   }
 
   /**
-   * Gives pending outgoing and incoming messages time to be delivered, and then closes the links.
+   * Gives pending outgoing and incoming messages time to be delivered, and then tells the receivers
+   * that this node has stopped sending.
    */
   public void drainForShutdown() {
     if (isRunning()) {

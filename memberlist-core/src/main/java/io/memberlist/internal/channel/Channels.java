@@ -36,8 +36,9 @@ public final class Channels {
   private @Nullable ChannelSession session;
 
   /**
-   * Returns whether a channel belongs to one of this library's features. A feature knows what lost
-   * or delayed messages mean for the application, if anything, and reports that itself.
+   * Returns whether a channel belongs to one of this library's features, such as caches or jobs,
+   * rather than to the application. A feature knows what lost or delayed messages mean for the
+   * application, if anything, and reports that itself.
    */
   public static boolean belongsToAFeature(String name) {
     return name.startsWith("memberlist.");
@@ -78,7 +79,7 @@ public final class Channels {
     return channel;
   }
 
-  /** Connects the channels with a session of the node that is about to start. */
+  /** Connects the open channels to the state of the node's next run, which is about to start. */
   public void attach(ChannelSession next) {
     next.numberWith(ids);
     List<OpenChannel> channels;

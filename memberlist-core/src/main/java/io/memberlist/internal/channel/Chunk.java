@@ -7,17 +7,17 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Consecutive messages of one channel for the same receivers. All their links share the one chunk,
- * so that a receiver costs a reference per chunk instead of a copy per message.
+ * Consecutive messages of one channel for the same receivers. Their send queues share the one
+ * chunk, so that a receiver costs a reference per chunk instead of a copy per message.
  */
 final class Chunk {
 
-  /** The approximate memory of a chunk and its place in the backlog, without the messages. */
+  /** The approximate memory that keeping this batch of messages costs, on top of their bytes. */
   private static final int OVERHEAD_BYTES = 160;
 
   /**
-   * The memory that a chunk uses for each receiver that was addressed by name. It stays in use even
-   * after that receiver has confirmed the chunk.
+   * The memory that this batch of messages uses for each receiver that was addressed by name. It
+   * stays in use even after that receiver has acknowledged the batch.
    */
   private static final int NAME_BYTES = 4;
 
@@ -30,10 +30,10 @@ final class Chunk {
   /** Selects the receivers of a broadcast. It is null if the receivers were addressed by name. */
   final @Nullable Predicate<Node> filter;
 
-  /** The links of the named receivers, or null if a filter selects them. */
+  /** The send queues of the receivers addressed by name, or null if a filter selects them. */
   private final @Nullable List<Link> named;
 
-  /** The number of links that hold this chunk. */
+  /** The number of receivers' send queues (links) that hold this batch of messages. */
   int links;
 
   boolean inHistory;
@@ -55,7 +55,7 @@ final class Chunk {
     this.named = named;
   }
 
-  /** Returns the links that may hold this chunk. */
+  /** Returns the receivers' send queues (links) that may still hold this batch of messages. */
   Collection<Link> possibleHolders() {
     return named != null ? named : channelBuffer.links();
   }

@@ -15,13 +15,13 @@ final class DepartureGaps {
 
   /**
    * How long to wait after a member's leave or restart before checking whether this node was paused
-   * or unreachable. The node may learn of the change before it detects its own absence.
+   * or unreachable. It may hear of the leave or restart before it notices its own pause or outage.
    */
   static final long FIND_OUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * If this node learns of a leave within this time after being paused or unreachable, the member
-   * may have left during that absence.
+   * If this node learns that a member has left within this time after being paused or unreachable
+   * itself, the member may have left during that outage, and its messages may have been missed.
    */
   private static final long CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -29,8 +29,9 @@ final class DepartureGaps {
 
   /**
    * Reports possible message loss from a member that was declared dead, or that left around a time
-   * when this node was paused or unreachable. Channels with an inbound link from the member are
-   * skipped, as the link reports its own losses. Call this after {@link Receiver#memberChanged}.
+   * when this node was paused or unreachable. Channels with an incoming message stream (link) from
+   * the member are skipped, as that stream reports its own losses. Call this after {@link
+   * Receiver#memberChanged}.
    */
   static void report(Node member, ChannelSession session) {
     var handlerQueues = withoutLink(member.name(), 0, session);
@@ -50,9 +51,10 @@ final class DepartureGaps {
 
   /**
    * Reports possible message loss from a member that restarted while it or this node was paused or
-   * unreachable. A channel is skipped if its inbound link from the old process reports the loss.
+   * unreachable. A channel is skipped if its incoming message stream (link) from the old process
+   * reports the loss itself.
    *
-   * @param successor the member's session id after the restart
+   * @param successor the id of the member's new run
    */
   static void restarted(Node member, long successor, ChannelSession session) {
     var handlerQueues = withoutLink(member.name(), successor, session);

@@ -20,16 +20,18 @@ import org.jspecify.annotations.Nullable;
 final class Destinations {
 
   /**
-   * How long an unused peer is kept while it is not in the member list. Recent broadcasts are
-   * replayed to a rediscovered peer, so this exceeds their maximum age to prevent duplicates.
+   * How long an unused peer is kept while it is not in the member list. A peer that returns after
+   * its removal counts as new, and is sent the recent broadcasts. This time exceeds their maximum
+   * age, so that it gets none of them twice.
    */
   private static final long RETENTION_NANOS = Backlog.MAX_AGE_NANOS + TimeUnit.SECONDS.toNanos(10);
 
   private static final int RELAY_CANDIDATES = 3;
 
   /**
-   * How long the search for a relay waits for a pinged member to answer before it pings another one
-   * instead. Without this wait, all members would be pinged on a slow network.
+   * How long the search for a relay (a member that forwards messages) waits for a pinged member to
+   * answer before it pings another one instead. Without this wait, all members would be pinged on a
+   * slow network.
    */
   private static final long CANDIDATE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -39,7 +41,7 @@ final class Destinations {
   /** The peer for messages to the local node. It stays the same if the node changes its name. */
   final Peer local;
 
-  /** Tracks whether this node is overloaded. The routes to all peers share it. */
+  /** Tracks whether this node is overloaded. All {@code Peer} objects share this instance. */
   final LocalHealth health = new LocalHealth();
 
   private final ChannelHost host;
@@ -71,7 +73,7 @@ final class Destinations {
     return inOrder.values();
   }
 
-  /** Finds a peer without the sender's lock. */
+  /** Returns the named peer, or null. It is safe to call without the {@link Sender}'s lock. */
   @Nullable Peer find(String name) {
     return byName.get(name);
   }
@@ -83,7 +85,10 @@ final class Destinations {
     return find(name);
   }
 
-  /** Copies the rest of the member table, once. After that, {@link #update} keeps it complete. */
+  /**
+   * Creates a {@code Peer} for every node in the host's member table that has none yet. This is
+   * done only once; after that, {@link #update} applies each membership change.
+   */
   void copyAll(long now) {
     if (!copiedAll) {
       copiedAll = true;
@@ -120,7 +125,7 @@ final class Destinations {
     version++;
     if (peer == local) {
       local.node = node;
-      // If the local node has changed its name, a remote peer may exist under the new name.
+      // If this node has been renamed, remove any entry that treats its new name as a remote peer.
       var namesake = byName.get(node.name());
       if (namesake != null) {
         remove(namesake, now);
@@ -169,7 +174,8 @@ final class Destinations {
    */
   @Nullable Peer pickRelay(Peer target, long now, Consumer<Peer> ask) {
     if (candidatesAt != now) {
-      // Scan only once per timestamp: thousands of links may need a relay in the same round.
+      // Scan for members that can forward (relays) only once per timestamp: thousands of send
+      // queues may need one in the same pass of the send loop.
       candidatesAt = now;
       findRelays(target, now, ask);
     }

@@ -16,18 +16,22 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what each link does next: wait for its peer, ask for the peer's session id, transmit, or
- * hand its messages to the local handler. It runs under the sender's lock.
+ * Decides what each link (the send queue for one peer and channel) does next: wait for its peer,
+ * ask for the id of the peer's current run, transmit, or hand its messages to the local handler. It
+ * runs under the {@link Sender}'s lock.
  */
 final class Dispatcher implements Transmitter.Context {
 
   private static final long NOT_DUE = Long.MAX_VALUE;
 
-  /** After this long without messages, a link tells its receiver that it is idle. */
+  /**
+   * After this long without messages for a peer on a channel, the sender tells it that it is idle.
+   */
   private static final long REST_AFTER_NANOS = MILLISECONDS.toNanos(2000);
 
   /**
-   * The interval of the keep-alive frames by which a node that has left shows that it still runs.
+   * The interval of the keep-alive frames by which a node that has left the cluster shows its
+   * receivers that it still runs.
    */
   private static final long KEEP_ALIVE_NANOS = MILLISECONDS.toNanos(500);
 
@@ -71,7 +75,7 @@ final class Dispatcher implements Transmitter.Context {
 
   /**
    * Records whether the local node has left the cluster or is draining its messages before it
-   * stops. If that has changed, all links to other nodes are processed again.
+   * stops. If that has changed, the send queues for all other nodes are processed again.
    */
   void update(boolean hasLeft) {
     boolean stopping = hasLeft || session.isDraining();
@@ -82,14 +86,15 @@ final class Dispatcher implements Transmitter.Context {
     }
   }
 
-  /** Makes all links tell their receivers that they are closed. */
+  /** Starts telling the receivers on all channels that this node has stopped sending. */
   void closeLinks() {
     closing = true;
     destinations.others().forEach(this::changed);
   }
 
   /**
-   * Processes the links that have changed or whose timer is due, and returns when to call again.
+   * Processes the per-peer send queues (links) that have changed or whose timer is due, and returns
+   * when to call again.
    */
   long dispatch(long now) {
     if (nextDue <= now) {
@@ -157,15 +162,18 @@ final class Dispatcher implements Transmitter.Context {
   }
 
   /**
-   * Returns when the link has to announce that it is idle, or {@code NOT_DUE}. Without that
-   * announcement, the receiver would treat the silence as a failure and report message loss.
+   * Returns when to tell the receiver that this message stream (link) is idle, or {@code NOT_DUE}.
+   * Without that notice, the receiver would treat the silence as a failure and report message loss.
    */
   private static long restAt(Link link) {
     boolean willRest = link.peerSession != 0 && link.isInUse() && link.announced == Activity.ACTIVE;
     return willRest ? link.lastMessageAt + REST_AFTER_NANOS : NOT_DUE;
   }
 
-  /** Schedules a ping that asks the peer for its session id, unless an earlier one is scheduled. */
+  /**
+   * Schedules a ping that asks the peer for the id of its current run (a hello), unless an earlier
+   * one is scheduled.
+   */
   void ask(Peer peer, long at) {
     if (at < peer.helloAt) {
       peer.helloAt = at;
@@ -209,9 +217,9 @@ final class Dispatcher implements Transmitter.Context {
   }
 
   /**
-   * Empties the link to a peer that does not support channels, and returns when to call again. Its
-   * messages go to the local {@code ChannelHandler.refused} callback, except that those sent before
-   * the peer entered the member list are just dropped.
+   * Empties the send queue (link) for a peer that does not support channels, and returns when to
+   * call again. Its messages go to the local {@code ChannelHandler.refused} callback, except that
+   * those sent before the peer entered the member list are just dropped.
    */
   private long refuseAll(Link link, long now) {
     var peer = link.peer;
@@ -220,7 +228,7 @@ final class Dispatcher implements Transmitter.Context {
       link.dropOldest();
     }
     // Check again later whether the peer supports channels. If it has been upgraded since its last
-    // answer, it must be told that it has missed the messages that are refused here.
+    // answer, it must be told that it has missed the messages given up here as undeliverable.
     if (link.lastMessageAt > peer.askedAt) {
       ask(peer, peer.answeredAt + PLAIN_ACK_VALID_NANOS);
     }
@@ -273,8 +281,9 @@ final class Dispatcher implements Transmitter.Context {
   }
 
   /**
-   * Returns when to try again to pass a link's messages to this node's own handler, whose queue is
-   * full. The delay grows with the age of the messages, since the handler may be stuck.
+   * Returns when to try again to pass the messages in a send queue (link) to this node's own
+   * handler, whose queue is full. The delay grows with the age of the messages, since the handler
+   * may be stuck.
    */
   private long retryQueue(Link link, long now) {
     setUnsettled(link, true);

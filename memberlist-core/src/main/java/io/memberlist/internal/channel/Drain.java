@@ -17,7 +17,7 @@ record Drain(ChannelSession session) {
    */
   private static final long MIN_DRAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** How long a shutdown waits for members to confirm that the links are closed. */
+  /** How long a shutdown waits for members to acknowledge that this node has stopped sending. */
   private static final long CLOSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   /** How long a shutdown waits for channel handlers. Other application callbacks get as long. */
@@ -34,8 +34,10 @@ record Drain(ChannelSession session) {
   }
 
   /**
-   * Waits for the local handlers, for the members' confirmations and for the handlers again, and
-   * then closes the links. Handlers get two waits because they may still send and receive.
+   * Waits for the local channel handlers to finish, for members to acknowledge this node's
+   * messages, and for the handlers again; then tells the members that nothing more will be sent.
+   * Handlers come first because they may still send, and last because more messages may arrive
+   * meanwhile.
    */
   void forShutdown(Collection<OpenChannel> channels, long leftOfLeaveNanos) {
     long nanos = Math.max(MIN_DRAIN_NANOS, leftOfLeaveNanos);

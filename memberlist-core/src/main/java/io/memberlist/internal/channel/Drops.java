@@ -6,7 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Counts and logs the messages that the backlog drops. The sender's lock guards it. */
+/**
+ * Counts and logs the outgoing messages that are dropped before their receiver has acknowledged
+ * them. The {@link Sender}'s lock guards it.
+ */
 final class Drops {
 
   private final ChannelHost host;
@@ -19,9 +22,9 @@ final class Drops {
   }
 
   /**
-   * Counts a dropped chunk and notes it for the log, if its receiver has been a member ever since
-   * the chunk was sent, or has never been one (the name may be a mistake). A chunk for a departed
-   * member is ignored: that member reports the loss itself if it returns.
+   * Counts a dropped batch of messages (chunk) and notes it for the log, if its receiver has been a
+   * member ever since the chunk was sent, or has never been one (the name may be a mistake). A
+   * chunk for a departed member is ignored: that member reports the loss itself if it returns.
    */
   void add(Link link, Chunk chunk, Metric reason) {
     var peer = link.peer;
@@ -31,7 +34,10 @@ final class Drops {
     }
   }
 
-  /** Adds a log line for each link to the actions that run once the lock has been released. */
+  /**
+   * Defers logging until the {@link Sender}'s lock has been released: adds one log action for each
+   * receiver and channel whose messages were dropped.
+   */
   void logLater(List<Runnable> afterUnlock) {
     unlogged.forEach((link, reason) -> afterUnlock.add(() -> log(link, reason)));
     unlogged.clear();
@@ -59,7 +65,7 @@ final class Drops {
   /**
    * Returns whether a drop is routine and needs no warning. That holds for the library's control
    * messages in two cases: the receiver was never in the member table, as with a reply to a node
-   * that had left already; or this node is stopping, and so cannot know who else has stopped.
+   * that had left already; or this node is stopping, and cannot know if the receiver still runs.
    */
   private static boolean isExpected(Link link, Metric reason) {
     boolean neverListed = reason == Metric.CHANNEL_DROPPED_EXPIRED && link.peer.node == null;

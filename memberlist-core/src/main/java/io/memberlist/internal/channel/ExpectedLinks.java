@@ -9,15 +9,16 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Waits for a sender's first frame after a third member has said that this node may be missing its
- * messages, and runs a callback if none arrives in time. If that member called the sender gone but
- * the sender still answers pings, the wait is cancelled: the third member was the unreachable one.
+ * Waits for the first data from a sender after a third member has said that this node may be
+ * missing that sender's messages, and runs a callback if none arrives in time. If the third member
+ * reported the sender as stopped or failed, but the sender still answers pings, the wait is
+ * cancelled: the third member was itself cut off.
  */
 final class ExpectedLinks {
 
   /**
-   * The maximum number of links whose first frame this node waits for at a time. For any further
-   * link, possible message loss is reported without waiting.
+   * The maximum number of message streams (links) that other members have announced and whose first
+   * data this node still awaits. For any further one, possible message loss is reported at once.
    */
   static final int MAX_LINKS = 1024;
 
@@ -47,7 +48,8 @@ final class ExpectedLinks {
 
   /**
    * The timer tick at which a sender that another member has reported as gone is pinged a second
-   * time. The sender may have answered the first ping while shutting down, but has stopped by then.
+   * time. One answer is not enough: a sender that is shutting down may answer the first ping, but
+   * will have stopped by the second.
    */
   private static final int ASK_AGAIN_TICK = 3;
 

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 
-/** Reads the fields of frames and reports, and refuses values that are out of range. */
+/** Reads the fields of the channel protocol's wire formats, and rejects out-of-range values. */
 final class Fields {
 
   private Fields() {}
@@ -26,7 +26,9 @@ final class Fields {
     return offset;
   }
 
-  /** Names of nodes and channels have at most 255 bytes, which bounds what a receiver keeps. */
+  /**
+   * Reads a node or channel name. The 255-byte limit bounds the memory that a receiver uses for it.
+   */
   static String readName(ByteBuffer in) throws CharacterCodingException {
     int length = in.getShort() & 0xffff;
     if (length > 255) {

@@ -21,7 +21,8 @@ public interface Fingerprint {
   boolean isGoProgram(Node member) throws IOException;
 
   /**
-   * Returns a fingerprint that pings from the channel's node. For a mock, it always answers false.
+   * Returns a detector of Go members that sends its pings from the channel's node. For a mock
+   * channel, the detector always answers false.
    */
   static Fingerprint of(Channel channel) {
     return channel instanceof OpenChannel open ? open::isGoProgram : member -> false;

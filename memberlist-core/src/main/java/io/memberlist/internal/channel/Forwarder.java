@@ -12,13 +12,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Relays frames between two members that cannot reach each other. It sends only to addresses from
- * its own member table, and forwards a packet as a packet and a stream as a stream.
+ * its own member table, and forwards over the transport (UDP or TCP) on which the frame arrived.
  */
 final class Forwarder {
 
   /**
-   * The maximum number of streams that are relayed at a time. It leaves most of the node's 64
-   * outgoing streams to probes, push/pulls and the node's own messages.
+   * The maximum number of TCP connections that forward other members' messages at a time. It leaves
+   * most of the node's 64 outgoing connections to failure probes, state exchanges and its own
+   * messages.
    */
   static final int MAX_STREAMS = 8;
 
@@ -35,7 +36,7 @@ final class Forwarder {
     host.node(forward.target()).ifPresent(to -> pings.sendPacket(to, forward.data(), reply));
   }
 
-  /** Returns the target's receipt, or null if there is none. */
+  /** Forwards the data over TCP, and returns the target's answer, or null if there is none. */
   CompletableFuture<@Nullable Receipt> forwardStream(Forward forward) {
     Node to = host.node(forward.target()).orElse(null);
     if (to == null) {

@@ -16,14 +16,14 @@ import java.util.List;
  */
 public sealed interface Frame {
 
-  /** The largest offset, which leaves room to add any length to it. */
+  /** The largest byte offset in a stream of messages. Adding a length to it cannot overflow. */
   long MAX_OFFSET = Long.MAX_VALUE / 2;
 
-  /** Tells the receiver whether to expect more messages after {@link Data#end}. */
+  /** Tells the receiver whether to expect more messages after those sent so far. */
   enum Activity {
     /** More may follow soon. */
     ACTIVE,
-    /** The link is idle: the sender has had nothing to send for a while. */
+    /** The sender is idle: it has had nothing for this receiver and channel for a while. */
     RESTING,
     /** The sender is shutting down. */
     CLOSED
@@ -32,9 +32,12 @@ public sealed interface Frame {
   /** What the receiver did with a data frame. */
   enum Status {
     ACCEPTED,
-    /** The receiver has no room, and keeps nothing beyond {@link Receipt#next}. */
+    /** The receiver has no room, and keeps no bytes from stream offset {@link Receipt#next} on. */
     BUSY,
-    /** The channel is not open, so everything before {@link Receipt#next} was skipped. */
+    /**
+     * The channel is not open on the receiver, which has skipped all bytes before stream offset
+     * {@link Receipt#next}.
+     */
     NOT_OPEN,
     /**
      * The receiver does not support channels: it answered with an ordinary ack. This status is sent
@@ -44,12 +47,13 @@ public sealed interface Frame {
   }
 
   /**
-   * A part of a link's byte stream. Without a channel name, it only asks for the peer's session id.
+   * A part of the byte stream (link) from one sender to one receiver on one channel. Without a
+   * channel name, it only asks for the peer's session id, which changes at every start of a node.
    *
    * @param session the id of the sender's session
    * @param peerSession the receiver's session id as the sender knows it; a receiver with another id
    *     ignores the data
-   * @param confirmed the offset up to which the sender has receipts
+   * @param confirmed the offset up to which the receiver has acknowledged the stream
    * @param first the offset of the oldest message that the sender still has
    * @param end the offset after the sender's newest message
    * @param offset where the payload begins
@@ -70,7 +74,7 @@ public sealed interface Frame {
 
     private static final byte TYPE = 1;
 
-    /** The size of a frame without its names and payload. */
+    /** The size of a frame without the sender's name, the channel's name and the payload. */
     static final int HEADER_BYTES = 2 + 7 * Long.BYTES + 2 * Short.BYTES;
 
     /** Returns the number of bytes in the payload. */
@@ -124,7 +128,8 @@ public sealed interface Frame {
    *
    * @param session the receiver's session id, which changes at every start
    * @param uptime the nanoseconds since that start
-   * @param link the id of the link (byte stream) that the data frame belongs to, or 0 if ignored
+   * @param link the id of the link (byte stream) that the data frame belongs to, or 0 if the
+   *     receiver ignored that frame
    * @param next the offset in that stream up to which the receiver needs nothing more
    */
   record Receipt(Status status, long session, long uptime, long link, long next) implements Frame {
@@ -150,7 +155,7 @@ public sealed interface Frame {
     }
   }
 
-  /** Asks a third member to pass a data frame to the target, and to return the receipt. */
+  /** Asks a third member to pass a data frame to the target, and to return the target's answer. */
   record Forward(String target, Data data) implements Frame {
 
     private static final byte TYPE = 3;
@@ -178,7 +183,7 @@ public sealed interface Frame {
   byte[] encode();
 
   /**
-   * Parses a frame. Its payload is a single view of the given array.
+   * Parses a frame. Its payload is one buffer that shares the given array instead of copying it.
    *
    * @throws IllegalArgumentException if the bytes are not a frame
    */

@@ -133,16 +133,17 @@ final class HandlerQueue {
 
   /** Queues a notice of possible message loss, which is logged and counted on delivery. */
   void addGap(Gap gap, Level level, String reason) {
-    // On the INTRODUCTIONS channel, members tell this node of senders that cannot reach it. A loss
-    // there needs no report: they tell it again when it returns from being suspected or dead.
+    // On the INTRODUCTIONS channel, members tell this node of senders that cannot reach it. Losing
+    // such a notice needs no report: members repeat it when they see this node alive again after
+    // suspecting it or declaring it dead.
     if (!name.equals(LossReporter.INTRODUCTIONS)) {
       addGap(() -> tell(gap, level, reason));
     }
   }
 
   /**
-   * Queues a notice that messages from a departed or restarted member may have been lost before any
-   * of them arrived. It is skipped if the handler says that the member does not send on this
+   * Queues a notice that messages from a departed or restarted member may all have been lost, since
+   * none has arrived. It is skipped if the handler says that the member does not send on this
    * channel.
    */
   void addDeparture(Node member, String reason) {
@@ -327,7 +328,10 @@ final class HandlerQueue {
     host.log().log(Level.ERROR, "The handler of channel " + name + " failed", e);
   }
 
-  /** Closes because the node stops, counts what is lost, and returns whether calls were waiting. */
+  /**
+   * Closes the queue at node shutdown, counts its messages as dropped, and returns whether handler
+   * calls were still waiting.
+   */
   synchronized boolean stop() {
     stopped = true;
     if (queuedMessages > 0) {
@@ -338,7 +342,7 @@ final class HandlerQueue {
     return unfinished;
   }
 
-  /** Drops the queued calls and all later ones. */
+  /** Drops the queued handler calls, and any that are added later. */
   synchronized void close() {
     closed = true;
     calls.clear();
