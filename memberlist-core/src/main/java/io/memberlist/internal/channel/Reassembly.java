@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the parts of a link's byte stream, even if reordered or duplicated, into messages. */
+/** Turns the parts of a sender's byte stream, even if reordered or duplicated, into messages. */
 final class Reassembly {
 
   /** How many bytes a sender's packets may run ahead of the first byte that the receiver lacks. */
@@ -128,7 +128,7 @@ final class Reassembly {
     return true;
   }
 
-  /** Passes on the messages that the part holds entirely, without copying them. */
+  /** Passes on the complete messages at the start of {@code part}, without copying them. */
   private static boolean passWholeMessages(ByteBuffer part, Sink sink) {
     int start = part.position();
     int end = start;
@@ -187,7 +187,7 @@ final class Reassembly {
     }
   }
 
-  /** Continues at a later offset, where a message begins. */
+  /** Discards buffered data and skips ahead in the byte stream, to where a message begins. */
   void skipTo(long offset) {
     release();
     prefix.clear();

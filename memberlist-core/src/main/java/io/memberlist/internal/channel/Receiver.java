@@ -29,22 +29,24 @@ final class Receiver {
   static final int MAX_LINKS = 16_384;
 
   /**
-   * A link may be forgotten after this long without a frame. That causes no duplicates, because a
-   * sender retransmits a message for at most a minute.
+   * The record of what one sender has delivered on one channel may be forgotten after this long
+   * without traffic. That causes no duplicates, because a sender retransmits a message for at most
+   * a minute.
    */
   private static final long FORGET_AFTER_NANOS = TimeUnit.MINUTES.toNanos(10);
 
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   /**
-   * After this many ticks (10 s) without an expected frame, the sender counts as failed. A running
-   * sender would have sent more data, or announced after 2 s that the link is idle.
+   * After this many ticks (10 s) without expected data, the sender counts as failed. A running
+   * sender would have sent more data, or announced after 2 s that it is idle on that channel.
    */
   private static final int MAX_QUIET_TICKS = 40;
 
   /**
-   * The time-out (60 s) for an idle link whose sender is not in the member table. If the sender is
-   * alive and this node only missed its join, a state exchange adds it within that time.
+   * The time-out (60 s) after which an idle sender counts as failed if it is not a known member. If
+   * the sender is alive and this node only missed its join, an exchange of member lists adds it
+   * within that time.
    */
   private static final int MAX_QUIET_TICKS_IF_UNKNOWN = 240;
 
@@ -55,9 +57,10 @@ final class Receiver {
   private static final int MAX_QUIET_TICKS_AFTER_LEAVE = 7;
 
   /**
-   * For up to this long after a link has closed or failed, news that its sender is dead or has left
-   * is not reported as message loss, because the channel's handler knows already. Later news is
-   * assumed to be about a new process with the same name.
+   * For up to this long after a sender's byte stream on a channel has closed or failed, news that
+   * the sender is dead or has left is not reported as message loss: the channel's handler has
+   * already been told that it stopped or failed. Later news is assumed to be about a new process
+   * with the same name.
    */
   private static final long VERDICT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -68,13 +71,14 @@ final class Receiver {
   private final Map<Long, InboundLink> links = new LinkedHashMap<>();
 
   /**
-   * The links by sender name: those of the sender's latest session, and those of earlier sessions
-   * that a delayed frame has reopened.
+   * The incoming byte streams (links) by sender name: those opened since the sender's latest start,
+   * and those from before a restart that delayed data has reopened.
    */
   private final Map<String, Set<InboundLink>> bySender = new HashMap<>();
 
   /**
-   * The links that are checked for a time-out at each tick. The value is true if the sender left.
+   * The incoming byte streams (links) that each timer tick checks for having been silent too long.
+   * The value is true if the sender has left the cluster.
    */
   private final Map<InboundLink, Boolean> awaited = new LinkedHashMap<>();
 
@@ -100,7 +104,7 @@ final class Receiver {
     budget = new Reassembly.Budget(host.backlogBytes());
   }
 
-  /** Handles a data frame, and returns its receipt. */
+  /** Handles incoming channel data, and returns the acknowledgement to send back. */
   Receipt receive(Data data) {
     long now = host.uptime();
     if (data.peerSession() != session || data.channel().isEmpty()) {
@@ -148,9 +152,9 @@ final class Receiver {
   }
 
   /**
-   * Registers a new or reopened link, and queues a check of whether its sender has restarted. A
-   * stalled relay may have delivered this link's frame long after such a restart. The link must
-   * then be reported as failed, and only asking the sender can reveal that.
+   * Registers a new or reopened incoming byte stream (link), and queues a check of whether its
+   * sender has restarted. A stalled relay may have delivered the old process's data long after a
+   * restart. Possible message loss must then be reported, and only asking the sender reveals that.
    */
   private void verifySender(InboundLink link) {
     bySender.computeIfAbsent(link.sender, sender -> new LinkedHashSet<>()).add(link);
@@ -190,9 +194,9 @@ final class Receiver {
   }
 
   /**
-   * Removes the links that have had no frame for a long time. Links that are still open are kept
-   * unless {@link #MAX_LINKS} is reached, so that a later failure of their sender is still
-   * reported.
+   * Removes the incoming byte streams (links) that have been silent for a long time. Links that are
+   * still open are kept unless {@link #MAX_LINKS} is reached, so that a later failure of their
+   * sender is still reported.
    */
   private void forgetIdleLinks(long now) {
     boolean full = links.size() >= MAX_LINKS;
@@ -203,7 +207,10 @@ final class Receiver {
     bySender.values().removeIf(Set::isEmpty);
   }
 
-  /** Tells a newly opened channel's handler if messages arrived too early and were discarded. */
+  /**
+   * Tells a newly opened channel's handler if messages were discarded because they arrived before
+   * it was open.
+   */
   void opened(HandlerQueue handlerQueue) {
     synchronized (this) {
       for (var link : links.values()) {
@@ -216,9 +223,9 @@ final class Receiver {
   }
 
   /**
-   * Applies a member's new state to its inbound links; they fail if it was declared dead. Returns
-   * true if the member announced itself as alive while it has an open link, so that the caller must
-   * check whether it has restarted.
+   * Applies a member's new state to the byte streams (links) from it; they fail if it was declared
+   * dead. Returns true if the member announced itself as alive while it has an open link. The
+   * caller must then check for a restart, as the announcement may come from a new process.
    */
   boolean memberChanged(Node node) {
     boolean inDoubt = false;
@@ -244,7 +251,8 @@ final class Receiver {
   }
 
   /**
-   * Returns whether this node has an inbound link with the report's sender, session and channel.
+   * Returns whether this node has the incoming byte stream (link) that {@code other} describes: one
+   * on the same channel, from the same run (session) of the same sender.
    */
   synchronized boolean knows(LinkReport other) {
     return bySender.getOrDefault(other.sender(), Set.of()).stream()
@@ -253,12 +261,13 @@ final class Receiver {
   }
 
   /**
-   * Returns whether the sender has a link on the channel that is open or has ended recently. Such a
-   * link tells the handler of the sender's failure or shutdown, so no other report is needed.
+   * Returns whether the sender has a byte stream (link) to this node on the channel that is open or
+   * has ended recently. Such a link tells the channel's handler of the sender's failure or
+   * shutdown, so no other report is needed.
    *
-   * @param successor the session id of the sender's new process after a restart, or 0. A link from
-   *     that process counts only if its arrival has already reported the old process as failed on
-   *     this channel.
+   * @param successor the id of the sender's new process after a restart, or 0. A link from that
+   *     process counts only if its first data revealed the restart, and the old process was then
+   *     reported as failed on this channel.
    */
   synchronized boolean hasLinkFrom(String sender, String channel, long successor) {
     long since = host.uptime() - VERDICT_NANOS;
@@ -271,9 +280,10 @@ final class Receiver {
   }
 
   /**
-   * Handles a member's answer to a ping sent at {@code askedAt}. A link whose session id is not
-   * {@code current} dates from before a restart of the member, so it fails at once. But if it has
-   * had a frame since the ping, the answer may be outdated, and the link is left to time out.
+   * Handles a member's answer to a ping sent at {@code askedAt}. The answer holds the member's
+   * {@code current} session id, which changes at every start. An incoming byte stream (link) with
+   * another id dates from before a restart, so it fails at once. But if it has had traffic since
+   * the ping, the answer may be outdated, and the link is left to time out.
    */
   void sessionAnswered(String name, long current, long askedAt) {
     synchronized (this) {
@@ -317,24 +327,27 @@ final class Receiver {
     if (++link.quietTicks < (senderLeft ? MAX_QUIET_TICKS_AFTER_LEAVE : limit)) {
       return true;
     }
-    // Clear the mark that the sender has restarted. If a frame still arrives on this link after the
-    // time-out, the mark was probably wrong, and clearing it lets this node check again.
+    // Forget that the sender seemed to have restarted (superseded). If data still arrives here
+    // after the time-out, that belief was probably wrong, and a set flag would prevent a new check.
     link.superseded = false;
     fail(link, senderLeft ? "it left without confirming its last message" : "it has fallen silent");
     return false;
   }
 
   /**
-   * Returns whether the link's sender has restarted, is dead or is unknown. Such a link must time
-   * out even if it is idle: a delayed packet may have reopened it after the sender was declared
-   * dead, and no further membership change would end it.
+   * Returns whether the sender of this byte stream (link) has restarted, is dead or is unknown.
+   * Such a link must time out even if it is idle: a delayed packet may have reopened it after the
+   * sender was declared dead, and no further membership change would end it.
    */
   private boolean outlivesItsSender(InboundLink link) {
     return link.superseded
         || host.node(link.sender).map(Node::state).orElse(NodeState.DEAD) == NodeState.DEAD;
   }
 
-  /** Starts the handler queues and the timer, which must not happen under the lock. */
+  /**
+   * Starts the queued calls of channel handlers and the timer that detects silent senders. Neither
+   * may be started under the lock.
+   */
   private void afterChange() {
     HandlerQueue[] toWake;
     List<LinkReport> ended;

@@ -11,15 +11,19 @@ sealed interface Recipients {
   /** The members with these names. */
   record Named(List<String> names) implements Recipients {}
 
-  /** The members that match a filter. The sender caches their links here, under its lock. */
+  /**
+   * The members that match a filter. The sender caches their send queues (links) here, under its
+   * lock.
+   */
   final class Matching implements Recipients {
     final Predicate<Node> filter;
     final boolean includesLocal;
     List<Link> links = List.of();
 
     /**
-     * The buffer for which {@link #links} was computed. The cached links are valid only for this
-     * buffer, and while {@link #version} equals {@link Destinations#version()}.
+     * The send buffer of the channel for which {@link #links}, the matching members' send queues,
+     * were cached. They are valid only for this channel, and until a member changes: while {@link
+     * #version} equals {@link Destinations#version()}.
      */
     @Nullable ChannelBuffer channelBuffer;
 

@@ -24,14 +24,18 @@ final class RestartCheck {
 
   /**
    * When this node recovers from a pause or network outage, it checks members for restarts. A
-   * restart up to this long after that check is still reported as possible message loss. For a
-   * later restart, this node is assumed to have seen the old process leave or be declared dead.
+   * restart up to this long after that check is still reported as possible loss of the old
+   * process's messages. For a later restart, this node is assumed to have seen the old process
+   * leave or be declared dead.
    */
   private static final long LATEST_START_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private static final long STILL_SUSPECTED = Long.MAX_VALUE;
 
-  /** A restart check that is queued on a handler queue. A null member means all members. */
+  /**
+   * A task that asks a member whether it has restarted, queued among the calls to one channel's
+   * handler. A null member means all members.
+   */
   private record Check(HandlerQueue handlerQueue, @Nullable String member) {}
 
   private final ChannelSession session;
@@ -46,12 +50,15 @@ final class RestartCheck {
   private final Map<String, Long> suspectedUntil = new ConcurrentHashMap<>();
 
   /**
-   * For each member that restarted while suspected, the new session id that has been reported
-   * already. This prevents duplicate reports.
+   * For each member that restarted while suspected, the id of the new process (the successor), once
+   * that restart has been reported as possible message loss. This prevents duplicate reports.
    */
   private final Map<String, Long> reportedSuccessors = new ConcurrentHashMap<>();
 
-  /** The checks that are queued, so that duplicates do not pile up behind a slow handler. */
+  /**
+   * The checks for restarted members that wait in a channel handler's queue. They are tracked so
+   * that duplicates do not pile up behind a slow handler.
+   */
   private final Set<Check> waiting = ConcurrentHashMap.newKeySet();
 
   private volatile long checkedAt = Link.NEVER;
@@ -78,8 +85,9 @@ final class RestartCheck {
   }
 
   /**
-   * Records the current members in {@link #startedBy}. Each is looked up again while its entry is
-   * locked, because the protocol thread may have reported a change since the list was read.
+   * Records that the current members are running by now, so that a later start reveals a restart.
+   * Each is looked up again while its entry is locked, because the protocol thread may have
+   * reported a membership change since the list was read.
    */
   void channelOpened() {
     for (var member : session.host.allNodes()) {
@@ -95,7 +103,7 @@ final class RestartCheck {
 
   /**
    * Checks whether members restarted while this node was paused or unreachable, by asking those
-   * that may send it messages for their session id and uptime.
+   * that may send it messages for their uptime and the id of their current run.
    */
   void outOfTouch() {
     long now = session.host.uptime();
@@ -131,8 +139,9 @@ final class RestartCheck {
   }
 
   /**
-   * Checks a member's latest answer for a restart. Reports possible message loss if the member
-   * restarted while it was suspected, or while this node was paused or unreachable.
+   * Checks whether the uptime in a member's latest answer to a ping shows a restart. Reports
+   * possible message loss if the member restarted while it was suspected, or while this node was
+   * paused or unreachable.
    */
   void answered(String name) {
     var known = startedBy.get(name);
@@ -142,9 +151,9 @@ final class RestartCheck {
       return;
     }
     if (!wasAbsent(answer) && reportIfSuspected(name, answer)) {
-      // Do not update startedBy, so that this restart can be detected and reported again if this
-      // node later finds that it was paused or unreachable itself. The handler for cache evictions
-      // may ignore the restart of another application unless it knows of such an outage.
+      // Keep the member's old time in startedBy, so that its restart can be reported again if this
+      // node later finds that it was paused or unreachable itself. Until such an outage is known,
+      // the cache eviction handler may ignore the report if the member runs another application.
       return;
     }
     long now = session.host.uptime();

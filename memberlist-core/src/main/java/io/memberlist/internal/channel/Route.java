@@ -5,7 +5,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one peer is reached at present: by packets or streams, directly or through a relay.
+ * How one peer is reached at present: by UDP or TCP, directly or through another member (a relay).
  *
  * <p>An unanswered packet is either lost or waiting in a queue. Retransmissions and relays help
  * against loss, but make queues longer. So a route waits longer while answers arrive late, whether
@@ -57,7 +57,7 @@ final class Route {
   /** The member that relays packets to the peer, or null if they go directly. */
   @Nullable Peer packetRelay;
 
-  /** The member through which streams go, or null if they go directly. */
+  /** The member that relays TCP streams to the peer, or null if they go directly. */
   @Nullable Peer streamRelay;
 
   boolean lastStreamSucceeded;
@@ -70,7 +70,7 @@ final class Route {
 
   /**
    * Returns the lower bound of the retransmission time-out, which assumes no queueing delay. A node
-   * that has left or is shutting down never raises its time-out to allow for such a delay.
+   * that has left or is shutting down always uses this bound as its time-out.
    */
   private long shortestTimeout() {
     return Math.min(MIN_TIMEOUT_NANOS + 2 * roundTrip.low(), MAX_TIMEOUT_NANOS);
@@ -100,8 +100,8 @@ final class Route {
   }
 
   /**
-   * Returns how long to wait for a receipt before retransmitting. The time grows with the packet's
-   * retransmissions and with how long the peer has not answered.
+   * Returns how long to wait for an acknowledgement before retransmitting. The time grows with the
+   * packet's retransmissions and with how long the peer has not answered.
    *
    * @param jitter a random number from 0 to 1
    */
@@ -139,7 +139,7 @@ final class Route {
     return streamsWork() ? nanos : Math.max(nanos, patience(now));
   }
 
-  /** Returns whether streams get through to a peer whose packets go unanswered. */
+  /** Returns whether TCP gets through to a peer that does not answer UDP packets. */
   boolean streamsWork() {
     return lastStreamSucceeded && streamSucceededAt >= unansweredSince;
   }
@@ -185,7 +185,7 @@ final class Route {
     streamSucceededAt = now;
   }
 
-  /** Notes a failed stream, and returns whether the next one should go through a relay. */
+  /** Notes a failed TCP transfer, and returns whether the next one should go through a relay. */
   boolean streamFailed(long now) {
     boolean wasDirect = streamRelay == null;
     lastStreamSucceeded = false;

@@ -18,7 +18,7 @@ final class SendLoop {
 
   private static final long RETRY_NANOS = 100_000_000;
 
-  /** The actions that other threads have queued for the next round. */
+  /** The actions that other threads have queued for the loop's next pass ({@link #round}). */
   final Queue<Runnable> inputs = new ConcurrentLinkedQueue<>();
 
   private final ChannelHost host;
@@ -43,7 +43,7 @@ final class SendLoop {
 
   /**
    * Queues an action, and wakes the loop if the action is urgent. If the loop is running, another
-   * round is always requested, because the current one may be changing what {@code urgent} reads.
+   * pass is always requested, because the current one may be changing what {@code urgent} reads.
    */
   void submit(Runnable input, BooleanSupplier urgent) {
     inputs.add(input);

@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Tracks the packets and the stream that one link has in flight, and when it may send more. */
+/**
+ * Tracks the UDP packets and the TCP transfer in flight to one receiver on one channel, and when
+ * more may be sent.
+ */
 final class SendWindow {
 
   private static final long MIN_BUSY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
@@ -12,7 +15,7 @@ final class SendWindow {
 
   /**
    * The range of bytes that one packet carries. If it is empty, the packet only tells the receiver
-   * the sender's offsets and whether the link is active, idle or closed.
+   * the sender's offsets in the byte stream, and whether that stream is active, idle or closed.
    */
   static final class Segment {
     final long offset;
@@ -41,18 +44,18 @@ final class SendWindow {
   /** The offset of the first byte that no packet has carried. */
   long unsent;
 
-  /** When the latest receipt came. */
+  /** When the latest acknowledgement came from the receiver. */
   long answeredAt = Link.NEVER;
 
   /**
-   * Whether the latest receipt was for a frame marked {@code ACTIVE}. The receiver then expects
-   * further frames, and reports message loss if none arrive.
+   * Whether the data that was last acknowledged announced the sender as active, not idle or closed.
+   * The receiver then expects to hear more, and reports message loss if nothing arrives.
    */
   boolean receiverExpectsMore;
 
   /**
-   * Whether the link may have unsent bytes, so that a receipt must wake the send loop at once. The
-   * threads that receive receipts read this without the lock.
+   * Whether bytes may be waiting to be sent, so that an acknowledgement must wake the send loop at
+   * once. The threads that receive acknowledgements read this without the lock.
    */
   volatile boolean holdsBack;
 
@@ -70,7 +73,7 @@ final class SendWindow {
    */
   long packetsHeldIfConnected;
 
-  /** When the running stream connected. Its worker sets this. */
+  /** When the TCP transfer in progress connected. The worker thread that runs it sets this. */
   volatile long connectedAt = Link.NEVER;
 
   private boolean receiverBusy;
@@ -89,9 +92,9 @@ final class SendWindow {
   }
 
   /**
-   * Records a receipt, and whether it says that the receiver is busy. A busy receiver discards
-   * unconfirmed bytes, so the link sends them again after a pause. The status is ignored for frames
-   * sent before the end of that pause, or each of their receipts would cause another resend.
+   * Records an acknowledgement, and whether it says that the receiver is busy. A busy receiver
+   * discards unconfirmed bytes, so they are sent again after a pause. {@code busy} is ignored for
+   * data sent before the end of that pause, or each answer to such data would cause another resend.
    */
   void answered(boolean busy, long sentAt, long now) {
     answeredAt = now;

@@ -13,18 +13,18 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sending ends of all links of a node.
+ * Sends a node's channel messages, on one ordered byte stream (link) per receiver and channel.
  *
- * <p>One lock guards them. An application's thread takes it only to copy its message. Everything
- * else happens in rounds on a worker, which decides under the lock and sends after releasing it.
- * The protocol thread and the threads that receive packets never take the lock: they queue what
- * they have for the next round.
+ * <p>One lock guards the links. An application's thread takes it only to copy its message.
+ * Everything else happens in the passes (rounds) of a loop on a worker, which decides what to send
+ * under the lock and sends after releasing it. The protocol thread and the threads that receive
+ * packets never take the lock: they queue their events for the next round.
  */
 final class Sender {
 
   /**
-   * The minimum time between updates by {@link #heardFrom(String)} for one peer, so that a flood of
-   * frames does not flood the send loop.
+   * The minimum time between two notices to the send loop that data has arrived from the same peer
+   * ({@link #heardFrom(String)}), so that a flood of packets does not flood the loop.
    */
   private static final long NEWS_INTERVAL_NANOS = 100_000_000;
 
@@ -53,7 +53,7 @@ final class Sender {
     drops = new Drops(host, destinations.local);
   }
 
-  /** Accepts a message, or returns false if the links are closing or closed. */
+  /** Accepts a message for sending, or returns false if this sender is closing or closed. */
   boolean send(String channel, Recipients to, byte[] message) {
     synchronized (this) {
       if (closing || closed) {
@@ -76,8 +76,9 @@ final class Sender {
   }
 
   /**
-   * Hands the buffer's gathered messages to their links. The peers are updated first, so that a
-   * message reaches every member that the application could see when it sent the message.
+   * Moves the buffer's messages to the send queues of their receivers. Membership changes are
+   * applied first, so that a message reaches every member that the application could see when it
+   * sent the message.
    */
   private void seal(ChannelBuffer channelBuffer, long now) {
     destinations.copyAll(now);
@@ -97,7 +98,10 @@ final class Sender {
     sendLoop.wake();
   }
 
-  /** Asks a member for its current session id, by packet, stream or relay, to detect a restart. */
+  /**
+   * Asks a member for its session id, which changes at every start and so reveals a restart. The
+   * question goes by UDP or TCP, directly or through another member.
+   */
   void askForSession(String name) {
     sendLoop.submit(
         () -> {
@@ -193,9 +197,9 @@ final class Sender {
   }
 
   /**
-   * Returns the bytes that the slowest member has yet to confirm on the channel. This also wakes
-   * the send loop to process queued confirmations, or a polling caller would see no progress until
-   * the loop's timer fires.
+   * Returns how many bytes of the channel's messages the slowest member has yet to acknowledge.
+   * This also wakes the send loop to process queued acknowledgements, or a polling caller would see
+   * no progress until the loop's timer fires.
    */
   long backlog(String channel) {
     if (!sendLoop.inputs.isEmpty()) {
@@ -207,7 +211,10 @@ final class Sender {
     }
   }
 
-  /** Returns a future for the confirmation of what was sent so far, on one channel or on all. */
+  /**
+   * Returns a future that completes when the receivers have acknowledged the messages sent so far
+   * on the channel, or on all channels if it is null.
+   */
   CompletableFuture<@Nullable Void> whenConfirmed(@Nullable String channel) {
     var done = new CompletableFuture<@Nullable Void>();
     sendLoop.submit(
@@ -228,8 +235,9 @@ final class Sender {
   }
 
   /**
-   * Closes all links, and returns a future that completes when the receivers have confirmed that.
-   * No more messages are accepted, because a receiver would not notice a loss on a closed link.
+   * Closes all outgoing byte streams (links), and returns a future that completes when the
+   * receivers have acknowledged the close. No more messages are accepted, because a receiver
+   * expects nothing on a closed link and so would not notice their loss.
    */
   CompletableFuture<@Nullable Void> closeLinks() {
     closing = true;
@@ -242,7 +250,7 @@ final class Sender {
     return done;
   }
 
-  /** Stops for good, and reports what members have not confirmed. */
+  /** Stops for good, and reports as dropped the messages that members have not acknowledged. */
   void close() {
     var lacking = new ArrayList<Link>();
     List<CompletableFuture<@Nullable Void>> unfinished;
@@ -290,7 +298,7 @@ final class Sender {
   }
 
   /**
-   * Runs the queued actions and decides what each link sends. Returns when the next round is due.
+   * Runs the queued actions and decides what to send to each receiver. Returns when to call again.
    */
   private long decide() {
     updatePeers(host.uptime());

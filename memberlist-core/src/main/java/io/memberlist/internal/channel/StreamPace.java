@@ -37,7 +37,7 @@ final class StreamPace {
     return batchBytes;
   }
 
-  /** Returns how long to wait after a stream's start before its bytes are also sent in packets. */
+  /** Returns how long to wait after a TCP stream's start before its bytes are also sent by UDP. */
   long headStart(boolean connected) {
     long expected = connected ? batchNanos : connectNanos;
     return HEAD_START_NANOS + 2 * Math.min(expected, MAX_EXPECTED_NANOS);

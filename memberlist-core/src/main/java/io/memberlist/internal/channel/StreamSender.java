@@ -9,7 +9,10 @@ import io.memberlist.internal.channel.Transmitter.Context;
 import io.memberlist.metrics.Metric;
 import org.jspecify.annotations.Nullable;
 
-/** Sends the bytes of links over streams, of which the node may use only a few at a time. */
+/**
+ * Sends channel data over TCP connections (streams), of which the node may use only a few at a
+ * time.
+ */
 final class StreamSender {
 
   /**
@@ -48,7 +51,10 @@ final class StreamSender {
     trials = new RepairBudget(host, context, "streams", Metric.CHANNEL_POSTPONED_STREAM);
   }
 
-  /** Opens a stream if the link may have one now, and otherwise returns when to ask again. */
+  /**
+   * Opens a TCP connection (stream) for one receiver's pending bytes if the limits on connections
+   * allow it now, and otherwise returns when to ask again.
+   */
   long offer(Link link, long end, boolean bulk, long now) {
     var sendWindow = link.sendWindow;
     var route = link.peer.route;

@@ -17,13 +17,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Transmits the bytes of links to their peers. Small amounts go in packets, which are retransmitted
- * until confirmed. Large amounts go in batches over streams, while the next batch accumulates. If
- * one transport does not get through, the other is used as well, and both then try a relay.
+ * Transmits the bytes of channel messages to their receivers. Small amounts go in UDP packets,
+ * which are retransmitted until confirmed. Large amounts go in batches over TCP, while the next
+ * batch accumulates. If one transport does not get through, the other is used as well, and both
+ * then try another member as a relay.
  */
 final class Transmitter {
 
-  /** A link with more unsent bytes than this uses a stream instead of packets. */
+  /** With more unsent bytes than this for one receiver on one channel, TCP replaces UDP. */
   private static final int BULK_BYTES = 8 * 1024;
 
   /**
@@ -44,14 +45,14 @@ final class Transmitter {
   private static final long MAX_POSTPONED_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   /**
-   * An overloaded node that is sending on at least this many links rate-limits new packets too, not
-   * only retransmissions.
+   * An overloaded node that is sending on at least this many links (pairs of receiver and channel)
+   * rate-limits new packets too, not only retransmissions.
    */
   private static final int MANY_LINKS = 64;
 
   /**
-   * The interval at which links retry new packets that the rate limit has refused. All links retry
-   * at the same moment.
+   * The interval at which new packets that the rate limit has refused are tried again. The retries
+   * for all receivers and channels happen at the same moment.
    */
   private static final long HOLD_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -76,13 +77,16 @@ final class Transmitter {
      */
     void submit(Runnable action, BooleanSupplier urgent);
 
-    /** Marks a link as changed, so that the sender processes it again. */
+    /** Makes the sender check again what to send on a link (to one receiver on one channel). */
     void changed(Link link);
 
     /** Marks all links of a peer as changed, so that the sender processes them again. */
     void changed(Peer peer);
 
-    /** Signals that a receipt has established a peer's session id or its support for channels. */
+    /**
+     * Signals that a peer's answer has established the id of its current run, or whether it
+     * supports channels.
+     */
     void identified(Peer peer);
 
     /**
@@ -91,7 +95,10 @@ final class Transmitter {
      */
     int busyLinks(int max);
 
-    /** Returns the state (active, idle or closed) that the link's frames should announce now. */
+    /**
+     * Returns the state (active, idle or closed) of an outgoing byte stream (link) that its
+     * receiver should be told now.
+     */
     Activity activity(Link link, long now);
 
     @Nullable Peer pickRelay(Peer target, long now);
@@ -121,7 +128,10 @@ final class Transmitter {
     firstPackets = new RepairBudget(host, context, "packets", Metric.CHANNEL_POSTPONED_PACKET);
   }
 
-  /** Sends the packets or the stream that are due on a link, and returns when to call again. */
+  /**
+   * Sends what is due for one receiver on one channel (a link), by UDP or TCP, and returns when to
+   * call again.
+   */
   long transmit(Link link, long now) {
     var sendWindow = link.sendWindow;
     sendWindow.holdsBack = true;
@@ -143,8 +153,9 @@ final class Transmitter {
   }
 
   /**
-   * Returns whether packets fail, so that a stream should be tried. The oldest packet is checked
-   * separately, because a path may always drop a large packet while it lets small ones through.
+   * Returns whether UDP packets fail, so that TCP should be tried. The oldest unconfirmed packet is
+   * checked separately, because a path may always drop a large packet while it lets small ones
+   * through.
    */
   private static boolean packetsFail(Link link, long now) {
     var route = link.peer.route;
@@ -177,7 +188,7 @@ final class Transmitter {
         && sendWindow.unsent - link.needed() < Reassembly.WINDOW_BYTES) {
       int room = segmentBytes(link);
       if (end - sendWindow.unsent < room && segments.size() >= MIN_PACKETS_PER_LINK) {
-        // Delay this partly filled packet until the next receipt, so more messages can share it.
+        // Delay this partly filled packet until the next ack, so more messages can share it.
         break;
       }
       startSegment(link, (int) Math.min(room, end - sendWindow.unsent), now);
@@ -190,10 +201,11 @@ final class Transmitter {
   }
 
   /**
-   * Returns whether the link's next new packet is subject to the rate limit of an overloaded node.
-   * If such nodes sent to all peers at once, the queues would grow until no ack came in time, and
-   * retransmissions would keep them full. A link with no packet in flight is exempt if its receiver
-   * expects more data, because that receiver would report the silence as message loss.
+   * Returns whether the next new packet for one receiver on one channel (a link) is subject to the
+   * rate limit of an overloaded node. If such nodes sent to all peers at once, the queues would
+   * grow until no ack came in time, and retransmissions would keep them full. A link with no packet
+   * in flight is exempt if its receiver expects more data, because that receiver would report the
+   * silence as message loss.
    */
   private boolean needsBudget(Link link, long end, boolean silent, long now) {
     if (!context.health().isOverloaded(now) || context.busyLinks(MANY_LINKS) < MANY_LINKS) {
@@ -211,8 +223,9 @@ final class Transmitter {
 
   private static long dueAt(Peer peer, Segment segment, long now) {
     long wait = peer.route.retransmitAfter(segment.repetitions, segment.jitter, now);
-    // Cap the time-out while a fast answer is needed to compute when the peer started. A slow
-    // answer gives an imprecise time, so the peer might get messages from before its start.
+    // If the peer answered too slowly to compute its start time from its uptime, cap the time-out
+    // to ask again sooner: the next round trip may be shorter. With an imprecise start time, the
+    // peer might get messages that were sent before it started.
     return segment.waitsSince
         + (peer.awaitsPromptAnswer() ? Math.min(wait, Route.MAX_TIMEOUT_NANOS) : wait);
   }
@@ -298,8 +311,9 @@ final class Transmitter {
   }
 
   /**
-   * Returns whether a receipt only confirms that this packet has arrived. Such a receipt need not
-   * wake the send loop, which processes queued receipts before it retransmits anything.
+   * Returns whether the receiver's answer (receipt) only confirms that this packet has arrived.
+   * Such a receipt need not wake the send loop, which processes queued receipts before it
+   * retransmits anything.
    */
   private static boolean confirms(Receipt receipt, long session, long link, Segment segment) {
     return receipt.status() == Status.ACCEPTED

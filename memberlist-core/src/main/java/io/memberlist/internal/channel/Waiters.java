@@ -8,12 +8,16 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The callers that wait for members to confirm something. It runs under the sender's lock. */
+/**
+ * The callers that wait for members to acknowledge sent messages, or the notice that no more will
+ * follow. It runs under the sender's lock.
+ */
 final class Waiters {
 
   /**
-   * One waiting caller. {@code pending} tests whether a link still lacks a confirmation that the
-   * caller needs. {@code done} completes once no link does, not counting peers that are gone.
+   * One waiting caller. {@code pending} tests whether a link (the byte stream to one receiver on
+   * one channel) still lacks an acknowledgement that the caller needs. {@code done} completes once
+   * no link does, not counting peers that are gone.
    */
   private record Waiter(Predicate<Link> pending, CompletableFuture<@Nullable Void> done) {}
 
@@ -26,9 +30,9 @@ final class Waiters {
   }
 
   /**
-   * Registers a future that completes when the receivers have confirmed all chunks (groups of sent
-   * messages) numbered up to {@code last}, or the notice that they were dropped. Receivers that are
-   * gone do not count. A null {@code channel} means all channels.
+   * Registers a future that completes when the receivers have acknowledged either all chunks
+   * (groups of sent messages) numbered up to {@code last}, or the notice that the sender has
+   * dropped them. Receivers that are gone do not count. A null {@code channel} means all channels.
    */
   void forChunks(@Nullable String channel, long last, CompletableFuture<@Nullable Void> done) {
     Predicate<Link> pending =
@@ -42,7 +46,10 @@ final class Waiters {
         || (link.unsettled && link.hasUnreportedGap());
   }
 
-  /** Registers a future that completes when no link has unconfirmed messages or state changes. */
+  /**
+   * Registers a future that completes when the receivers have acknowledged all messages, and all
+   * notices that messages were dropped or that a byte stream (link) is idle or closed.
+   */
   void forAllLinks(CompletableFuture<@Nullable Void> done) {
     waiters.add(new Waiter(link -> link.unsettled, done));
   }
