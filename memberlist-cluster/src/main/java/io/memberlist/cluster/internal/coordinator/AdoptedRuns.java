@@ -12,9 +12,9 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets this instance adopt scheduled runs that were due before its own scheduler started, so that
- * they are not lost when the instances that saw them stop. A peer sends only the job name and the
- * due time, so the application is asked for the code to run.
+ * Lets this instance take over (adopt) scheduled runs that were due before its own scheduler
+ * started, so that they are not lost when the instances that saw them stop. A peer sends only the
+ * job name and the scheduled time, so the application is asked for the code to run.
  */
 final class AdoptedRuns {
 

@@ -18,18 +18,19 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the other instances of the application (the peers), and the start time and readiness by
- * which this instance is ranked against them.
+ * Tracks the other instances of the application (the peers), and the start time and readiness for
+ * work by which this instance is ranked against them in the election.
  */
 final class Candidates {
 
   /**
-   * Describes peers that went away before this instance received any status from them, so that it
-   * does not know what they ran.
+   * Describes peers that went away before this instance received any status message from them, so
+   * that it does not know what they ran.
    *
    * @param any whether there is such a peer
-   * @param ofHolder whether one of them may have held a duty, because it was already a member
-   *     before this instance received its first status from any peer
+   * @param ofHolder whether one of them may have been elected for a job or as the coordinator,
+   *     because it was already a member before this instance received its first status from any
+   *     peer
    * @param agoNanos for how long the last of them has been known to be gone
    */
   record UnheardLoss(boolean any, boolean ofHolder, long agoNanos) {}
@@ -80,8 +81,8 @@ final class Candidates {
   private final Map<String, Stranger> strangers = new TreeMap<>();
 
   /**
-   * The peers that dropped out of the member list before any status arrived from them. If a peer
-   * left gracefully, its final status may still be in transit.
+   * The peers that dropped out of the member list before any status message arrived from them. If a
+   * peer left gracefully, the status that it sent while stopping may still be in transit.
    */
   private final List<Peer> goneUnheard = new ArrayList<>();
 
@@ -101,7 +102,7 @@ final class Candidates {
     this.roster = roster;
   }
 
-  /** Resets the state for a new session of the node, which may have started a while ago. */
+  /** Resets the state for a new start of the local node. That start may have been a while ago. */
   void reset(Node local, boolean ready) {
     readiness = new Readiness(ready);
     olderVersion = false;
@@ -299,7 +300,7 @@ final class Candidates {
     return candidates.values();
   }
 
-  /** Returns the names of the peers that count towards the minimum number of instances. */
+  /** Returns the names of the peers that count towards the quorum ({@code minMembers}). */
   List<String> counted() {
     return counted;
   }
@@ -369,8 +370,9 @@ final class Candidates {
   }
 
   /**
-   * Reports and then forgets the peers that went away or restarted without ever sending a status. A
-   * peer that left gracefully is reported only once its final status has had time to arrive.
+   * Reports and then forgets the peers that went away or restarted without ever sending a status
+   * message. A peer that left gracefully is reported only once the status that it sends while
+   * stopping has had time to arrive.
    */
   UnheardLoss takeUnheardLoss() {
     long now = channel.nanoTime();
@@ -386,16 +388,16 @@ final class Candidates {
   }
 
   /**
-   * Records that an instance's final status has arrived, so that it is not reported as gone without
-   * one. The gossip about its leave can arrive before that status.
+   * Records that a stopping peer's status message has arrived, so that the peer is not treated as
+   * gone without reporting what it ran. The gossip that it has left can arrive before that message.
    */
   void retired(String name) {
     goneUnheard.removeIf(peer -> peer.name().equals(name));
   }
 
   /**
-   * Returns whether a peer that may hold a duty, or may have held one before it went away, has not
-   * sent any status yet.
+   * Returns whether no status message has arrived yet from some peer that may be elected for a job
+   * or as the coordinator, or may have been before it went away.
    */
   boolean awaitsFirstWord() {
     return any(Peer::mayHoldUnheard) || goneUnheard.stream().anyMatch(peer -> peer.found);

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 final class Clocks {
 
   /**
-   * The largest tolerated clock skew. Beyond it, two instances are treated as having different due
-   * times for the same job.
+   * The largest tolerated clock skew. Beyond it, two instances are no longer assumed to fire the
+   * same scheduled runs of a job.
    */
   private static final long TOLERANCE_MILLIS = 60_000;
 
@@ -65,8 +65,8 @@ final class Clocks {
   }
 
   /**
-   * Returns whether a due time is further in the future than the tolerated clock skew, so that it
-   * must come from a clock that is ahead of this one.
+   * Returns whether a run's scheduled time is further in the future than the tolerated clock skew,
+   * so that it must come from a clock that is ahead of this one.
    */
   boolean isEarly(long due) {
     return due > Math.max(millis(), monotonicMillis() + reportedOffset) + TOLERANCE_MILLIS;
@@ -79,14 +79,16 @@ final class Clocks {
   void heard(Peer peer, long itsMillis) {
     long lead = itsMillis - millis();
     warnIfAhead(peer, lead);
-    // If the application has not supplied its scheduler's clock, the lead was measured with the
-    // node's clock. Jobs may be scheduled by a different clock, so only warn, and store no lead.
+    // If the application has not supplied its scheduler's clock, the lead (how far the peer is
+    // ahead) was measured with the node's clock. Jobs may be scheduled by a different clock, so
+    // only warn, and store no lead.
     peer.clockLead = schedulerClock == null ? 0 : lead;
   }
 
   /**
-   * Checks whether a peer has announced a run far in the future, which means that its clock is
-   * ahead. Older versions do not send their time, so this is the only way to detect their skew.
+   * Checks whether a peer has announced the start of a run that is scheduled far in the future,
+   * which means that its clock is ahead. Older versions do not send their time, so this is the only
+   * way to detect their skew.
    */
   void announced(Peer peer, Run run) {
     peer.announcesEarly = isEarly(run.due());

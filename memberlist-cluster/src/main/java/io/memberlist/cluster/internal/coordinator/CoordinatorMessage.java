@@ -29,20 +29,24 @@ interface CoordinatorMessage {
    * The state of the sending instance. A status can also request the receiver's status, or answer
    * such a request.
    *
-   * @param startId a random number that identifies the session of the sender's node
-   * @param start the start time by which the sender is ranked, in milliseconds since 1970
+   * @param startId a random number that identifies the sender's node from start to shutdown
+   * @param start the start time by which the sender is ranked in the election, in milliseconds
+   *     since 1970
    * @param released whether the sender knows that the coordinator role was handed over, and has
    *     seen no coordinator since
    * @param question the ID of a request for the receiver's status, or 0 for no request
    * @param answer the ID of the request that this status answers, or 0
-   * @param informedNanos for how long the sender has been able to receive every run announcement
+   * @param informedNanos for how long the sender has been able to receive every peer's notice that
+   *     it is starting a job
    * @param listedAs in a request or an answer, the receiver's address in the sender's member list;
    *     empty if there is none
    * @param runs the latest run of each job, as far as the sender knows
-   * @param adopts whether the sender can run due times that its own scheduler has not reported
-   * @param waiting due times that have not run. The first version of the format ends before {@code
-   *     adopts} and this field.
-   * @param profile null if the sender is an older version, whose status ends before this field
+   * @param adopts whether the sender can execute scheduled runs that its own scheduler has not
+   *     reported
+   * @param waiting scheduled runs that are due and have not started. The first version of the
+   *     format ends before {@code adopts} and this field.
+   * @param profile the sender's readiness, clock and jobs; null if the sender is an older version,
+   *     whose status ends before this field
    */
   record Status(
       long startId,
@@ -97,7 +101,10 @@ interface CoordinatorMessage {
       return new Claim("", role, released);
     }
 
-    /** Returns the sender's state for a job, or null if the status does not include that job. */
+    /**
+     * Returns the sender's state in the election for a job, such as waiting or elected, or null if
+     * the status does not include that job.
+     */
     @Nullable Claim claim(String job) {
       return profile == null ? null : profile.jobs().get(job);
     }
@@ -166,10 +173,11 @@ interface CoordinatorMessage {
   }
 
   /**
-   * The part of a status that carries the sender's readiness, clock and jobs.
+   * The part of a status message that carries the sender's readiness for work, clock and jobs.
    *
    * @param clock the sender's time of day, in milliseconds since 1970
-   * @param jobs the sender's state for each job that it has added, by name
+   * @param jobs the sender's election state (such as waiting or elected) for each job that it has
+   *     registered, by name
    */
   record Profile(boolean ready, long clock, Map<String, Claim> jobs) {
 
@@ -197,11 +205,12 @@ interface CoordinatorMessage {
   }
 
   /**
-   * An instance's published state in one duty, which is a job or the coordinator role.
+   * What an instance tells its peers about its state (such as waiting or elected) in the election
+   * for one job or for the coordinator role.
    *
    * @param schedule the job's schedule, or empty for the coordinator role
-   * @param released whether the instance knows that the duty was handed over, and has seen no
-   *     holder since
+   * @param released whether the instance knows that the job or role was handed over, and has seen
+   *     nobody hold it since
    */
   record Claim(String schedule, Role role, boolean released) {
     static final Claim NONE = new Claim("", Role.WAITING, false);
@@ -321,7 +330,7 @@ interface CoordinatorMessage {
    * Announces that a scheduled run is about to start, or reports that it has ended.
    *
    * @param due the scheduled time, in milliseconds since 1970
-   * @param startId identifies the session of the instance that runs the job
+   * @param startId identifies the instance that runs the job, and changes when its node restarts
    */
   record Run(String job, long due, long startId, boolean ended) implements CoordinatorMessage {
 
@@ -357,7 +366,10 @@ interface CoordinatorMessage {
     }
   }
 
-  /** Confirms an announced run, or objects because another instance announced it first. */
+  /**
+   * Replies to a peer's notice that it is about to start a scheduled run: confirms it, or objects
+   * because the sender knows of another run of the job for the same or a later scheduled time.
+   */
   record Answer(Run run, boolean confirmed) implements CoordinatorMessage {
     @Override
     public void write(DataOutputStream out) throws IOException {

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Warns when work that only the coordinator may do was requested but ran on no instance. Each call
- * name is logged once per period without a coordinator. A failure takes time to detect, so this
- * includes calls that this instance recently ignored because it relied on a coordinator that turns
- * out to have failed. Thread-safe.
+ * Warns when work that only the coordinator may do was requested but ran on no instance. Such a
+ * request (a call) is logged once per name and per period without a coordinator. A failure takes
+ * time to detect, so this includes calls that this instance recently ignored because it relied on a
+ * coordinator that turns out to have failed. Thread-safe.
  */
 final class DroppedCalls {
 
@@ -22,8 +22,8 @@ final class DroppedCalls {
   private final Skips skips;
 
   /**
-   * For each call name, when this instance last dropped the call because another instance was
-   * responsible for it. The oldest entry is first.
+   * When this instance last ignored a request to run some work because another instance was
+   * responsible for it, by the name of the work. The oldest entry is first.
    */
   private final Map<String, Long> leftToOthers = new LinkedHashMap<>();
 
@@ -44,9 +44,9 @@ final class DroppedCalls {
   }
 
   /**
-   * Warns, once, that a coordinator-only call runs on no instance. This instance leaves the call to
-   * the coordinator, but the application there has no coordinator-only code, so it never makes the
-   * call.
+   * Warns, once, that coordinator-only work ({@code call}) runs on no instance. This instance
+   * leaves it to the coordinator, but the application there has no coordinator-only code (it is
+   * idle), so it never runs that work.
    */
   synchronized void leftToIdle(String call) {
     if (!warnedOfIdle) {
@@ -60,8 +60,8 @@ final class DroppedCalls {
   }
 
   /**
-   * Reports as dropped the calls that were left to a failed instance when it may already have been
-   * down.
+   * Reports as dropped the requests to run work that this instance ignored because it relied on the
+   * elected instance, which has failed and may already have been down at the time.
    *
    * @param aliveAt when that instance was last seen alive and not suspected
    */

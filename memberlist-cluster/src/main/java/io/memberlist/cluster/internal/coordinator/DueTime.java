@@ -25,7 +25,10 @@ final class DueTime {
     ASKED_FOR,
     /** The other instances have been told that the run is about to start. */
     ANNOUNCED,
-    /** This instance has announced the run, but a peer knows of a conflicting announcement. */
+    /**
+     * This instance has told its peers that it is about to start the run, but one has objected: it
+     * knows of another run of the job for the same or a later scheduled time.
+     */
     DISPUTED,
     /**
      * The run was started through a callback, because the scheduler's thread had already stopped
@@ -56,7 +59,7 @@ final class DueTime {
   /** The state of the election for this job at the time when this run was queued. */
   Phase cameIn = Phase.STARTING;
 
-  /** The peer that was responsible for the job when this due time was queued, if any. */
+  /** The peer that was responsible for the job when this run was queued, if any. */
   @Nullable Peer cameUnder;
 
   /**
@@ -65,7 +68,7 @@ final class DueTime {
    */
   boolean leftOut;
 
-  /** Whether this due time has been sent to a peer that can adopt it and run it instead. */
+  /** Whether this pending run has been sent to a peer that can execute it instead. */
   boolean passedOn;
 
   long askedAt;
@@ -78,20 +81,20 @@ final class DueTime {
   boolean overlapped;
 
   /**
-   * Whether this due time was in the queue while another instance held the job and was not handing
-   * it over.
+   * Whether this run was in the queue while another instance was responsible for the job and was
+   * not handing it over.
    */
   boolean leftToHolder;
 
   /**
-   * Whether this due time was in the queue while this instance was cut off from the majority. If
-   * so, it never runs here.
+   * Whether this run was in the queue while this instance was cut off from the majority of
+   * instances. If so, it never runs here.
    */
   boolean cutOff;
 
   /**
-   * Whether the peer that held the job while this due time was in the queue has a different
-   * schedule for the job.
+   * Whether the peer that was responsible for the job while this run was in the queue has a
+   * different schedule for the job.
    */
   boolean offSchedule;
 

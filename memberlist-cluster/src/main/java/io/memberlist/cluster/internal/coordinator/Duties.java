@@ -43,8 +43,8 @@ final class Duties {
   }
 
   /**
-   * Marks a job as removed. Its {@link Duty} is kept, because it may still have to be handed over
-   * to another instance.
+   * Marks a job as removed. Its election state ({@link Duty}) is kept, because the job may still
+   * have to be handed over to another instance.
    */
   void remove(String job) {
     var duty = jobs.get(job);
@@ -57,7 +57,10 @@ final class Duties {
     return role;
   }
 
-  /** Returns the job's own duty, or the coordinator's duty if the job was never added here. */
+  /**
+   * Returns the election state ({@link Duty}) that decides where a job runs: the job's own, or that
+   * of the coordinator role if the job was never registered here.
+   */
   Duty of(String job) {
     return jobs.getOrDefault(job, role);
   }

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 final class Duty {
 
   /**
-   * The longest that a stopping instance stays eligible for the duty, in order to start pending
-   * runs that no other instance could take over.
+   * The longest that a stopping instance stays eligible for this job or coordinator role, in order
+   * to start pending runs that no other instance could take over.
    */
   private static final long LAST_RUNS_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -40,19 +40,22 @@ final class Duty {
   private volatile @Nullable String named;
 
   /**
-   * Whether another instance has stepped down from this duty and is still finishing its work. The
-   * next field is the time when that was last true.
+   * Whether another instance has stepped down from this job or coordinator role and is still
+   * finishing its work. The next field is the time when that was last true.
    */
   private volatile boolean drainingElsewhere;
 
   private volatile @Nullable Long drainedElsewhereAt;
 
-  /** This instance's state in the duty, as last published to its peers. */
+  /**
+   * This instance's state (such as waiting or elected) in the election for this job or coordinator
+   * role, as last sent to its peers.
+   */
   private Claim declared = Claim.NONE;
 
   /**
-   * Creates the duty for a job, or for the coordinator role if {@code job} is null. May be called
-   * from any thread.
+   * Creates the election state for a job, or for the coordinator role if {@code job} is null. May
+   * be called from any thread.
    */
   Duty(Shared shared, @Nullable String job, Runnable askAll) {
     this.shared = shared;
@@ -84,8 +87,8 @@ final class Duty {
   }
 
   /**
-   * Resets the election state and discards the pending due times when the node stops. The job stays
-   * added.
+   * Resets the election state and discards the pending scheduled runs when the node stops. The job
+   * stays registered.
    */
   void end() {
     begun = false;
@@ -136,7 +139,10 @@ final class Duty {
     }
   }
 
-  /** Re-evaluates which instance holds this duty, and updates the local role and the phase. */
+  /**
+   * Re-evaluates which instance is elected for this job or coordinator role. Updates this
+   * instance's own state in that election ({@link Role}) and the overall state ({@link Phase}).
+   */
   void updateRole(long now, boolean running, @Nullable LegacyRule legacy) {
     if (retired && now - staysUntil < 0 && !hasUnsharedRuns()) {
       staysUntil = now;
@@ -156,15 +162,18 @@ final class Duty {
     if (drainingElsewhere) {
       drainedElsewhereAt = now;
     }
-    // Pass the phase on before listeners are told that this instance is the coordinator, because a
-    // listener may ask to run work at once.
+    // Give the election state (phase) to turns, which permits work to run, before listeners are
+    // told that this instance is the coordinator: a listener may ask to run work at once.
     turns.enter(phase, holder != null && !holder.takesPart());
     if (previous == Phase.ELSEWHERE && phase == Phase.VACANT && before != null) {
       turns.holderFailed(before);
     }
   }
 
-  /** Starts, keeps or drops the calls and due times that are waiting. */
+  /**
+   * Decides for each waiting scheduled run, and each other waiting request to run work, whether it
+   * gets the permission to start (a {@link Turn}), keeps waiting or is dropped.
+   */
   void grantTurns(long now, Candidates.UnheardLoss loss) {
     turns.update(now);
     if (phase == Phase.HERE) {
@@ -180,7 +189,10 @@ final class Duty {
     dueTimes.update(unjoined ? Phase.STARTING : phase, mayStart, vacancy.isLong(), loss);
   }
 
-  /** Returns whether this instance has stepped down, and work of this duty is still running. */
+  /**
+   * Returns whether this instance has stepped down from this job or coordinator role, but is still
+   * running work for it.
+   */
   boolean isDraining() {
     return role() == Role.DRAINING
         && (!turns.isIdle() || dueTimes.isBusy(shared.quorum().isGood()));
@@ -219,8 +231,9 @@ final class Duty {
   }
 
   /**
-   * If this duty still has running work, tells the peers which jobs are running here, so that the
-   * next holder delays starting them. Call this before releasing the duty.
+   * If this job or coordinator role still has running work, tells the peers which jobs are running
+   * here, so that the instance that takes over delays starting them. Call this before releasing the
+   * job or role.
    */
   void tellOfUnfinishedRuns() {
     var job = line.job();
@@ -239,8 +252,9 @@ final class Duty {
   }
 
   /**
-   * Returns the nanoseconds since another instance was last finishing its work to hand this duty
-   * over, or -1 while one still is. May be called from any thread.
+   * Returns how many nanoseconds ago a peer that had stepped down from this job or coordinator role
+   * was last seen finishing its running work, or -1 while one still is. May be called from any
+   * thread.
    */
   long nanosSinceDrainElsewhere() {
     var at = drainedElsewhereAt;
@@ -261,10 +275,11 @@ final class Duty {
   }
 
   /**
-   * Returns whether this instance may delay a hand-over beyond its timeout until running work ends.
-   * It does so to avoid overlapping with its successor's runs, unless it is withdrawing, lacks its
-   * quorum, or an older library version is present. Delaying the coordinator role blocks other work
-   * too, so the {@code maxLateness} setting limits that wait.
+   * Returns whether this instance may delay handing over this job or coordinator role beyond the
+   * timeout, until running work ends. It does so to avoid overlapping with its successor's runs,
+   * unless it is leaving the election, lacks its quorum, or an older library version is present.
+   * Delaying the coordinator role blocks other work too, so the {@code maxLateness} setting limits
+   * that wait.
    */
   private boolean mayWaitLonger(long now) {
     return available
@@ -289,12 +304,18 @@ final class Duty {
     }
   }
 
-  /** Returns this instance's current state in the duty, for publishing to its peers. */
+  /**
+   * Returns this instance's current state (such as waiting or elected) in the election for this job
+   * or coordinator role, to be sent to its peers.
+   */
   Claim claim(long now) {
     return new Claim(line.schedule(), role(), succession.released(now));
   }
 
-  /** Returns the final state to publish when the node stops, which releases the duty if held. */
+  /**
+   * Returns what to tell the peers when the node stops: this instance is no longer a candidate for
+   * this job or coordinator role, and releases it if it holds it.
+   */
   Claim lastClaim(long now) {
     return new Claim(line.schedule(), Role.RETIRED, role().occupies() || succession.released(now));
   }
@@ -303,7 +324,7 @@ final class Duty {
     return new Claim(line.schedule(), declared.role(), declared.released());
   }
 
-  /** Stores the state that is published to the peers, and returns the previous one. */
+  /** Stores this instance's election state as sent to the peers, and returns the previous one. */
   Claim declare(Claim claim) {
     var before = declared;
     declared = claim;
@@ -314,7 +335,10 @@ final class Duty {
     return begun ? succession.role() : Role.WAITING;
   }
 
-  /** Returns the name of the instance that has the duty. May be called from any thread. */
+  /**
+   * Returns the name of the instance that is elected for this job or coordinator role. May be
+   * called from any thread.
+   */
   @Nullable String named() {
     return named;
   }
