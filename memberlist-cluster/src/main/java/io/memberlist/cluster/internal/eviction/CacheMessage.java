@@ -59,8 +59,9 @@ sealed interface CacheMessage {
    * waits for an eviction sends this to the evicting member, which sends it back on the eviction
    * channel, behind all its earlier evictions.
    *
-   * <p>Releases that do not know this type never receive it: their events name no eviction to wait
-   * for, and they send no echoes themselves.
+   * <p>Members on older releases, which do not know this type, never receive it. They send no such
+   * pings, and get none because their application events name no eviction for a receiver to wait
+   * for.
    */
   record Echo(Id id) implements CacheMessage {
     @Override

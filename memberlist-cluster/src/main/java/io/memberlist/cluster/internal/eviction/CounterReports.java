@@ -42,9 +42,9 @@ final class CounterReports {
 
   /**
    * Tells members that have joined or are alive again about each cache's latest eviction by a
-   * departed member, so that they can check whether they missed it. Even a new member may have been
-   * running, unreachable, at that time. Of the instances that were already alive, only the first
-   * two by name send this report.
+   * departed member, so that they can check whether they missed it. Even a newly joined member may
+   * have missed it, if it was already running but unreachable. Of the instances that were already
+   * alive, only the first two by name send this report.
    */
   void membersChanged() {
     var before = alive;
@@ -59,10 +59,10 @@ final class CounterReports {
   }
 
   /**
-   * Records that a sender has stopped or failed and, if this instance is one of the first two live
-   * ones by name, reports the sender's last evictions. If the sender ran this application, the
-   * report goes to all members that share caches; otherwise only to the instances of this
-   * application.
+   * Records that a sender of evictions has stopped or failed. If this is one of the first two live
+   * instances by name, it reports the sender's last evictions, so that others can check whether
+   * they missed them. If the sender ran this application, the report goes to all members that share
+   * caches; otherwise only to the instances of this application.
    */
   void senderEnded(String sender) {
     var lasts = counters.end(sender);

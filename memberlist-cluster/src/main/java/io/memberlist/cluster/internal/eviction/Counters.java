@@ -56,7 +56,8 @@ final class Counters {
   }
 
   /**
-   * Marks the entries of a stopped or failed sender as ended, and returns those not marked before.
+   * Flags the recorded last evictions of a stopped or failed sender as {@code ended}, meaning that
+   * no more are expected. Returns those not flagged before.
    */
   List<Last> end(String sender) {
     var open = of(sender).stream().filter(last -> !last.ended).toList();

@@ -40,7 +40,7 @@ final class Debouncer<T> {
     }
   }
 
-  /** Returns whether a request for this cache is still waiting for the action to run. */
+  /** Returns whether the debounced action has been requested for this cache and has yet to run. */
   boolean isDue(String cache) {
     return !waiting.getOrDefault(cache, List.of()).isEmpty();
   }

@@ -21,12 +21,15 @@ import org.jspecify.annotations.Nullable;
 public final class EventGate {
 
   /**
-   * How long an event waits for evictions at most. The time is measured from each event's own
-   * arrival, so that the waits of queued events do not add up.
+   * The longest that a received event waits for its sender's earlier cache evictions to be applied.
+   * The time is measured from each event's own arrival, so that the waits of queued events do not
+   * add up.
    */
   static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
 
-  /** The approximate heap usage of a held event in addition to its encoded size. */
+  /**
+   * The approximate heap usage of an event that awaits delivery, in addition to its encoded size.
+   */
   private static final int OVERHEAD_BYTES = 256;
 
   private record Held(
@@ -76,7 +79,10 @@ public final class EventGate {
     add(new Held(sender, Mark.decode(mark), arrivedAt, size + OVERHEAD_BYTES, delivery));
   }
 
-  /** Runs a task after the events of this sender that are currently held, or at once if none is. */
+  /**
+   * Runs a task once the events now queued from this sender have been delivered, or at once if
+   * there are none.
+   */
   public void addTask(String sender, Runnable task) {
     add(new Held(sender, null, events.nanoTime(), OVERHEAD_BYTES, task));
   }
@@ -110,7 +116,7 @@ public final class EventGate {
     release();
   }
 
-  /** Delivers all held events at once. */
+  /** Delivers all queued events now, without waiting for their senders' cache evictions. */
   public void flush() {
     while (!held.isEmpty()) {
       deliver(oldest());
@@ -127,7 +133,7 @@ public final class EventGate {
     flush();
   }
 
-  /** Returns how many events are held, and how long the oldest has waited. */
+  /** Returns how many received events await delivery, and how long the oldest has waited. */
   public synchronized Channel.Pending pending() {
     if (held.isEmpty()) {
       return Channel.Pending.NONE;
@@ -137,9 +143,9 @@ public final class EventGate {
   }
 
   /**
-   * Delivers the events whose evictions have been applied or whose wait has timed out, and
-   * schedules another call for the rest. Blocks instead of scheduling while the node is stopping or
-   * too many bytes are held.
+   * Delivers each queued event whose sender's earlier cache evictions have been applied or whose
+   * wait for them has timed out, and schedules another call for the rest. Blocks instead of
+   * scheduling while the node is stopping or too many bytes are held.
    */
   private void release() {
     if (timer != null) {
@@ -213,8 +219,8 @@ public final class EventGate {
 
   /**
    * Records when the next message in the channel's queue arrived, so that time spent behind slow
-   * listeners counts towards its time-out. This is done in advance, because the channel reports a
-   * message's age only while the message is queued.
+   * listeners counts towards the limit on its wait for its sender's cache evictions. This is done
+   * in advance, because the channel reports a message's age only while the message is queued.
    */
   private void noteNextArrival() {
     var next = events.pending();

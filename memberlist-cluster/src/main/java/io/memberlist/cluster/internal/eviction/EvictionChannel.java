@@ -52,8 +52,9 @@ public final class EvictionChannel implements AutoCloseable {
     default void clearedTogether(List<String> caches, Gap.Cause cause, String reason) {}
 
     /**
-     * Called on the event channel's thread when an event is delivered although earlier evictions of
-     * its sender have not been applied yet, usually because the wait timed out.
+     * Called on the event channel's thread when an application event is delivered although its
+     * sender's earlier evictions have not been applied yet, usually because the event's wait for
+     * them timed out.
      */
     default void overtaken(String sender) {}
 
@@ -98,8 +99,9 @@ public final class EvictionChannel implements AutoCloseable {
   private record Miss(Set<String> caches, Reason reason) {}
 
   /**
-   * The single debouncer key for all clears, so that caches are cleared in one batch, in the order
-   * of {@link LocalCaches#names}.
+   * The {@link Debouncer} batches requests by key. All requests to clear caches after lost
+   * evictions use this one key, so that caches are cleared in one batch, in the order of {@link
+   * LocalCaches#names}.
    */
   private static final String ALL = "";
 
@@ -119,17 +121,17 @@ public final class EvictionChannel implements AutoCloseable {
   private static final Duration OVERTAKING = Duration.ofMillis(500);
 
   /**
-   * An allowance for the travel time of a report about a past eviction. The report gives the
-   * eviction's age, so latency makes the eviction seem more recent. One that seems to be from
-   * within this time after the node's start is assumed to predate the start, and is not treated as
-   * missed.
+   * An allowance for the travel time of another member's report of a past eviction. The report
+   * gives the eviction's age, so latency makes the eviction seem more recent. An eviction that
+   * appears to be less than this long after this node's start is assumed to predate the start, and
+   * is not treated as missed.
    */
   private static final Duration TRAVEL = Duration.ofMillis(100);
 
   /**
    * How many probe intervals this node is given to catch up on the member list after it was paused
-   * or unreachable. A member found to be gone in that time may have departed during the absence,
-   * with evictions that never arrived here.
+   * or unreachable. A member found to be gone in that time may have departed while this node was
+   * cut off, with evictions that never arrived here.
    */
   private static final int CATCH_UP_PROBES = 60;
 
@@ -190,10 +192,11 @@ public final class EvictionChannel implements AutoCloseable {
     this.sender = sender;
     this.listener = listener;
     this.reportChannel = node.channel("memberlist.caches.reports", new Reports());
-    // This channel ignores all messages, and is open only for peers on the first release that had
-    // channels. After losing contact, such a peer asks here which members kept running. Getting no
-    // answer makes it clear its caches, as this version does; the refusal from a closed channel
-    // would not.
+    // This channel ignores all messages, and exists only for peers on an older release of this
+    // library (the first with channels). After losing contact with the cluster, such a peer asks
+    // here which members kept running (a "roll call"), and clears its caches if nobody answers, as
+    // it should. If the channel were not open, the peer would get a refusal and would not clear
+    // them.
     this.rollCall = node.channel("memberlist.caches.roll-call", ChannelHandler.NONE);
     this.reports = new CounterReports(node, reportChannel, peers, counters);
     this.clears = new Debouncer<>(channel, GATHER, BETWEEN_CLEARS, (all, misses) -> clear(misses));
@@ -275,8 +278,8 @@ public final class EvictionChannel implements AutoCloseable {
 
   /**
    * Handles another member's report of a departed sender's last eviction. If this node has missed
-   * that eviction, it schedules a clear of the cache, unless the eviction predates the node's start
-   * or its last clear of that cache for lost evictions.
+   * that eviction, it schedules a clear of the cache, unless the eviction happened before this node
+   * started, or before it last cleared that cache because of lost evictions.
    */
   private void compare(Last reported) {
     if (counters.has(reported) || reported.sender().equals(node.config().name())) {
@@ -333,8 +336,9 @@ public final class EvictionChannel implements AutoCloseable {
 
   /**
    * Receives reports of departed members' last evictions, and passes them to the main handler. Also
-   * returns each echo (a ping) to its sender on the eviction channel, so that it arrives after this
-   * node's earlier evictions. The loss of a report or an echo is ignored.
+   * sends each {@code ECHO} ping back on the eviction channel, behind this node's earlier
+   * evictions, which shows the pinging member that none of them is still in flight. The loss of a
+   * report or an echo is ignored.
    */
   private final class Reports implements ChannelHandler {
 
@@ -460,8 +464,8 @@ public final class EvictionChannel implements AutoCloseable {
     }
 
     /**
-     * Resets the numbering of evictions. {@link #started} does so too, but after a restart an
-     * eviction may be sent before that call.
+     * Makes the numbering of outgoing evictions begin anew for the node's next start. {@link
+     * #started} does so too, but a restarted node may send an eviction before that callback runs.
      */
     @Override
     public void stopping() {

@@ -17,9 +17,9 @@ import java.util.Queue;
  * of that cache waits until the cooldown ends, and so do all later evictions from the same sender.
  * These waits do not add up, because one clear satisfies all clears of that cache received so far.
  *
- * <p>A clear may thus take effect ahead of an eviction that was sent before it and is still queued.
- * The cache could then be refilled from a stale cache, so it is cleared again after its next
- * cooldown.
+ * <p>A clear of cache A may thus take effect ahead of an eviction from cache B that was sent before
+ * it and is still queued. A could then be refilled with stale data from B, so A is cleared again
+ * after its next cooldown.
  */
 final class EvictionQueues {
 
@@ -36,8 +36,8 @@ final class EvictionQueues {
 
   private static final class Cache {
     /**
-     * One callback for each request to clear this cache that has left its sender's queue but is not
-     * yet satisfied. The next clear runs them all.
+     * The completion callbacks of other members' requests to clear this cache that have been
+     * dequeued but not yet carried out. The next clear of the cache runs them all.
      */
     final List<Runnable> due = new ArrayList<>();
 

@@ -48,9 +48,9 @@ public final class EvictionSender {
   }
 
   /**
-   * Restarts the numbering of evictions, under a new random sequence ID. If the numbering continued
-   * across a restart of the node, a receiver that saw a higher number could wrongly conclude that
-   * it had missed no eviction from before the restart.
+   * Ends the current series ("run") of eviction numbers: the next eviction gets number 1 and a new
+   * random series ID. If the numbering continued across a restart of the node, a receiver that saw
+   * a higher number could wrongly conclude that it had missed no eviction from before the restart.
    */
   synchronized void endRun() {
     number = 0;
@@ -71,8 +71,9 @@ public final class EvictionSender {
     if (channel == null || !channel.isRunning()) {
       return null;
     }
-    // Send buffered evictions first: an event may be published after the node has started, but
-    // before flush() is called.
+    // The result tells an event's receivers which eviction to wait for, so first send those
+    // buffered while the node was not running. flush() sends them once the node has started, but an
+    // event may be published before that call.
     sendWaiting();
     return last == null
         ? null

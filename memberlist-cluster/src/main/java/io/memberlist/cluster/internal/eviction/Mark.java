@@ -25,7 +25,10 @@ record Mark(Id id, long ageNanos, boolean ownOnly) {
     return out.put((byte) (ownOnly ? 1 : 0)).array();
   }
 
-  /** Decodes a mark, ignoring trailing bytes. Returns null if the input is too short. */
+  /**
+   * Decodes the bytes written by {@link #encode}, ignoring trailing bytes. Returns null if the
+   * input is too short.
+   */
   static @Nullable Mark decode(byte[] bytes) {
     if (bytes.length < BYTES) {
       return null;

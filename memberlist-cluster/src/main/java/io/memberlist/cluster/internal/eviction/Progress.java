@@ -27,8 +27,8 @@ final class Progress {
     final Set<Long> unapplied = new LinkedHashSet<>();
 
     /**
-     * Whether the evictions after {@link #arrived} can be expected to reach this instance. False at
-     * first, and again after possible message loss.
+     * Whether the sender's evictions numbered above {@link #arrived} can be expected to reach this
+     * instance. False at first, and again after possible message loss.
      */
     boolean connected;
 

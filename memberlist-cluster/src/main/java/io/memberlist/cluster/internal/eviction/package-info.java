@@ -2,8 +2,8 @@
  * Carries cache evictions between members, and decides when a cache must be cleared. Not API. See
  * sections 23.5 and 23.6 of {@code docs/dev/protocol.md}.
  *
- * <p>While a sender is running, its channel either delivers its evictions or reports a gap. Three
- * rules cover lost evictions:
+ * <p>While a sender is running, its channel either delivers its evictions or reports a gap
+ * (possible message loss). Three rules cover lost evictions:
  *
  * <ol>
  *   <li>A gap clears all caches. That includes the departure of an instance that may have had

@@ -105,9 +105,9 @@ public final class Call {
   }
 
   /**
-   * Runs the final round, and asks all members to undo it if it fails. A node that has joined or
-   * restarted since the previous round may have only the old key, so without the undo a retry could
-   * not reach that node.
+   * Runs the final round of requests, which switches to the new key or removes the old one, and
+   * asks all members to undo it if it fails. A node that has joined or restarted since the previous
+   * round may have only the old key, so without the undo a retry could not reach that node.
    */
   private CompletableFuture<ClusterKeys> commit(Kind kind) {
     return round(kind, NO_KEY)
@@ -159,8 +159,9 @@ public final class Call {
 
   /**
    * Adds to {@code obstacles} the reasons in one member's report why the key change cannot
-   * continue. A failed ("missing") member that the user has not dismissed blocks the change even if
-   * only a peer reports it, because this node may have started after that failure.
+   * continue. A failed ("missing") member that the user has not declared gone for good
+   * ("dismissed") blocks the change even if only a peer reports it, because this node may have
+   * started after that failure.
    */
   private void addObstacles(String member, Report report, Map<String, String> obstacles) {
     if (!report.obstacle().isEmpty()) {

@@ -51,8 +51,8 @@ public final class KeyHolder {
   private transient List<byte[]> keysAtClaim = List.of();
 
   /**
-   * The keyring as the last step left it. If anything else has changed the keyring since, the
-   * remaining steps of that rotation or removal are refused.
+   * The keyring as the latest step of a key rotation or removal left it. If anything else has
+   * changed the keyring since, the remaining steps of that rotation or removal are refused.
    */
   private Keyring.@Nullable Snapshot expected;
 

@@ -32,7 +32,10 @@ final class Newcomers implements KeyHandover {
     this.store = store;
   }
 
-  /** Records the key that a step has made primary or removed on this member. */
+  /**
+   * Records the key that a step of a key rotation or removal has made primary or removed on this
+   * member.
+   */
   void took(Step step) {
     if (step.kind() == Step.Kind.USE) {
       agreed.add(step.fingerprint());
@@ -59,8 +62,9 @@ final class Newcomers implements KeyHandover {
       int held = ring.size();
       ring.add(key);
       if (ring.size() == held) {
-        // The keyring already has the key, perhaps because another member handed it over first.
-        // Report success only if a rotation or such a hand-over has made it the primary key.
+        // The keyring already has the key, perhaps because another member sent it first. Report
+        // success only if it is in "agreed": the keys that became primary here through a key
+        // rotation or through this method.
         return agreed.contains(fingerprint);
       }
       ring.use(key);

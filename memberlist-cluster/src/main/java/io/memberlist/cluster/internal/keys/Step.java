@@ -23,7 +23,10 @@ public record Step(Kind kind, Map<String, Long> tickets, String fingerprint, byt
       new RequestType<>(
           "step", Wire.codec(Step::write, Step::read), Wire.codec(Report::write, Report::read));
 
-  /** The action of a step. The constants are sent by name, so they must not be renamed. */
+  /**
+   * What a member does in one step of a key rotation or removal. The constants are sent by name, so
+   * they must not be renamed.
+   */
   enum Kind {
     CLAIM,
     INSTALL,
@@ -33,7 +36,10 @@ public record Step(Kind kind, Map<String, Long> tickets, String fingerprint, byt
      */
     DRAIN,
     REMOVE,
-    /** Reverts a {@code USE} or {@code REMOVE} that not all members have confirmed. */
+    /**
+     * Reverts a change of the primary key ({@code USE}) or the removal of a key ({@code REMOVE})
+     * that not all members have confirmed.
+     */
     UNDO
   }
 

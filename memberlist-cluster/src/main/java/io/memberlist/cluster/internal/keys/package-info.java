@@ -5,9 +5,9 @@
  * <p>A <i>call</i> is one rotation or removal. It has three rounds, and each needs the answers of
  * all members. In the first, the <i>claim</i>, each member issues a random <i>ticket</i>, which
  * invalidates its earlier tickets. The second round prepares the change, and the third makes it.
- * Both need the ticket. A call that has passed the second round has therefore held all valid
- * tickets at one moment, and delayed requests of earlier calls cannot change the keys that it has
- * seen.
+ * Both need the ticket. A call that has passed the second round has therefore held every member's
+ * newest ticket at one moment, and delayed requests of earlier calls cannot change the keys that it
+ * has seen.
  *
  * <p>Other terms:
  *

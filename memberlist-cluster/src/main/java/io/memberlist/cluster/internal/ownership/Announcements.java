@@ -31,15 +31,15 @@ import org.jspecify.annotations.Nullable;
 final class Announcements {
 
   /**
-   * How long after its last announcement a peer is remembered while it is not in the member list. A
-   * message can arrive before its sender appears in that list.
+   * How long after its last state message a peer is remembered while it is not in the member list.
+   * A message can arrive before its sender appears in that list.
    */
   private static final long UNLISTED_NANOS = SECONDS.toNanos(60);
 
   /**
-   * How many more peers are remembered than the member list has entries. At the limit, messages
-   * from unknown senders are dropped. If such a sender may run a tracked application, it is asked
-   * for its state once it appears in the member list.
+   * The number of remembered peers may exceed the size of the member list by this much. At the
+   * limit, messages from unknown senders are dropped. If such a sender may run an application whose
+   * key owners this node tracks, it is asked for its state once it appears in the member list.
    */
   private static final int MOST_UNLISTED = 1024;
 
@@ -82,9 +82,9 @@ final class Announcements {
   }
 
   /**
-   * Reads the member list, and marks the peers that are new or may have restarted, so that the next
-   * {@code send} asks for their state if they may run a tracked application or already exchange
-   * state with this node.
+   * Reads the member list, and marks the peers that are new or may have restarted. The next {@code
+   * send} asks such a peer for its key-ownership state if the two already exchange that state, or
+   * if the peer may run an application whose key owners this node tracks.
    */
   void readMembers() {
     var members = new TreeMap<String, Node>();
@@ -93,7 +93,7 @@ final class Announcements {
     local = members.remove(node.config().name());
     if (local != null && before != null && local.incarnation() != before.incarnation()) {
       // This node's incarnation number rises when it refutes a rumor of its failure. Peers may have
-      // declared it dead and stopped sending it their state, so ask them all for that again.
+      // declared it dead and stopped sending it their key-ownership state, so ask all for it again.
       askAll();
     }
     members.keySet().forEach(name -> peers.computeIfAbsent(name, key -> new Peer()));
@@ -158,8 +158,9 @@ final class Announcements {
       return;
     }
     if (peer.said != null && !peer.refusedOnce) {
-      // The peer refused a message as if its channel were closed, yet it has sent its state on that
-      // channel. The refusal may date from before it opened the channel, so retry once.
+      // The peer refused a message as if it did not have this channel open, yet this node has heard
+      // from it on this channel. The refusal may date from before it opened the channel, so retry
+      // once.
       peer.refusedOnce = true;
       askAgain(name);
     } else {
@@ -170,8 +171,9 @@ final class Announcements {
   }
 
   /**
-   * Sends this node's state, {@code own}, to two groups: the peers whose state it needs, with a
-   * request to reply, and the peers that already exchange state with it but lack this version.
+   * Sends this node's key-ownership state, {@code own}, to two groups: the peers whose state it
+   * needs, with a request to reply, and the peers that already exchange state with it but have not
+   * been sent its latest.
    */
   void send(Announcement own, Collection<String> applications) {
     var brief = own.withoutRoster();
@@ -198,8 +200,8 @@ final class Announcements {
   }
 
   /**
-   * Sends this node's final state to the peers that exchange state with it, or have been asked to.
-   * Thread-safe.
+   * Sends {@code own}, this node's last key-ownership state before it closes the channel, to the
+   * peers that exchange such state with it or have been asked for theirs. Thread-safe.
    */
   void sayGoodbye(Announcement own) {
     send(audience, own, Announcement.TELL);
@@ -222,7 +224,7 @@ final class Announcements {
 
   /**
    * Returns the members that may run the application and have not yet answered this node's request
-   * to announce their state.
+   * to say whether they are ready to own keys.
    */
   List<String> awaited(String application) {
     return members(peer -> peer.awaited).stream()
@@ -236,8 +238,8 @@ final class Announcements {
   }
 
   /**
-   * Returns the ready instances of an application that divide shards among a different set of
-   * instances than {@code own}, grouped by the set that they have announced.
+   * Returns an application's instances that are ready to own shards but divide them among a
+   * different set of instances than {@code own}, grouped by the set that they have announced.
    */
   Map<ShardAssignment, Set<String>> dissenting(String application, ShardAssignment own) {
     var dissent = new HashMap<ShardAssignment, Set<String>>();
@@ -255,7 +257,10 @@ final class Announcements {
     return dissent;
   }
 
-  /** Returns the shard sets of the other ready instances of an application, by instance name. */
+  /**
+   * Returns the named sets of shards that an application's other instances use, by instance name.
+   * Only instances that are ready to own shards are included.
+   */
   Map<String, List<ShardSet>> shardsOfReady(String application) {
     var shards = new TreeMap<String, List<ShardSet>>();
     peers.forEach(
@@ -268,7 +273,10 @@ final class Announcements {
     return shards;
   }
 
-  /** Returns the other members whose announcement matches, sorted by name. */
+  /**
+   * Returns the other members whose last state message ({@code said}) matches {@code filter},
+   * sorted by name.
+   */
   List<Node> thatSaid(Predicate<Announcement> filter) {
     return members(peer -> peer.said != null && filter.test(peer.said));
   }

@@ -42,8 +42,9 @@ final class Announcer {
   }
 
   /**
-   * Resets the rate limit under which the set of instances announced to peers may change only once
-   * per tick (200 ms). Returns whether the limit has held back a change that must now be sent.
+   * Begins a new 200 ms period of the rate limit: the set of instances that share the shards, as
+   * sent to peers, may change only once per period. Returns whether the limit has held back a
+   * change that must now be sent.
    */
   boolean tick() {
     renewed = false;

@@ -14,8 +14,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 
 /**
- * This node's view of one application: its ready instances, and the shard sets that local callers
- * have requested for it.
+ * This node's view of one application: its instances that are ready to own keys, and the named sets
+ * of shards that local callers have requested for it.
  */
 final class ApplicationOwners implements Owners {
 
@@ -40,7 +40,7 @@ final class ApplicationOwners implements Owners {
     this.shardsAdded = shardsAdded;
   }
 
-  /** Replaces the instances, which must be sorted by name. */
+  /** Sets the instances among which keys and shards are divided. They must be sorted by name. */
   void update(List<Node> instances) {
     var names = instances.stream().map(Node::name).toList();
     var division = view.division;

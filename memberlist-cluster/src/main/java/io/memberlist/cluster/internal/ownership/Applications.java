@@ -85,7 +85,8 @@ final class Applications {
   }
 
   /**
-   * Rebuilds each tracked application's list of ready instances from the peers' announcements.
+   * Rebuilds each tracked application's list of the instances that are ready to own keys, from the
+   * state that each peer last sent.
    *
    * @param local the local member if it announces itself as ready, otherwise null
    */

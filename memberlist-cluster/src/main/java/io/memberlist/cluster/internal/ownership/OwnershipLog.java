@@ -21,8 +21,9 @@ final class OwnershipLog {
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.cluster.ownership");
 
   /**
-   * How long an instance that has just become ready may lack a majority before a warning is logged.
-   * It is normal for the first instances of an application to lack one for a while.
+   * How long an instance that has just become ready to own keys may reach fewer than {@code
+   * minMembers} instances before a warning is logged. That is normal for a while for the first
+   * instances of an application to start.
    */
   private static final long START_NANOS = Duration.ofSeconds(30).toNanos();
 
@@ -80,8 +81,8 @@ final class OwnershipLog {
   }
 
   /**
-   * Records the conflict of shard counts that keeps this instance from being ready, or null if
-   * there is none. Logs a warning when the wait begins.
+   * Records the disagreement with a peer on the number of shards that makes this instance wait and
+   * own nothing, or null if there is none. Logs a warning when the wait begins.
    */
   void waiting(@Nullable Conflict conflict) {
     if (conflict != null && awaited == null) {

@@ -20,8 +20,9 @@ import java.util.function.Supplier;
 
 /**
  * Decides which keys and shards the local instance owns. Before it owns any, the instance discovers
- * the other instances, announces that it is ready, has each of them confirm that, and waits for the
- * takeover delay. It gives up everything as soon as a precondition no longer holds.
+ * the other instances, tells them that it is ready to own keys, has each of them confirm that, and
+ * waits for a delay in which the previous owners can give the keys up. It gives up everything as
+ * soon as a precondition no longer holds.
  *
  * <p>The methods down to {@link #close} are thread-safe. Call the others only from the callbacks
  * and tasks of the channel, which run one at a time.
@@ -98,9 +99,9 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
    * timer has detected the pause.
    */
   Share share() {
-    // Read the quorum first. After a process pause, isGood() turns true again only once
-    // this.decision has been recomputed, so this order never returns keys from before the pause,
-    // which another instance may have taken over.
+    // Call isGood() before reading decision, the cached ownership. After a process pause, isGood()
+    // turns true again only once decision has been recomputed, so this order never returns keys
+    // from before the pause, which another instance may have taken over.
     boolean good = quorum.isGood();
     var latest = decision;
     return good && isInForce(latest) ? latest.share : Share.NOTHING;
@@ -130,7 +131,8 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
     }
     boolean untold = !decision.share.isEmpty() || notifier.isDue();
     if (!value && !closed && !channel.isRunning() && untold) {
-      // A failed node runs no more tasks, so tell the listener of the lost keys on this thread.
+      // The local node has failed and runs no more tasks, so use this thread to tell the
+      // application's listener that this instance no longer owns any keys.
       decision = Decision.NONE;
       notifier.deliverNow();
     }
@@ -274,8 +276,9 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
   }
 
   private Status statusWith(Share share, boolean willing) {
-    // Check the channel too: if another thread has closed it, the quorum check fails as after a
-    // process pause and leaves the share empty, which would wrongly yield TAKING_OVER below.
+    // Check the channel too: if another thread has closed it, the quorum check fails, so share (the
+    // keys and shards owned here) is empty. The last line would mistake that for TAKING_OVER, the
+    // wait before this instance owns its keys.
     if (!willing || !channel.isRunning()) {
       return Status.NOT_READY;
     }
@@ -291,9 +294,10 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
   }
 
   /**
-   * Returns whether to give {@code caller} the confirmation that it awaits before it takes over
-   * keys. It gets that only once the state that it announced has been processed against the current
-   * member list, because by then this instance has given up those keys.
+   * Returns whether to confirm to the peer {@code caller} that this instance knows it, which the
+   * peer awaits before it takes over keys. This instance confirms only once it has recomputed the
+   * owners from the peer's state message and the current member list, because by then it has given
+   * up the keys that move to the peer.
    */
   @Override
   public boolean acknowledges(String caller) {

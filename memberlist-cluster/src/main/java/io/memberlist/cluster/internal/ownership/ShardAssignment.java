@@ -120,8 +120,8 @@ final class ShardAssignment {
   }
 
   /**
-   * Compares only the sums of the instance hashes. This has to be fast, because every received
-   * announcement causes one comparison per peer.
+   * Compares only {@code digest}, the sum of the hashes of the instances' names. This has to be
+   * fast, because every state message received from a peer causes one comparison per peer.
    */
   @Override
   public boolean equals(@Nullable Object other) {

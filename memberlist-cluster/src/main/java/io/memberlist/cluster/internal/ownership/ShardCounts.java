@@ -25,7 +25,8 @@ final class ShardCounts {
   record Conflict(ShardSet own, int otherCount, String instance) {}
 
   /**
-   * The shard sets of the other ready instances, each mapped to the name of one instance using it.
+   * The shard sets of the other instances that are ready to own shards, each mapped to the name of
+   * one instance using it.
    */
   private volatile Map<ShardSet, String> others = Map.of();
 
@@ -39,9 +40,9 @@ final class ShardCounts {
   private long conflictSince;
 
   /**
-   * Records the shard sets of the other ready instances, and looks for one that has the name of a
-   * local set but a different number of shards. Returns whether that conflict has appeared, changed
-   * or ended.
+   * Records the shard sets of the other instances that are ready to own shards, and looks for a set
+   * that has the name of a local set but a different number of shards. Returns whether that
+   * conflict has appeared, changed or ended.
    */
   boolean update(List<ShardSet> own, Map<String, List<ShardSet>> byInstance, long now) {
     var sets = new HashMap<ShardSet, String>();
@@ -70,8 +71,8 @@ final class ShardCounts {
   /**
    * Returns whether this instance must own nothing for now, because a peer disagrees on the number
    * of shards in a set. If both have already {@code announced} that they are ready to own shards,
-   * they use different time-outs so that only one backs off: the one that has not owned the shards
-   * yet or, if that is a tie, the one with the higher number.
+   * they tolerate the conflict for different times, so that only one backs off: the one that has
+   * not owned the shards yet or, if that is a tie, the one with the higher number of shards.
    */
   boolean mustWait(boolean announced, long now) {
     if (conflict == null) {

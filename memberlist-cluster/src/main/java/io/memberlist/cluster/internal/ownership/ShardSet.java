@@ -7,7 +7,7 @@ record ShardSet(String name, int count) {
 
   /**
    * The maximum number of shard sets. Their number and the length of their names are limited
-   * because every announcement to a peer lists them all.
+   * because every state message that an instance sends to its peers lists them all.
    */
   static final int MOST_SETS = 100;
 

@@ -31,12 +31,12 @@ final class Takeover {
   }
 
   /**
-   * Switches to a new assignment of keys and shards, and returns what this instance owns now: newly
-   * assigned ones count only after {@code delay}. The same object is returned until the assignment
-   * or {@code dissent} changes, or a delay ends.
+   * Switches to a new assignment of keys and shards, and returns what this instance owns now: it
+   * owns newly assigned ones only after {@code delay}. It returns the same {@link Share} object
+   * until the assignment or {@code dissent} changes, or a delay ends.
    *
    * @param dissent the peers that divide shards among a different set of instances, grouped by that
-   *     set; a shard that such a peer assigns to itself is left to it
+   *     set; this instance does not take a shard that such a peer assigns to itself
    * @param lag how long it may take until the peers are told of the assignment; added to the delay
    */
   Share update(

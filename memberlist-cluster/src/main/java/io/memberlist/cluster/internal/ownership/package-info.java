@@ -18,9 +18,11 @@
  *   <li><i>takeover delay</i>: how long an instance waits before it owns a newly assigned key or
  *       shard.
  *   <li><i>conflict</i>: two instances use different counts for a shard set of the same name.
- *   <li><i>withdrawal</i>: an instance stops being ready.
- *   <li><i>tick</i>, <i>pause</i>, <i>confirmation</i> and <i>majority</i>: as in the package
- *       {@code standing}.
+ *   <li><i>withdrawal</i>: an instance stops being ready to own keys.
+ *   <li><i>tick</i>: one firing of a 200 ms timer.
+ *   <li><i>pause</i>: a stall of 800 ms or more, as in a long garbage collection.
+ *   <li><i>confirmation</i>: a peer's answer that it knows this instance.
+ *   <li><i>majority</i>: at least {@code minMembers} instances, including the local one.
  * </ul>
  */
 @NullMarked

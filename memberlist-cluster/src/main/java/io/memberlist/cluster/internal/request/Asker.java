@@ -226,8 +226,9 @@ final class Asker {
   }
 
   /**
-   * Completes the request's future, at most once. The request counts as open until this point, so
-   * the limit on open requests also bounds the queue of completions.
+   * Completes the request's future, at most once. The request counts against the limit on
+   * outstanding requests until this point, so that limit also bounds the queue of tasks waiting to
+   * call this method.
    */
   private <A> void complete(OpenRequest<A> request) {
     if (!remove(request)) {

@@ -156,8 +156,8 @@ final class Responder {
               : tracing.answering(call.question.type(), call.trace, code);
       var stage = answer.toCompletableFuture();
       if (!stage.isDone()) {
-        // Release the request eventually, so that a stage that never completes does not count
-        // against the limits for ever.
+        // Release the request eventually, so that a handler's stage that never completes does not
+        // count for ever against the limits on the number and size of unanswered requests.
         var timer = channel.schedule(RequestLimits.MAX_TIMEOUT, () -> release(call));
         stage.whenComplete((value, e) -> timer.cancel());
       }

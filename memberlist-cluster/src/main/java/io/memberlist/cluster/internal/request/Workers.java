@@ -80,8 +80,8 @@ final class Workers {
   }
 
   /**
-   * Runs a task regardless of the concurrency limit, because the busy workers may all be waiting
-   * for this task.
+   * Runs a task regardless of the concurrency limit, because the running tasks may all be waiting
+   * for this one, for example for a future that it completes.
    */
   void executeAtOnce(Runnable task) {
     Turn turn;

@@ -50,8 +50,9 @@ public final class RunRequests implements ChannelHandler, NodeWatcher {
   private static final Duration SILENCE = Duration.ofSeconds(30);
 
   /**
-   * How long to keep waiting for an answer after its sender has dropped out of the member list. The
-   * gossip about a leave can arrive before the instance's last messages.
+   * How long to keep waiting for the answer of an instance that was asked to run a job and has
+   * dropped out of the member list. The gossip that it has left can arrive before its last
+   * messages.
    */
   private static final Duration LAST_MESSAGES = Duration.ofSeconds(1);
 

@@ -12,15 +12,16 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Asks the other instances to confirm that this instance is in their member lists, repeats that
- * request on every tick while it waits, and decides when the wait is over.
+ * request every 200 ms while it waits, and decides when the wait is over.
  */
 final class Confirmation {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.cluster");
 
   /**
-   * How long to wait for the answer of a suspected instance. Suspects are not skipped at once,
-   * because a node that resumes after a pause may wrongly suspect the member that it was probing.
+   * How long to wait for an instance that is suspected of having failed to confirm that it lists
+   * this one as a member. Suspects are not skipped at once, because a node that resumes after a
+   * process pause may wrongly suspect the member that it was probing.
    */
   private static final long SUSPECT_NANOS = SECONDS.toNanos(2);
 
@@ -68,8 +69,8 @@ final class Confirmation {
       return true;
     }
     long waited = now - since;
-    // This runs for every message, so the stream is kept lazy: the lookups in the member list stop
-    // at the first instance that must still be waited for.
+    // This runs for every message, so the stream is kept lazy: the member-list lookups in
+    // heartbeat.is() stop at the first instance whose answer must still be waited for.
     var awaited =
         unconfirmed().stream()
             .filter(name -> waited < SUSPECT_NANOS || !heartbeat.is(name, NodeState.SUSPECT));
@@ -78,9 +79,10 @@ final class Confirmation {
   }
 
   /**
-   * Returns whether an awaited instance still answers, after the time-out, that it does not know
-   * this one. The wait then continues, because that instance may have taken over this one's work.
-   * Instances that do not answer at all are given up on. Either case logs one warning.
+   * Returns whether one of {@code awaited} still answers no, after the time-out, when asked whether
+   * it lists this instance as a member. The wait for a yes then continues, because that instance
+   * may have taken over this one's work. Instances that do not answer at all are given up on.
+   * Either case logs one warning.
    */
   private boolean isDenied(Stream<String> awaited, long now) {
     Predicate<String> denies = name -> heartbeat.hasAnswered(name, now - PATIENCE_NANOS);

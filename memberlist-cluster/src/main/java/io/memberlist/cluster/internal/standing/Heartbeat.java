@@ -70,7 +70,10 @@ final class Heartbeat {
     return user.instances();
   }
 
-  /** Returns the other instances, except those known not to have the channel open. */
+  /**
+   * Returns the instances to poll: all others, except those known to be unable to answer ({@code
+   * mute}) because they do not have the channel open.
+   */
   List<String> callable() {
     return instances().stream().filter(name -> !mute.containsKey(name)).toList();
   }

@@ -93,7 +93,8 @@ final class Majority {
     nextCalledAt = now;
     // Normally only the next instance by name is polled. Poll all if the last one polled did not
     // confirm this instance's membership. Do so too while any instance is mute (does not have the
-    // channel open): it is never polled, so only a full count notices when it is gone.
+    // channel open): it is never polled, so only recounting all reachable instances, as count()
+    // does, notices when it is gone.
     if (!counting && (silent || heartbeat.hasMute())) {
       count(now);
       alarmDue = silent;

@@ -21,8 +21,8 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class QuorumGuard {
 
   /**
-   * The feature that uses the guard: the coordinator election or key ownership. Calls to it are
-   * serialized with the channel's handler.
+   * The feature that uses the guard: the coordinator election or key ownership. The guard calls it
+   * only from the channel's callbacks and tasks, which run one at a time.
    */
   public interface User {
 
@@ -30,8 +30,8 @@ public final class QuorumGuard {
     Collection<String> instances();
 
     /**
-     * Returns whether to confirm to {@code caller}, a peer in the member list, that this instance
-     * knows it. A peer that needs the confirmation keeps asking until it gets it. Messages that
+     * Returns whether to answer yes when {@code caller}, a peer in the member list, asks "do you
+     * list me as a member?". A peer that needs a yes keeps asking until it gets it. Messages that
      * this method sends on the channel reach the peer before the answer.
      */
     default boolean acknowledges(String caller) {
@@ -55,9 +55,9 @@ public final class QuorumGuard {
   public static final Duration TICK = Duration.ofMillis(200);
 
   /**
-   * If the guard has not run for this long despite its timer, the process is considered to have
-   * been paused. The value is below the default delay of 1 s after which another instance takes
-   * over a key.
+   * If this class has not run for this long despite its timer, the process is considered to have
+   * been paused, as by a garbage collection. The value is below the default delay of 1 s after
+   * which another instance takes over the ownership of a key.
    */
   private static final long PAUSE_NANOS = Duration.ofMillis(800).toNanos();
 
@@ -87,12 +87,14 @@ public final class QuorumGuard {
   }
 
   /**
-   * Returns whether this instance may act: it has not just been paused, awaits no confirmation from
-   * other instances, and can reach a majority. Allocates nothing.
+   * Returns whether this instance may trust its member list: its process has not just been paused,
+   * it is not waiting for other instances to confirm that they list it as a member, and it can
+   * reach a majority. Allocates nothing.
    */
   public boolean isGood() {
-    // isAwake() must come first. After a pause, update() resets confirmed before it writes
-    // lastTick, so a thread that sees the new lastTick cannot see the stale confirmation.
+    // isAwake() must come first. After a process pause, update() sets confirmed to false before it
+    // makes isAwake() true again, so this order never reads confirmed's value from before the
+    // pause.
     return isAwake() && confirmed && inMajority;
   }
 
@@ -139,8 +141,8 @@ public final class QuorumGuard {
   }
 
   /**
-   * Asks the other instances to confirm again that they know this one, as after a process pause.
-   * {@link #isConfirmed} is false while their answers are awaited.
+   * Asks the other instances to confirm again that they list this one as a member, as after a
+   * process pause. {@link #isConfirmed} is false while their answers are awaited.
    */
   public void confirm() {
     confirmation.begin(channel.nanoTime());
@@ -153,8 +155,8 @@ public final class QuorumGuard {
   }
 
   /**
-   * Handles a message of the shared channel. Returns false if it is not one of the guard's
-   * messages, in which case the caller must handle it.
+   * Handles a message of the channel that this guard shares with its {@link User}. Returns false if
+   * it is not one of the guard's messages, in which case the caller must handle it.
    */
   public boolean received(String sender, byte[] message) {
     heartbeat.heardFrom(sender);
@@ -171,8 +173,9 @@ public final class QuorumGuard {
   }
 
   /**
-   * Records that a member cannot answer because it does not have the channel open. It then counts
-   * towards the majority for as long as it is alive and not suspected.
+   * Records that a member cannot answer this guard's reachability polls, because it does not have
+   * the channel open. It then counts towards the majority for as long as it is alive and not
+   * suspected.
    */
   public void refused(Node member) {
     heartbeat.refused(member);
