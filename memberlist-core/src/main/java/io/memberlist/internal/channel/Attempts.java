@@ -57,7 +57,8 @@ final class Attempts {
    */
   boolean isPlainAckOfRelay(Attempt attempt, Receipt receipt, long now) {
     // Compare by identity: only the constant means that the pinged node itself lacks channels. An
-    // equal value decoded from a forwarding member's answer means that the final receiver does.
+    // equal value decoded from a forwarding member's answer means that the final receiver lacks
+    // them.
     @SuppressWarnings("ReferenceEquality")
     boolean plainAck = receipt == Receipt.NO_CHANNELS;
     if (plainAck && attempt.relay != null && attempt.relay.identify(receipt, attempt.sentAt, now)) {

@@ -115,8 +115,8 @@ public final class ChannelSession {
   }
 
   /**
-   * Returns whether this node already tracks the incoming message stream (link) that another member
-   * has reported: one from the same run of the same sender, on the same channel.
+   * Returns whether this node already tracks the incoming message sequence (link) that another
+   * member has reported: one from the same run of the same sender, on the same channel.
    */
   boolean knows(LinkReport link) {
     var current = receiver;
@@ -138,7 +138,7 @@ public final class ChannelSession {
   }
 
   /**
-   * Returns whether an incoming message stream (link) from the sender will tell the channel's
+   * Returns whether an incoming message sequence (link) from the sender will tell the channel's
    * handler that the sender has failed or shut down, or recently did so.
    *
    * @param successor the id of the sender's new run if it has restarted, or else 0

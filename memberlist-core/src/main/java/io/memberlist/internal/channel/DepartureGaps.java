@@ -29,8 +29,8 @@ final class DepartureGaps {
 
   /**
    * Reports possible message loss from a member that was declared dead, or that left around a time
-   * when this node was paused or unreachable. Channels with an incoming message stream (link) from
-   * the member are skipped, as that stream reports its own losses. Call this after {@link
+   * when this node was paused or unreachable. Channels with an incoming message sequence (link)
+   * from the member are skipped, as that link reports its own losses. Call this after {@link
    * Receiver#memberChanged}.
    */
   static void report(Node member, ChannelSession session) {
@@ -51,7 +51,7 @@ final class DepartureGaps {
 
   /**
    * Reports possible message loss from a member that restarted while it or this node was paused or
-   * unreachable. A channel is skipped if its incoming message stream (link) from the old process
+   * unreachable. A channel is skipped if its incoming message sequence (link) from the old process
    * reports the loss itself.
    *
    * @param successor the id of the member's new run

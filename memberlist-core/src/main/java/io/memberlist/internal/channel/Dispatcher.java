@@ -162,8 +162,9 @@ final class Dispatcher implements Transmitter.Context {
   }
 
   /**
-   * Returns when to tell the receiver that this message stream (link) is idle, or {@code NOT_DUE}.
-   * Without that notice, the receiver would treat the silence as a failure and report message loss.
+   * Returns when to tell the receiver that this message sequence (link) is idle, or {@code
+   * NOT_DUE}. Without that notice, the receiver would treat the silence as a failure and report
+   * message loss.
    */
   private static long restAt(Link link) {
     boolean willRest = link.peerSession != 0 && link.isInUse() && link.announced == Activity.ACTIVE;

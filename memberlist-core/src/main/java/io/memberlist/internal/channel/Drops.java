@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Counts and logs the outgoing messages that are dropped before their receiver has acknowledged
- * them. The {@link Sender}'s lock guards it.
+ * Counts and logs the outgoing messages that are dropped unacknowledged because of the sender's
+ * limits on size and age. It also logs those dropped at shutdown. The {@link Sender}'s lock guards
+ * it.
  */
 final class Drops {
 

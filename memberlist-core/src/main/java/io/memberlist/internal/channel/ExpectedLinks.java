@@ -17,8 +17,9 @@ import java.util.concurrent.TimeUnit;
 final class ExpectedLinks {
 
   /**
-   * The maximum number of message streams (links) that other members have announced and whose first
-   * data this node still awaits. For any further one, possible message loss is reported at once.
+   * The maximum number of message sequences (links) that other members have announced and whose
+   * first data this node still awaits. For any further one, possible message loss is reported at
+   * once.
    */
   static final int MAX_LINKS = 1024;
 

@@ -16,7 +16,7 @@ import java.util.List;
  */
 public sealed interface Frame {
 
-  /** The largest byte offset in a stream of messages. Adding a length to it cannot overflow. */
+  /** The largest byte offset in a message sequence. Adding a length to it cannot overflow. */
   long MAX_OFFSET = Long.MAX_VALUE / 2;
 
   /** Tells the receiver whether to expect more messages after those sent so far. */
@@ -32,11 +32,11 @@ public sealed interface Frame {
   /** What the receiver did with a data frame. */
   enum Status {
     ACCEPTED,
-    /** The receiver has no room, and keeps no bytes from stream offset {@link Receipt#next} on. */
+    /** The receiver has no room, so the unacknowledged bytes must be sent again later. */
     BUSY,
     /**
-     * The channel is not open on the receiver, which has skipped all bytes before stream offset
-     * {@link Receipt#next}.
+     * The channel is not open on the receiver, which has skipped all bytes before offset {@link
+     * Receipt#next}.
      */
     NOT_OPEN,
     /**
@@ -47,13 +47,13 @@ public sealed interface Frame {
   }
 
   /**
-   * A part of the byte stream (link) from one sender to one receiver on one channel. Without a
+   * A part of the message sequence (link) from one sender to one receiver on one channel. Without a
    * channel name, it only asks for the peer's session id, which changes at every start of a node.
    *
    * @param session the id of the sender's session
    * @param peerSession the receiver's session id as the sender knows it; a receiver with another id
    *     ignores the data
-   * @param confirmed the offset up to which the receiver has acknowledged the stream
+   * @param confirmed the byte offset up to which the receiver has acknowledged the sequence
    * @param first the offset of the oldest message that the sender still has
    * @param end the offset after the sender's newest message
    * @param offset where the payload begins
@@ -128,9 +128,9 @@ public sealed interface Frame {
    *
    * @param session the receiver's session id, which changes at every start
    * @param uptime the nanoseconds since that start
-   * @param link the id of the link (byte stream) that the data frame belongs to, or 0 if the
+   * @param link the id of the link (message sequence) that the data frame belongs to, or 0 if the
    *     receiver ignored that frame
-   * @param next the offset in that stream up to which the receiver needs nothing more
+   * @param next the byte offset in that sequence up to which the receiver needs nothing more
    */
   record Receipt(Status status, long session, long uptime, long link, long next) implements Frame {
 

@@ -23,7 +23,7 @@ final class InboundLink {
   long heardAt;
 
   /**
-   * Whether the sender seems to have restarted since it began this message stream. A node gets a
+   * Whether the sender seems to have restarted since it began this message sequence. A node gets a
    * new session id at every start, and the sender's latest answer to a ping had one other than
    * {@link #senderSession}.
    */
@@ -31,7 +31,7 @@ final class InboundLink {
 
   /**
    * The channels that the sender's previous process had left open, if the start of this message
-   * stream revealed that the sender had restarted. This node's handlers for those channels were
+   * sequence revealed that the sender had restarted. This node's handlers for those channels were
    * told of possible message loss then, and need no second report.
    */
   List<String> endedChannels = List.of();
@@ -43,7 +43,7 @@ final class InboundLink {
   int quietTicks;
 
   /**
-   * When the sender closed this message stream or was reported as failed. It is reset to {@code
+   * When the sender closed this message sequence or was reported as failed. It is reset to {@code
    * NEVER} when the sender announces itself as alive, or sends again after the reported failure.
    */
   long endedAt = Link.NEVER;
@@ -134,8 +134,8 @@ final class InboundLink {
   }
 
   /**
-   * Returns whether this message stream is neither closed nor its sender reported as failed. If the
-   * sender disappears in this state, messages may have been lost.
+   * Returns whether this message sequence is neither closed nor its sender reported as failed. If
+   * the sender disappears in this state, messages may have been lost.
    */
   boolean isOpenEnded() {
     return activity != Activity.CLOSED && !failureReported;
@@ -159,7 +159,7 @@ final class InboundLink {
     reassembly.release();
   }
 
-  /** Closes this incoming message stream and frees its buffers, without notifying a handler. */
+  /** Closes this incoming message sequence and frees its buffers, without notifying a handler. */
   void abandon() {
     skippedWhileNotOpen |= end > next();
     activity = Activity.CLOSED;

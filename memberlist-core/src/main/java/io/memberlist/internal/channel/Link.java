@@ -9,15 +9,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outgoing messages of one channel that one peer has yet to acknowledge, as a stream of
- * numbered bytes. Dropped messages leave a hole before {@link #first}, the offset of the oldest
- * queued byte, which is how the receiver learns of their loss.
+ * The send queue for one peer and channel: the part of their message sequence that the peer has yet
+ * to acknowledge, as numbered bytes. Dropped messages leave a hole before {@link #first}, the
+ * offset of the oldest queued byte, which is how the receiver learns of their loss.
  */
 final class Link {
 
   /**
-   * The offset at which the byte stream to the peer starts if earlier messages were lost. The
-   * receiver reports message loss (a gap) if the first offset is not 0.
+   * The byte offset at which the message sequence to the peer starts if earlier messages were lost.
+   * The receiver reports message loss (a gap) if the first offset is not 0.
    */
   private static final long OFFSET_AFTER_GAP = 1;
 
@@ -30,8 +30,8 @@ final class Link {
   private final ArrayDeque<Chunk> chunks = new ArrayDeque<>(2);
 
   /**
-   * The random id of this byte stream to the peer. When the peer restarts, a new id is drawn and
-   * the byte offsets start over.
+   * The random id of this message sequence to the peer. When the peer restarts, a new id is drawn
+   * and the byte offsets start over.
    */
   long id;
 
@@ -56,7 +56,7 @@ final class Link {
 
   long lastMessageAt;
 
-  /** The state of this message stream (active, idle or closed) that the peer has acknowledged. */
+  /** The state of this message sequence (active, idle or closed) that the peer has acknowledged. */
   Activity announced = Activity.ACTIVE;
 
   SendWindow sendWindow = new SendWindow();
@@ -80,7 +80,7 @@ final class Link {
 
   /**
    * Whether the peer has yet to acknowledge something: messages, a notice that messages were
-   * dropped, or a notice that this node has paused or finished sending on the channel.
+   * dropped, or a notice that this node is idle or has finished sending on the channel.
    */
   boolean unsettled;
 
@@ -144,10 +144,10 @@ final class Link {
   }
 
   /**
-   * Resets the byte stream for a peer that has restarted or answered for the first time. The peer
-   * gets the messages sent since its start, and is told if some of them are gone. Its start time is
-   * known only to within a round trip, so messages from that interval are dropped if the peer may
-   * have received them before the restart.
+   * Resets the message sequence for a peer that has restarted or answered for the first time. The
+   * peer gets the messages sent since its start, and is told if some of them are gone. Its start
+   * time is known only to within a round trip, so messages from that interval are dropped if the
+   * peer may have received them before the restart.
    */
   void bind(long newId) {
     for (var chunk = oldest(); chunk != null; chunk = oldest()) {
@@ -173,7 +173,7 @@ final class Link {
 
   /**
    * Returns whether there has been anything to send, or a third member may have told the peer to
-   * expect messages. Only then must the peer be told when this node pauses or finishes sending.
+   * expect messages. Only then must the peer be told when this node is idle or stops sending.
    */
   boolean isInUse() {
     return end > 0 || expected;

@@ -194,7 +194,7 @@ final class LossReporter {
   /**
    * Tells the channel's handler that messages from the reported sender may have been lost. Does
    * nothing if this node started after the last of them, has told the handler before, or already
-   * tracks that sender's message stream and so detects losses directly.
+   * tracks that sender's message sequence and so detects losses directly.
    */
   private void missed(LinkReport link, String reason) {
     var handlerQueue = session.handlerQueues.get(link.channel());

@@ -89,8 +89,8 @@ final class Peer {
   long helloAt = Long.MAX_VALUE;
 
   /**
-   * When this node last suspected that the peer had restarted, and decided to ask it. It is reset
-   * to {@code NEVER} once the peer answers a ping that was sent at that time or later.
+   * When this node last decided to check whether the peer has restarted. It is reset to {@code
+   * NEVER} once the peer answers a ping that was sent at that time or later.
    */
   long doubtedAt = Link.NEVER;
 
@@ -119,9 +119,9 @@ final class Peer {
   private long newsAt = Link.NEVER;
 
   /**
-   * When an answer to a ping was ignored because it took too long to tell, from the uptime in it,
-   * when the peer started. It is reset to {@code Long.MAX_VALUE} when an answer is accepted, or a
-   * ping sent since then is answered.
+   * When an answer to a ping was ignored because its round trip was too long to compute the peer's
+   * start time from the uptime in it. It is reset to {@code Long.MAX_VALUE} when an answer is
+   * accepted, or a ping sent since then is answered.
    */
   private long ignoredAt = Long.MAX_VALUE;
 
@@ -226,15 +226,15 @@ final class Peer {
   /**
    * Updates the peer's session id (new at each start), start time and support for channels from its
    * answer to a ping. Returns true if the caller must act on it: the id is new, the support has
-   * been determined, or a suspected restart is confirmed or ruled out. Outdated or too slow answers
+   * been determined, or a possible restart is confirmed or ruled out. Outdated or too slow answers
    * return false.
    */
   boolean identify(Receipt receipt, long sentAt, long now) {
     boolean plain = receipt.status() == Status.NO_CHANNELS;
     boolean sameSession = !plain && receipt.session() == session;
     if (!sameSession && sentAt < answeredAt) {
-      // This ping was sent before the peer's current process was identified (answeredAt), so the
-      // answer may come from the process that ran before a restart.
+      // This ping was sent before the peer's current process was last identified (answeredAt), so
+      // the answer may come from the process that ran before a restart.
       return false;
     }
     long drift = receipt.uptime() / DRIFT_DIVISOR;

@@ -77,7 +77,10 @@ final class Pings {
     }
   }
 
-  /** Sends the frame over TCP on a worker thread. Yields the peer's answer, or null on failure. */
+  /**
+   * Sends the frame over TCP, and yields the peer's answer, or null on failure. Call this from a
+   * worker thread.
+   */
   CompletableFuture<@Nullable Receipt> sendStream(Node to, Frame frame, long connectTimeoutNanos) {
     return sendStream(to, frame, connectTimeoutNanos, () -> {});
   }

@@ -5,7 +5,10 @@ import java.nio.ByteBuffer;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the parts of a sender's byte stream, even if reordered or duplicated, into messages. */
+/**
+ * Turns the byte ranges (parts) that arrive from a sender, even if reordered or duplicated, into
+ * messages.
+ */
 final class Reassembly {
 
   /** How many bytes a sender's packets may run ahead of the first byte that the receiver lacks. */
@@ -14,7 +17,7 @@ final class Reassembly {
   /** The approximate memory overhead of buffering one out-of-order part, besides its payload. */
   private static final int PART_BYTES = 128;
 
-  /** Receives the stream's messages in order. */
+  /** Receives the reassembled messages in order. */
   interface Sink {
     void messages(Messages messages);
 
@@ -55,7 +58,9 @@ final class Reassembly {
     return next;
   }
 
-  /** Processes or buffers a part of the byte stream. Returns false if there is no room for it. */
+  /**
+   * Processes or buffers a range of the sender's bytes. Returns false if there is no room for it.
+   */
   boolean accept(long offset, ByteBuffer part, Sink sink) {
     if (!prefix.hasRemaining() && !beginMessage(part, sink)) {
       // There is still no memory for the next message. Refuse even an empty part, so that the
@@ -187,7 +192,7 @@ final class Reassembly {
     }
   }
 
-  /** Discards buffered data and skips ahead in the byte stream, to where a message begins. */
+  /** Discards buffered data and skips ahead to a byte offset where a message begins. */
   void skipTo(long offset) {
     release();
     prefix.clear();

@@ -20,9 +20,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives a node's channel messages, on one link (an ordered byte stream) per sender and channel.
- * It acknowledges data on the thread that received it, and reports possible message loss when a
- * sender goes away without having closed its link.
+ * Receives a node's channel messages, on one link (a message sequence) per sender and channel. It
+ * acknowledges data on the thread that received it, and reports possible message loss when a sender
+ * goes away without having closed its link.
  */
 final class Receiver {
 
@@ -44,9 +44,9 @@ final class Receiver {
   private static final int MAX_QUIET_TICKS = 40;
 
   /**
-   * The time-out (60 s) after which an idle sender counts as failed if it is not a known member. If
-   * the sender is alive and this node only missed its join, an exchange of member lists adds it
-   * within that time.
+   * The time-out (60 s) after which an idle sender counts as failed if it is not in the member
+   * table (all known nodes, even dead ones). If the sender is alive and this node only missed its
+   * join, an exchange of member tables adds it within that time.
    */
   private static final int MAX_QUIET_TICKS_IF_UNKNOWN = 240;
 
@@ -57,8 +57,8 @@ final class Receiver {
   private static final int MAX_QUIET_TICKS_AFTER_LEAVE = 7;
 
   /**
-   * For up to this long after a sender's byte stream on a channel has closed or failed, news that
-   * the sender is dead or has left is not reported as message loss: the channel's handler has
+   * For up to this long after a sender's message sequence on a channel has closed or failed, news
+   * that the sender is dead or has left is not reported as message loss: the channel's handler has
    * already been told that it stopped or failed. Later news is assumed to be about a new process
    * with the same name.
    */
@@ -71,14 +71,14 @@ final class Receiver {
   private final Map<Long, InboundLink> links = new LinkedHashMap<>();
 
   /**
-   * The incoming byte streams (links) by sender name: those opened since the sender's latest start,
-   * and those from before a restart that delayed data has reopened.
+   * The incoming message sequences (links) by sender name: those opened since the sender's latest
+   * start, and those from before a restart that delayed data has reopened.
    */
   private final Map<String, Set<InboundLink>> bySender = new HashMap<>();
 
   /**
-   * The incoming byte streams (links) that each timer tick checks for having been silent too long.
-   * The value is true if the sender has left the cluster.
+   * The incoming message sequences (links) that each timer tick checks for having been silent too
+   * long. The value is true if the sender has left the cluster.
    */
   private final Map<InboundLink, Boolean> awaited = new LinkedHashMap<>();
 
@@ -152,7 +152,7 @@ final class Receiver {
   }
 
   /**
-   * Registers a new or reopened incoming byte stream (link), and queues a check of whether its
+   * Registers a new or reopened incoming message sequence (link), and queues a check of whether its
    * sender has restarted. A stalled relay may have delivered the old process's data long after a
    * restart. Possible message loss must then be reported, and only asking the sender reveals that.
    */
@@ -194,9 +194,9 @@ final class Receiver {
   }
 
   /**
-   * Removes the incoming byte streams (links) that have been silent for a long time. Links that are
-   * still open are kept unless {@link #MAX_LINKS} is reached, so that a later failure of their
-   * sender is still reported.
+   * Removes the incoming message sequences (links) that have been silent for a long time. Links
+   * that are still open are kept unless {@link #MAX_LINKS} is reached, so that a later failure of
+   * their sender is still reported.
    */
   private void forgetIdleLinks(long now) {
     boolean full = links.size() >= MAX_LINKS;
@@ -223,9 +223,9 @@ final class Receiver {
   }
 
   /**
-   * Applies a member's new state to the byte streams (links) from it; they fail if it was declared
-   * dead. Returns true if the member announced itself as alive while it has an open link. The
-   * caller must then check for a restart, as the announcement may come from a new process.
+   * Applies a member's new state to the message sequences (links) from it; they fail if it was
+   * declared dead. Returns true if the member announced itself as alive while it has an open link.
+   * The caller must then check for a restart, as the announcement may come from a new process.
    */
   boolean memberChanged(Node node) {
     boolean inDoubt = false;
@@ -251,8 +251,8 @@ final class Receiver {
   }
 
   /**
-   * Returns whether this node has the incoming byte stream (link) that {@code other} describes: one
-   * on the same channel, from the same run (session) of the same sender.
+   * Returns whether this node has the incoming message sequence (link) that {@code other}
+   * describes: one on the same channel, from the same run (session) of the same sender.
    */
   synchronized boolean knows(LinkReport other) {
     return bySender.getOrDefault(other.sender(), Set.of()).stream()
@@ -261,8 +261,8 @@ final class Receiver {
   }
 
   /**
-   * Returns whether the sender has a byte stream (link) to this node on the channel that is open or
-   * has ended recently. Such a link tells the channel's handler of the sender's failure or
+   * Returns whether the sender has a message sequence (link) to this node on the channel that is
+   * open or has ended recently. Such a link tells the channel's handler of the sender's failure or
    * shutdown, so no other report is needed.
    *
    * @param successor the id of the sender's new process after a restart, or 0. A link from that
@@ -281,9 +281,9 @@ final class Receiver {
 
   /**
    * Handles a member's answer to a ping sent at {@code askedAt}. The answer holds the member's
-   * {@code current} session id, which changes at every start. An incoming byte stream (link) with
-   * another id dates from before a restart, so it fails at once. But if it has had traffic since
-   * the ping, the answer may be outdated, and the link is left to time out.
+   * {@code current} session id, which changes at every start. An incoming message sequence (link)
+   * with another id dates from before a restart, so it fails at once. But if it has had traffic
+   * since the ping, the answer may be outdated, and the link is left to time out.
    */
   void sessionAnswered(String name, long current, long askedAt) {
     synchronized (this) {
@@ -335,9 +335,9 @@ final class Receiver {
   }
 
   /**
-   * Returns whether the sender of this byte stream (link) has restarted, is dead or is unknown.
-   * Such a link must time out even if it is idle: a delayed packet may have reopened it after the
-   * sender was declared dead, and no further membership change would end it.
+   * Returns whether the sender of this message sequence (link) has restarted, is dead or is
+   * unknown. Such a link must time out even if it is idle: a delayed packet may have reopened it
+   * after the sender was declared dead, and no further membership change would end it.
    */
   private boolean outlivesItsSender(InboundLink link) {
     return link.superseded

@@ -22,8 +22,8 @@ sealed interface Recipients {
 
     /**
      * The send buffer of the channel for which {@link #links}, the matching members' send queues,
-     * were cached. They are valid only for this channel, and until a member changes: while {@link
-     * #version} equals {@link Destinations#version()}.
+     * were cached. They are valid only for this buffer, which a restart of this node replaces, and
+     * until a member changes: while {@link #version} equals {@link Destinations#version()}.
      */
     @Nullable ChannelBuffer channelBuffer;
 

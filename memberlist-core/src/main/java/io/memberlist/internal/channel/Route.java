@@ -70,7 +70,8 @@ final class Route {
 
   /**
    * Returns the lower bound of the retransmission time-out, which assumes no queueing delay. A node
-   * that has left or is shutting down always uses this bound as its time-out.
+   * that is leaving, has left or is shutting down adds nothing for such a delay, but still backs
+   * off from a peer that does not answer.
    */
   private long shortestTimeout() {
     return Math.min(MIN_TIMEOUT_NANOS + 2 * roundTrip.low(), MAX_TIMEOUT_NANOS);

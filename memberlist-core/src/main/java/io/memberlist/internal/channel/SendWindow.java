@@ -15,7 +15,8 @@ final class SendWindow {
 
   /**
    * The range of bytes that one packet carries. If it is empty, the packet only tells the receiver
-   * the sender's offsets in the byte stream, and whether that stream is active, idle or closed.
+   * the sender's byte offsets in the message sequence, and whether that sequence is active, idle or
+   * closed.
    */
   static final class Segment {
     final long offset;
@@ -92,8 +93,8 @@ final class SendWindow {
   }
 
   /**
-   * Records an acknowledgement, and whether it says that the receiver is busy. A busy receiver
-   * discards unconfirmed bytes, so they are sent again after a pause. {@code busy} is ignored for
+   * Records an acknowledgement, and whether it says that the receiver is busy. A busy receiver may
+   * discard unconfirmed bytes, so they are sent again after a pause. {@code busy} is ignored for
    * data sent before the end of that pause, or each answer to such data would cause another resend.
    */
   void answered(boolean busy, long sentAt, long now) {

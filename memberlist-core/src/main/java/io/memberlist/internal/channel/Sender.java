@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a node's channel messages, on one ordered byte stream (link) per receiver and channel.
+ * Sends a node's channel messages, on one message sequence (link) per receiver and channel.
  *
  * <p>One lock guards the links. An application's thread takes it only to copy its message.
  * Everything else happens in the passes (rounds) of a loop on a worker, which decides what to send
@@ -100,7 +100,7 @@ final class Sender {
 
   /**
    * Asks a member for its session id, which changes at every start and so reveals a restart. The
-   * question goes by UDP or TCP, directly or through another member.
+   * ping goes by UDP or TCP, directly or through another member.
    */
   void askForSession(String name) {
     sendLoop.submit(
@@ -235,7 +235,7 @@ final class Sender {
   }
 
   /**
-   * Closes all outgoing byte streams (links), and returns a future that completes when the
+   * Closes all outgoing message sequences (links), and returns a future that completes when the
    * receivers have acknowledged the close. No more messages are accepted, because a receiver
    * expects nothing on a closed link and so would not notice their loss.
    */

@@ -96,7 +96,7 @@ final class Transmitter {
     int busyLinks(int max);
 
     /**
-     * Returns the state (active, idle or closed) of an outgoing byte stream (link) that its
+     * Returns the state (active, idle or closed) of an outgoing message sequence (link) that its
      * receiver should be told now.
      */
     Activity activity(Link link, long now);

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 final class Waiters {
 
   /**
-   * One waiting caller. {@code pending} tests whether a link (the byte stream to one receiver on
-   * one channel) still lacks an acknowledgement that the caller needs. {@code done} completes once
-   * no link does, not counting peers that are gone.
+   * One waiting caller. {@code pending} tests whether a link (the message sequence to one receiver
+   * on one channel) still lacks an acknowledgement that the caller needs. {@code done} completes
+   * once no link does, not counting peers that are gone.
    */
   private record Waiter(Predicate<Link> pending, CompletableFuture<@Nullable Void> done) {}
 
@@ -48,7 +48,7 @@ final class Waiters {
 
   /**
    * Registers a future that completes when the receivers have acknowledged all messages, and all
-   * notices that messages were dropped or that a byte stream (link) is idle or closed.
+   * notices that messages were dropped or that a message sequence (link) is idle or closed.
    */
   void forAllLinks(CompletableFuture<@Nullable Void> done) {
     waiters.add(new Waiter(link -> link.unsettled, done));

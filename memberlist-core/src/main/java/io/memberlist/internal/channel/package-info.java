@@ -1,5 +1,5 @@
 /**
- * Implements channels. Every pair of sender and receiver has one numbered byte stream per channel,
+ * Implements channels. Every pair of sender and receiver has one message sequence per channel,
  * called a link, whose frames travel in an extra field of pings and acks that other implementations
  * ignore. {@code Sender} and {@code Receiver} are its two ends. The clock, the threads and the
  * network come from a {@code ChannelHost}. The protocol is specified in §23 of {@code
@@ -8,22 +8,27 @@
  * <h2>Terms</h2>
  *
  * <ul>
- *   <li><em>Session</em>: one life of a node from start to shutdown, with a random id. Its
- *       <em>predecessor</em> and <em>successor</em> are the previous and next session under its
- *       name.
+ *   <li><em>Session</em>, or <em>run</em>: one life of a node from start to shutdown, with a random
+ *       id. Its <em>predecessor</em> and <em>successor</em> are the previous and next session under
+ *       its name.
  *   <li><em>Member table</em>: all known nodes, including those that are dead or have left. The
  *       <em>member list</em> holds the alive and suspected ones ({@code listed} in identifiers). A
  *       {@code stranger} has sent a request, but has never been in the table.
- *   <li><em>Link</em>: the messages from one sender to one receiver on one channel. It is active,
- *       idle ({@code RESTING}) or closed. It has <em>ended</em> once it is closed or its sender has
- *       been reported as failed.
- *   <li><em>Packet</em>, <em>stream</em>: a UDP datagram, a TCP connection.
- *   <li><em>Frame</em>: the channel data in a ping or an ack. A <em>receipt</em> is the frame that
- *       answers a data frame. A <em>plain ack</em> has no frame, and comes from a peer without
- *       channels.
+ *   <li><em>Link</em>, or <em>message sequence</em>: the messages from one sender to one receiver
+ *       on one channel, as numbered bytes. It is not a connection: any part may travel by UDP or
+ *       TCP. Its sending end ({@code Link}) is the <em>send queue</em>; its receiving end is an
+ *       {@code InboundLink}. A link is active, idle ({@code RESTING}) or closed. It has
+ *       <em>ended</em> once it is closed or its sender has been reported as failed.
+ *   <li><em>Packet</em>: a UDP datagram.
+ *   <li><em>Stream</em>: a TCP connection, never a link. The <em>batch size</em> limits the bytes
+ *       that one stream carries, and is unrelated to chunks.
+ *   <li><em>Frame</em>: the channel data in a ping or an ack. A <em>receipt</em>, or
+ *       <em>acknowledgement</em>, is the frame that answers a data frame. A <em>plain ack</em> has
+ *       no frame, and comes from a peer without channels.
  *   <li><em>Hello</em>: a frame that only asks for the peer's session id and uptime.
  *   <li><em>Gap</em>: a notice to a channel's handler that messages may have been lost.
- *   <li><em>Chunk</em>: consecutive messages for the same receivers, which are stored once.
+ *   <li><em>Chunk</em>, or <em>batch of messages</em>: consecutive messages for the same receivers,
+ *       which are stored once.
  *   <li><em>Backlog</em>: all chunks that a sender keeps. Its <em>history</em> holds recent
  *       broadcasts (messages for all members or an audience) for members that are discovered late.
  *   <li><em>Round</em>: one pass of the send loop.
