@@ -396,8 +396,8 @@ final class Candidates {
   }
 
   /**
-   * Returns whether no status message has arrived yet from some peer that may be elected for a job
-   * or as the coordinator, or may have been before it went away.
+   * Returns whether some peer that has sent no status message yet may already hold a job or the
+   * coordinator role, or may have held one before it went away.
    */
   boolean awaitsFirstWord() {
     return any(Peer::mayHoldUnheard) || goneUnheard.stream().anyMatch(peer -> peer.found);

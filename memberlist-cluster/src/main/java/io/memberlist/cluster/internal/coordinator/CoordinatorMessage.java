@@ -37,7 +37,7 @@ interface CoordinatorMessage {
    * @param question the ID of a request for the receiver's status, or 0 for no request
    * @param answer the ID of the request that this status answers, or 0
    * @param informedNanos for how long the sender has been able to receive every peer's notice that
-   *     it is starting a job
+   *     it is starting a scheduled run
    * @param listedAs in a request or an answer, the receiver's address in the sender's member list;
    *     empty if there is none
    * @param runs the latest run of each job, as far as the sender knows
@@ -368,7 +368,8 @@ interface CoordinatorMessage {
 
   /**
    * Replies to a peer's notice that it is about to start a scheduled run: confirms it, or objects
-   * because the sender knows of another run of the job for the same or a later scheduled time.
+   * because the replying instance knows of another run of the job for the same or a later scheduled
+   * time.
    */
   record Answer(Run run, boolean confirmed) implements CoordinatorMessage {
     @Override

@@ -84,8 +84,8 @@ final class Peer {
   long clockLead;
 
   /**
-   * Whether the latest job run that the member reported to its peers was scheduled over a minute in
-   * the future by the local clock, which means that the member's clock is ahead.
+   * Whether the latest job run that the member said it was about to start was scheduled over a
+   * minute in the future by the local clock, which means that the member's clock is ahead.
    */
   boolean announcesEarly;
 

@@ -12,8 +12,8 @@ enum Phase {
   /** Another instance holds the job or coordinator role. */
   ELSEWHERE,
   /**
-   * An instance of an old library version, which runs jobs without telling its peers, holds the job
-   * or coordinator role, or is next to get it.
+   * An instance whose library version is too old for election messages holds the job or coordinator
+   * role, or is next to get it. It runs jobs without telling its peers.
    */
   UNANNOUNCED,
   /**

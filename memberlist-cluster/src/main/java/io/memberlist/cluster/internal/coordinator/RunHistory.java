@@ -48,9 +48,9 @@ final class RunHistory {
   }
 
   /**
-   * Returns whether an instance has already announced that it is starting or skipping this
-   * scheduled run or a later one of the same job, so that this one must not run. The announcement
-   * that this instance made for {@code time} does not count.
+   * Returns whether an instance has already said that it is starting or skipping this scheduled run
+   * or a later one of the same job, so that this one must not run. This instance's own notice that
+   * it is starting {@code time} does not count.
    */
   boolean ranElsewhere(DueTime time) {
     var run = covering(time.job, time.due);
@@ -58,8 +58,8 @@ final class RunHistory {
   }
 
   /**
-   * Returns whether this instance has told its peers that it started or skipped both an earlier and
-   * a later run of the job, but not the given one.
+   * Returns whether this instance has told its peers that it was starting or skipping both an
+   * earlier and a later run of the job, but not the given one.
    */
   boolean passedOver(DueTime time) {
     var own = series.get(time.job);

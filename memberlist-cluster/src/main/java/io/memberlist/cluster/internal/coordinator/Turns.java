@@ -95,9 +95,9 @@ final class Turns {
    * Returns the permission to run the requested work now, or empty if the request is deferred or
    * dropped.
    *
-   * @param goodStanding whether this instance is running and is known to reach enough instances.
-   *     This is false just after the process was paused, even if {@code phase} still says that this
-   *     instance is elected.
+   * @param goodStanding whether this instance is running, reaches enough instances, and is not
+   *     waiting for peers to confirm that they list it as a member. This is false just after the
+   *     process was paused, even if {@code phase} still says that this instance is elected.
    */
   Optional<Turn> call(Object call, Call request, boolean goodStanding) {
     long periodNanos = request.period.nanos();

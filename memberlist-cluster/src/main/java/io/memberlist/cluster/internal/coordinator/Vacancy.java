@@ -6,8 +6,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures how long no instance has held a job or the coordinator role, and warns when that is
- * unusually long.
+ * Measures how long one job, or the coordinator role, has been without an elected instance, and
+ * warns when that is unusually long.
  */
 final class Vacancy {
 

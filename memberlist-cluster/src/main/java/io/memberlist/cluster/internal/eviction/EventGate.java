@@ -133,7 +133,7 @@ public final class EventGate {
     flush();
   }
 
-  /** Returns how many received events await delivery, and how long the oldest has waited. */
+  /** Returns how many received events this gate holds back, and how long the oldest has waited. */
   public synchronized Channel.Pending pending() {
     if (held.isEmpty()) {
       return Channel.Pending.NONE;

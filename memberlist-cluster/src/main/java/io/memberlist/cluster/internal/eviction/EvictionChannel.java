@@ -192,11 +192,11 @@ public final class EvictionChannel implements AutoCloseable {
     this.sender = sender;
     this.listener = listener;
     this.reportChannel = node.channel("memberlist.caches.reports", new Reports());
-    // This channel ignores all messages, and exists only for peers on an older release of this
-    // library (the first with channels). After losing contact with the cluster, such a peer asks
-    // here which members kept running (a "roll call"), and clears its caches if nobody answers, as
-    // it should. If the channel were not open, the peer would get a refusal and would not clear
-    // them.
+    // This channel ignores all messages, and exists only for peers on the first release of this
+    // library that had channels. On regaining contact with the cluster, such a peer asks here which
+    // instances kept running (a "roll call"). If none answers, it clears its caches, as this
+    // version always does. If the channel were not open, the peer would get a refusal, conclude
+    // that this member makes no evictions, and might keep stale entries.
     this.rollCall = node.channel("memberlist.caches.roll-call", ChannelHandler.NONE);
     this.reports = new CounterReports(node, reportChannel, peers, counters);
     this.clears = new Debouncer<>(channel, GATHER, BETWEEN_CLEARS, (all, misses) -> clear(misses));

@@ -22,8 +22,8 @@ final class OwnershipLog {
 
   /**
    * How long an instance that has just become ready to own keys may reach fewer than {@code
-   * minMembers} instances before a warning is logged. That is normal for a while for the first
-   * instances of an application to start.
+   * minMembers} instances before a warning is logged. The first instances of an application
+   * normally reach too few until the others have started.
    */
   private static final long START_NANOS = Duration.ofSeconds(30).toNanos();
 

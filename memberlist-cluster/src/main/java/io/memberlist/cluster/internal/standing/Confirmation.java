@@ -19,9 +19,9 @@ final class Confirmation {
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.cluster");
 
   /**
-   * How long to wait for an instance that is suspected of having failed to confirm that it lists
-   * this one as a member. Suspects are not skipped at once, because a node that resumes after a
-   * process pause may wrongly suspect the member that it was probing.
+   * How long to wait for a suspect (an instance that may have failed) to confirm that it lists this
+   * one as a member. Suspects are not skipped at once, because a node that resumes after a process
+   * pause may wrongly suspect the member that it was probing.
    */
   private static final long SUSPECT_NANOS = SECONDS.toNanos(2);
 
