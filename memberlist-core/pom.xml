@@ -19,7 +19,7 @@
   </properties>
 
   <dependencies>
-    <!-- what may be null, as Spring Framework marks it -->
+    <!-- The nullness annotations, which Spring Framework uses too. -->
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
@@ -28,18 +28,18 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
-    <!-- bodies of messages; only internal.wire uses it -->
+    <!-- Reads the bodies of messages. Only internal.wire uses it. -->
     <dependency>
       <groupId>org.msgpack</groupId>
       <artifactId>msgpack-core</artifactId>
     </dependency>
-    <!-- the binder of the meters; not loaded where it is absent -->
+    <!-- For the MeterBinder that publishes the metrics, which is not loaded without Micrometer. -->
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- asks name servers over TCP, so that long answers are whole. Optional, as many a cluster has addresses for seeds -->
+    <!-- Resolves seeds over TCP, so that long answers are not truncated. Optional, because many clusters use IP addresses. -->
     <dependency>
       <groupId>dnsjava</groupId>
       <artifactId>dnsjava</artifactId>
@@ -55,7 +55,7 @@
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- who may use whom -->
+    <!-- Checks the dependencies between packages. -->
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
@@ -83,7 +83,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- all other modules wait for this one -->
+          <!-- Runs the tests in two JVMs, because all other modules wait for this one. -->
           <forkCount>2</forkCount>
         </configuration>
       </plugin>
@@ -158,7 +158,7 @@
           <plugin>
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
-              <!-- the long tests mostly wait for timeouts on real sockets -->
+              <!-- Uses more JVMs, because the long tests mostly wait for timeouts on real sockets. -->
               <forkCount>4</forkCount>
             </configuration>
           </plugin>

@@ -55,15 +55,16 @@ public final class ChannelSession {
   }
 
   /**
-   * Sets the generator of the id for this session (one run of the node, from start to shutdown). A
-   * node keeps one generator across its restarts.
+   * Sets the generator of the id for this session (the node's life from start to shutdown). A node
+   * keeps one generator across its restarts.
    */
   synchronized void numberWith(SessionIds ofTheNode) {
     ids = ofTheNode;
   }
 
   /**
-   * Returns the random id by which peers tell this run of the node from its other runs; never 0.
+   * Returns the random id that the node gets at each start, by which peers notice a restart; never
+   * 0.
    */
   synchronized long id() {
     if (id == 0) {
@@ -116,7 +117,7 @@ public final class ChannelSession {
 
   /**
    * Returns whether this node already tracks the incoming message sequence (link) that another
-   * member has reported: one from the same run of the same sender, on the same channel.
+   * member has reported: one on the same channel, from the same sender with no restart in between.
    */
   boolean knows(LinkReport link) {
     var current = receiver;
@@ -141,7 +142,7 @@ public final class ChannelSession {
    * Returns whether an incoming message sequence (link) from the sender will tell the channel's
    * handler that the sender has failed or shut down, or recently did so.
    *
-   * @param successor the id of the sender's new run if it has restarted, or else 0
+   * @param successor the sender's new session id if it has restarted, or else 0
    */
   boolean hasLinkFrom(String sender, String channel, long successor) {
     var current = receiver;

@@ -79,7 +79,7 @@ public final class Channels {
     return channel;
   }
 
-  /** Connects the open channels to the state of the node's next run, which is about to start. */
+  /** Connects the open channels to the fresh state with which the node is about to start. */
   public void attach(ChannelSession next) {
     next.numberWith(ids);
     List<OpenChannel> channels;

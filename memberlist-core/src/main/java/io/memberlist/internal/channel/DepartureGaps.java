@@ -54,7 +54,7 @@ final class DepartureGaps {
    * unreachable. A channel is skipped if its incoming message sequence (link) from the old process
    * reports the loss itself.
    *
-   * @param successor the id of the member's new run
+   * @param successor the session id that the member got at its restart
    */
   static void restarted(Node member, long successor, ChannelSession session) {
     var handlerQueues = withoutLink(member.name(), successor, session);

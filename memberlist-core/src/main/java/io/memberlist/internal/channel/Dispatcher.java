@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides what each link (the send queue for one peer and channel) does next: wait for its peer,
- * ask for the id of the peer's current run, transmit, or hand its messages to the local handler. It
- * runs under the {@link Sender}'s lock.
+ * ask for the id that the peer got at its latest start, transmit, or hand its messages to the local
+ * handler. It runs under the {@link Sender}'s lock.
  */
 final class Dispatcher implements Transmitter.Context {
 
@@ -172,8 +172,8 @@ final class Dispatcher implements Transmitter.Context {
   }
 
   /**
-   * Schedules a ping that asks the peer for the id of its current run (a hello), unless an earlier
-   * one is scheduled.
+   * Schedules a ping that asks the peer for the id that it got at its latest start (a hello),
+   * unless an earlier one is scheduled.
    */
   void ask(Peer peer, long at) {
     if (at < peer.helloAt) {

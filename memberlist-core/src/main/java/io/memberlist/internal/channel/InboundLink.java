@@ -8,7 +8,10 @@ import io.memberlist.internal.channel.Frame.Status;
 import io.memberlist.internal.log.LogEvent.Level;
 import java.util.List;
 
-/** Tracks the messages that arrive on one channel from one run (session) of one sending node. */
+/**
+ * Tracks the messages that arrive on one channel from one sending node, between its start and its
+ * shutdown.
+ */
 final class InboundLink {
 
   final String sender;

@@ -103,7 +103,7 @@ final class Peer {
   long answeredAt = Link.NEVER;
   long session;
 
-  /** The earliest and the latest time at which the peer's current run can have started. */
+  /** The earliest and the latest time at which the peer can have last started. */
   long startedAfter;
 
   long startedBefore;

@@ -252,7 +252,7 @@ final class Receiver {
 
   /**
    * Returns whether this node has the incoming message sequence (link) that {@code other}
-   * describes: one on the same channel, from the same run (session) of the same sender.
+   * describes: one on the same channel, from the same sender with no restart in between.
    */
   synchronized boolean knows(LinkReport other) {
     return bySender.getOrDefault(other.sender(), Set.of()).stream()

@@ -103,7 +103,7 @@ final class RestartCheck {
 
   /**
    * Checks whether members restarted while this node was paused or unreachable, by asking those
-   * that may send it messages for their uptime and the id of their current run.
+   * that may send it messages for their uptime and the id that they got at their latest start.
    */
   void outOfTouch() {
     long now = session.host.uptime();

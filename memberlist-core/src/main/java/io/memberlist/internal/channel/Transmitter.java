@@ -84,8 +84,8 @@ final class Transmitter {
     void changed(Peer peer);
 
     /**
-     * Signals that a peer's answer has established the id of its current run, or whether it
-     * supports channels.
+     * Signals that a peer's answer has established the id that it got at its latest start, or
+     * whether it supports channels.
      */
     void identified(Peer peer);
 

@@ -8,9 +8,9 @@
  * <h2>Terms</h2>
  *
  * <ul>
- *   <li><em>Session</em>, or <em>run</em>: one life of a node from start to shutdown, with a random
- *       id. Its <em>predecessor</em> and <em>successor</em> are the previous and next session under
- *       its name.
+ *   <li><em>Session</em>: one life of a node from start to shutdown, with a random id. Its
+ *       <em>predecessor</em> and <em>successor</em> are the previous and next session under its
+ *       name.
  *   <li><em>Member table</em>: all known nodes, including those that are dead or have left. The
  *       <em>member list</em> holds the alive and suspected ones ({@code listed} in identifiers). A
  *       {@code stranger} has sent a request, but has never been in the table.
