@@ -51,14 +51,14 @@ final class Attempts {
   }
 
   /**
-   * Returns whether the member that was asked to forward the frame (the relay) just answered with
-   * an ordinary ping ack. Its process has then been replaced by one that does not support channels,
-   * which this method records in the relay's {@code Peer}.
+   * Returns whether the member that was asked to forward the frame (the relay) answered with an
+   * ordinary ping ack. Such an ack means that the relay has restarted without channel support, and
+   * this method updates the relay's {@code Peer} accordingly.
    */
   boolean isPlainAckOfRelay(Attempt attempt, Receipt receipt, long now) {
-    // Compare by identity: only the constant means that the pinged node itself lacks channels. An
-    // equal value decoded from a forwarding member's answer means that the final receiver lacks
-    // them.
+    // Compare by identity. The NO_CHANNELS instance itself means that the pinged node does not
+    // support channels. An equal copy, decoded from a forwarding member's answer, means that the
+    // final receiver does not.
     @SuppressWarnings("ReferenceEquality")
     boolean plainAck = receipt == Receipt.NO_CHANNELS;
     if (plainAck && attempt.relay != null && attempt.relay.identify(receipt, attempt.sentAt, now)) {

@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
 final class ChannelBuffer {
 
   /**
-   * The size up to which messages are combined into one chunk. Chunks are freed and dropped whole,
-   * so small ones free memory steadily with a slow receiver, and lose few messages in a drop.
+   * The size up to which messages are combined into one batch (chunk). Batches are removed only as
+   * a whole. Keeping them small frees memory steadily even if a receiver is slow, and limits how
+   * many messages are lost when one is dropped.
    */
   private static final int MAX_CHUNK_BYTES = 64 * 1024;
 
@@ -147,8 +148,7 @@ final class ChannelBuffer {
 
   /**
    * Queues this channel's recent broadcasts for a newly discovered member, which may have joined
-   * before they were sent. Any that were sent before its process started are removed later, when
-   * its answer tells how long it has been running.
+   * before they were sent. {@link Link#bind} later drops any that predate the member's start.
    */
   void welcome(Peer peer) {
     var missed = new ArrayList<Chunk>();
@@ -161,9 +161,9 @@ final class ChannelBuffer {
     }
     if (!missed.isEmpty() || forgottenAt != Link.NEVER) {
       var link = linkTo(peer);
-      // Broadcast batches up to forgottenNumber are no longer kept, so this peer cannot get them.
-      // The protocol can signal missing messages only at the start of the peer's send queue (link),
-      // not in the middle, so drop any older batches that are still queued.
+      // Batch number forgottenNumber has been discarded, so sending older batches would leave a
+      // hole after them. Drop those too: the protocol can signal missing messages only at the start
+      // of the peer's send queue (link), not in the middle.
       for (var old = link.oldest();
           old != null && old.number < forgottenNumber;
           old = link.oldest()) {
@@ -188,10 +188,10 @@ final class ChannelBuffer {
   }
 
   /**
-   * Removes a departed peer's send queue (link) and drops its messages. The send time of the newest
-   * lost one is kept, so that the peer can be told of the loss if it returns. That time is capped
-   * at a minute ago: newer broadcasts are either still kept for replay, and so not lost, or have
-   * their time recorded when they are discarded.
+   * Removes a departed peer's send queue (link), and records the send time of its newest dropped
+   * message, so that the peer can be told of the loss if it returns. The time is capped because
+   * broadcasts younger than {@code MAX_AGE_NANOS} may still be replayed to the peer; if one is
+   * discarded first, {@link #forgot(Chunk)} records that loss.
    */
   void remove(Link link, long now) {
     while (link.oldest() != null) {

@@ -26,7 +26,7 @@ public final class ChannelSession {
   public interface Origin {
     /**
      * Returns a {@code Node} for replying to a sender that is not in the member table. Returns null
-     * unless the ping came from that name and the sender would be allowed to join.
+     * unless the ping gives {@code name} as its source and the sender would be allowed to join.
      */
     @Nullable Node asStranger(String name);
   }
@@ -117,7 +117,8 @@ public final class ChannelSession {
 
   /**
    * Returns whether this node already tracks the incoming message sequence (link) that another
-   * member has reported: one on the same channel, from the same sender with no restart in between.
+   * member's report describes. The sender, the channel and the id that the sender got at its start
+   * must all match.
    */
   boolean knows(LinkReport link) {
     var current = receiver;
@@ -139,10 +140,11 @@ public final class ChannelSession {
   }
 
   /**
-   * Returns whether an incoming message sequence (link) from the sender will tell the channel's
-   * handler that the sender has failed or shut down, or recently did so.
+   * Returns whether this node tracks an open or recently ended message sequence (link) from the
+   * sender. If so, {@link Receiver} takes care of telling the channel's handler of the sender's
+   * failure or shutdown.
    *
-   * @param successor the sender's new session id if it has restarted, or else 0
+   * @param successor the id of the sender's new process if it has restarted, or else 0
    */
   boolean hasLinkFrom(String sender, String channel, long successor) {
     var current = receiver;
@@ -259,8 +261,8 @@ public final class ChannelSession {
   }
 
   /**
-   * Handles a member's answer to a ping sent at {@code askedAt}, which carries its session id. The
-   * id changes at every start, so the answer shows whether the member has restarted.
+   * Handles a member's answer to a ping sent at {@code askedAt}. The answer holds the member's
+   * {@code session} id, which changes at every start and so reveals a restart.
    */
   void sessionAnswered(String name, long session, long askedAt) {
     var current = receiver;
@@ -303,9 +305,9 @@ public final class ChannelSession {
   }
 
   /**
-   * Handles a data frame and returns its acknowledgement. A request may come from a node that left
-   * before this node joined, and so is not in the member table. Its address is then saved for the
-   * reply.
+   * Handles a data frame and returns its acknowledgement. If the frame is a request from an unknown
+   * node, that node's address is saved for the reply. A node that left the cluster before this one
+   * joined is unknown here, but can still send requests.
    */
   private Receipt receive(Data data, Origin origin) {
     if (data.channel().equals(Channels.REQUESTS) && host.node(data.sender()).isEmpty()) {
@@ -334,7 +336,7 @@ public final class ChannelSession {
 
   /**
    * Waits, as this node leaves the cluster, until members have confirmed the messages sent so far.
-   * The shutdown may use the remainder of the time-out for messages that are sent after this call.
+   * Any unused time is saved for {@link #drainForShutdown}, which waits for later messages.
    */
   public void drainForLeave(long timeoutNanos) {
     draining = true;

@@ -47,7 +47,7 @@ public final class Channels {
   /**
    * Returns whether a channel carries this library's control messages, such as requests or job
    * coordination. Dropping them at shutdown needs no warning: no member needs them afterwards, and
-   * the feature that uses the channel warns of a missing answer or job run itself.
+   * the code that uses the channel gives its own warning if an answer or a job run is missing.
    */
   static boolean isForCoordination(String name) {
     return COORDINATION.contains(name);
@@ -79,7 +79,7 @@ public final class Channels {
     return channel;
   }
 
-  /** Connects the open channels to the fresh state with which the node is about to start. */
+  /** Connects the open channels to a new {@link ChannelSession} before each start of the node. */
   public void attach(ChannelSession next) {
     next.numberWith(ids);
     List<OpenChannel> channels;

@@ -14,14 +14,15 @@ import java.util.concurrent.TimeUnit;
 final class DepartureGaps {
 
   /**
-   * How long to wait after a member's leave or restart before checking whether this node was paused
-   * or unreachable. It may hear of the leave or restart before it notices its own pause or outage.
+   * After hearing that a member has left or restarted, this node waits this long before checking
+   * whether it was itself paused or unreachable, and so may have missed the member's messages. The
+   * news can arrive before this node has noticed its own outage.
    */
   static final long FIND_OUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * If this node learns that a member has left within this time after being paused or unreachable
-   * itself, the member may have left during that outage, and its messages may have been missed.
+   * For this long after this node was paused or unreachable, news that a member has left counts as
+   * possible message loss: the member may have sent its last messages and left during the outage.
    */
   private static final long CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -29,8 +30,8 @@ final class DepartureGaps {
 
   /**
    * Reports possible message loss from a member that was declared dead, or that left around a time
-   * when this node was paused or unreachable. Channels with an incoming message sequence (link)
-   * from the member are skipped, as that link reports its own losses. Call this after {@link
+   * when this node was paused or unreachable. Skips the channels on which {@link Receiver} tracks
+   * the member's messages and so reports losses itself. Call this after {@link
    * Receiver#memberChanged}.
    */
   static void report(Node member, ChannelSession session) {
@@ -50,11 +51,10 @@ final class DepartureGaps {
   }
 
   /**
-   * Reports possible message loss from a member that restarted while it or this node was paused or
-   * unreachable. A channel is skipped if its incoming message sequence (link) from the old process
-   * reports the loss itself.
+   * Reports possible message loss from a member that restarted while either it or this node was
+   * paused or unreachable. Skips the channels on which {@link Receiver} reports the loss itself.
    *
-   * @param successor the session id that the member got at its restart
+   * @param successor the id of the member's new process
    */
   static void restarted(Node member, long successor, ChannelSession session) {
     var handlerQueues = withoutLink(member.name(), successor, session);

@@ -13,25 +13,25 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sender's copy of the member table. Nodes that are dead or have left stay in it until the
- * messages for them have expired, so that a node which returns misses nothing. Members are copied
- * on demand, until this node first sends a message or needs a relay; then all are copied.
+ * The nodes that this node can send to: a lazily filled copy of the member table. Nodes that are
+ * dead or have left stay in it until the messages queued for them have expired, so that they still
+ * get those messages if they return in time.
  */
 final class Destinations {
 
   /**
-   * How long an unused peer is kept while it is not in the member list. A peer that returns after
-   * its removal counts as new, and is sent the recent broadcasts. This time exceeds their maximum
-   * age, so that it gets none of them twice.
+   * How long an unused peer is remembered while it is not in the member list. A forgotten peer that
+   * returns counts as new, and recent broadcasts are replayed to it. Waiting longer than broadcasts
+   * are kept ensures that the replay holds none that the peer has already received.
    */
   private static final long RETENTION_NANOS = Backlog.MAX_AGE_NANOS + TimeUnit.SECONDS.toNanos(10);
 
   private static final int RELAY_CANDIDATES = 3;
 
   /**
-   * How long the search for a relay (a member that forwards messages) waits for a pinged member to
-   * answer before it pings another one instead. Without this wait, all members would be pinged on a
-   * slow network.
+   * To find a member that can forward messages (a relay), this node pings a few candidates. Each
+   * gets this long to answer before another is pinged in its place. Without the wait, slow answers
+   * would cause every member to be pinged.
    */
   private static final long CANDIDATE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -142,7 +142,10 @@ final class Destinations {
     }
   }
 
-  /** Removes the peers that have been gone for too long, and returns when to do so again. */
+  /**
+   * Removes the peers that are not in the member list and have been unused for {@link
+   * #RETENTION_NANOS}. Returns when to call again.
+   */
   long expire(long now) {
     if (nextExpiry <= now) {
       nextExpiry = Long.MAX_VALUE;
@@ -169,8 +172,9 @@ final class Destinations {
 
   /**
    * Picks a random member that can forward frames to the target, or returns null if none is known.
-   * If few relays are known, some members are passed to {@code ask}, to find out whether they
-   * support channels.
+   *
+   * @param ask pings a member to find out whether it supports channels and so can forward; used
+   *     only while fewer than {@link #RELAY_CANDIDATES} suitable members are known
    */
   @Nullable Peer pickRelay(Peer target, long now, Consumer<Peer> ask) {
     if (candidatesAt != now) {

@@ -16,16 +16,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what each link (the send queue for one peer and channel) does next: wait for its peer,
- * ask for the id that the peer got at its latest start, transmit, or hand its messages to the local
- * handler. It runs under the {@link Sender}'s lock.
+ * Decides the next step for each link (the send queue for one peer and channel): wait, ping the
+ * peer to identify its current process, transmit, or pass the messages to this node's own handler.
+ * It is called under the {@link Sender}'s lock.
  */
 final class Dispatcher implements Transmitter.Context {
 
   private static final long NOT_DUE = Long.MAX_VALUE;
 
   /**
-   * After this long without messages for a peer on a channel, the sender tells it that it is idle.
+   * After this long without a new message for a peer on a channel, the peer is sent an idle notice.
    */
   private static final long REST_AFTER_NANOS = MILLISECONDS.toNanos(2000);
 
@@ -172,8 +172,8 @@ final class Dispatcher implements Transmitter.Context {
   }
 
   /**
-   * Schedules a ping that asks the peer for the id that it got at its latest start (a hello),
-   * unless an earlier one is scheduled.
+   * Schedules a hello, unless an earlier one is scheduled. A hello is a ping that asks for the
+   * peer's uptime and the id of its current process.
    */
   void ask(Peer peer, long at) {
     if (at < peer.helloAt) {
@@ -219,8 +219,8 @@ final class Dispatcher implements Transmitter.Context {
 
   /**
    * Empties the send queue (link) for a peer that does not support channels, and returns when to
-   * call again. Its messages go to the local {@code ChannelHandler.refused} callback, except that
-   * those sent before the peer entered the member list are just dropped.
+   * call again. Messages sent before the peer entered the member list are dropped; the rest go to
+   * this node's {@code ChannelHandler.refused} callback.
    */
   private long refuseAll(Link link, long now) {
     var peer = link.peer;
@@ -228,8 +228,8 @@ final class Dispatcher implements Transmitter.Context {
     for (var old = link.oldest(); old != null && old.sentAt < peer.listedAt; old = link.oldest()) {
       link.dropOldest();
     }
-    // Check again later whether the peer supports channels. If it has been upgraded since its last
-    // answer, it must be told that it has missed the messages given up here as undeliverable.
+    // If messages were queued after the last check for channel support, schedule another check. The
+    // peer may have been upgraded meanwhile, and must then be told that it has missed them.
     if (link.lastMessageAt > peer.askedAt) {
       ask(peer, peer.answeredAt + PLAIN_ACK_VALID_NANOS);
     }

@@ -20,7 +20,10 @@ record Drain(ChannelSession session) {
   /** How long a shutdown waits for members to acknowledge that this node has stopped sending. */
   private static final long CLOSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-  /** How long a shutdown waits for channel handlers. Other application callbacks get as long. */
+  /**
+   * How long a shutdown waits for channel handlers. It equals the shutdown's time-out for the
+   * application's other callbacks.
+   */
   private static final long HANDLER_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   /** Waits for members to confirm the messages sent so far, and returns the time that remains. */

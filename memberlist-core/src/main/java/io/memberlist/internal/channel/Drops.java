@@ -23,9 +23,10 @@ final class Drops {
   }
 
   /**
-   * Counts a dropped batch of messages (chunk) and notes it for the log, if its receiver has been a
-   * member ever since the chunk was sent, or has never been one (the name may be a mistake). A
-   * chunk for a departed member is ignored: that member reports the loss itself if it returns.
+   * Counts a dropped batch of messages (chunk) and notes it for the log. The drop is ignored if the
+   * receiver has been out of the cluster since the batch was sent, even briefly: a returning member
+   * reports the loss itself. A drop for a name that no member ever had does count, as the name may
+   * be a mistake.
    */
   void add(Link link, Chunk chunk, Metric reason) {
     var peer = link.peer;
@@ -64,9 +65,9 @@ final class Drops {
   }
 
   /**
-   * Returns whether a drop is routine and needs no warning. That holds for the library's control
-   * messages in two cases: the receiver was never in the member table, as with a reply to a node
-   * that had left already; or this node is stopping, and cannot know if the receiver still runs.
+   * Returns whether a drop needs no warning. Only the library's control messages qualify, when they
+   * expired for an unknown node (such as a reply to a node that had already left), or when this
+   * node is stopping and cannot know whether the receiver is still up.
    */
   private static boolean isExpected(Link link, Metric reason) {
     boolean neverListed = reason == Metric.CHANNEL_DROPPED_EXPIRED && link.peer.node == null;

@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Waits for the first data from a sender after a third member has said that this node may be
- * missing that sender's messages, and runs a callback if none arrives in time. If the third member
- * reported the sender as stopped or failed, but the sender still answers pings, the wait is
- * cancelled: the third member was itself cut off.
+ * Checks another member's report that this node may be missing a sender's messages: waits for the
+ * sender's first data, and runs a callback if none arrives in time. The wait is cancelled if a
+ * sender reported as stopped or failed still answers pings, since the reporting member had then
+ * merely lost contact with it.
  */
 final class ExpectedLinks {
 
@@ -30,8 +30,8 @@ final class ExpectedLinks {
 
   /**
    * How many ticks (10 s) to wait for the first frame of a sender that is still in the member list,
-   * before reporting message loss. The sender may just be slow, or it may have restarted without
-   * being declared dead.
+   * before reporting message loss. The wait is long because the sender may just be slow, but
+   * limited because it may have restarted, losing its messages, without ever being declared dead.
    */
   private static final int MAX_TICKS = 40;
 

@@ -40,8 +40,9 @@ final class HandlerQueue {
   private static final long WORKER_RETRY_NANOS = 100_000_000;
 
   /**
-   * While the handler is fast, the clock is read only once per this many messages, because a
-   * reading costs as much as a fast handler call.
+   * To time the handler, the clock is read once per this many messages while readings are less than
+   * {@link #QUICK_NANOS} apart, and otherwise for every message. A reading costs as much as a fast
+   * handler call.
    */
   private static final int MESSAGES_PER_READING = 8;
 
@@ -131,20 +132,20 @@ final class HandlerQueue {
     add(() -> handler.refused(member, reason, messages), messages.retainedBytes(), 0);
   }
 
-  /** Queues a notice of possible message loss, which is logged and counted on delivery. */
+  /** Queues a call that logs and counts a possible message loss (gap), and tells the handler. */
   void addGap(Gap gap, Level level, String reason) {
-    // On the INTRODUCTIONS channel, members tell this node of senders that cannot reach it. Losing
-    // such a notice needs no report: members repeat it when they see this node alive again after
-    // suspecting it or declaring it dead.
+    // Ignore losses on the INTRODUCTIONS channel, where members tell this node of senders that
+    // cannot reach it. A member that has suspected this node or declared it dead sends those
+    // messages again when it sees this node alive.
     if (!name.equals(LossReporter.INTRODUCTIONS)) {
       addGap(() -> tell(gap, level, reason));
     }
   }
 
   /**
-   * Queues a notice that messages from a departed or restarted member may all have been lost, since
-   * none has arrived. It is skipped if the handler says that the member does not send on this
-   * channel.
+   * Queues a notice of possible message loss for a member that departed or restarted before
+   * anything from it arrived on this channel. The notice is skipped if the handler says that the
+   * member does not send on this channel.
    */
   void addDeparture(Node member, String reason) {
     addGap(
@@ -273,7 +274,8 @@ final class HandlerQueue {
   }
 
   /**
-   * Allows the queued calls to run. They wait for the node's start, as handlers may use the node.
+   * Allows the queued handler calls to run. They are held back until the local node has started,
+   * because a handler may call that node's methods.
    */
   void start() {
     synchronized (this) {
