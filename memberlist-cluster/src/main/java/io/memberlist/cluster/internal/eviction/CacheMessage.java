@@ -55,13 +55,12 @@ sealed interface CacheMessage {
   record LastHeard(Id id, String cache, String gone, long ageNanos) implements CacheMessage {}
 
   /**
-   * A ping that shows when the evictions up to {@code id} are no longer in flight. An instance that
-   * waits for an eviction sends this to the evicting member, which sends it back on the eviction
-   * channel, behind all its earlier evictions.
+   * A ping from a member that is waiting for eviction {@code id} to the member that made it. The
+   * ping is sent back on the eviction channel, which keeps messages in order, so its return shows
+   * that no eviction up to {@code id} is still in flight.
    *
-   * <p>Members on older releases, which do not know this type, never receive it. They send no such
-   * pings, and get none because their application events name no eviction for a receiver to wait
-   * for.
+   * <p>Older releases do not know this type and never receive it: they send no pings, and never
+   * tell another member to wait for an eviction.
    */
   record Echo(Id id) implements CacheMessage {
     @Override

@@ -41,10 +41,9 @@ final class CounterReports {
   }
 
   /**
-   * Tells members that have joined or are alive again about each cache's latest eviction by a
-   * departed member, so that they can check whether they missed it. Even a newly joined member may
-   * have missed it, if it was already running but unreachable. Of the instances that were already
-   * alive, only the first two by name send this report.
+   * Lets members that have joined or are alive again check whether they missed an eviction: if
+   * {@link #isReporterAmong} selects this node, it sends them each cache's last eviction by a
+   * departed member. New members are included because they may have been running but unreachable.
    */
   void membersChanged() {
     var before = alive;
@@ -59,10 +58,9 @@ final class CounterReports {
   }
 
   /**
-   * Records that a sender of evictions has stopped or failed. If this is one of the first two live
-   * instances by name, it reports the sender's last evictions, so that others can check whether
-   * they missed them. If the sender ran this application, the report goes to all members that share
-   * caches; otherwise only to the instances of this application.
+   * Records that {@code sender} has stopped or failed. If {@link #isReporterAmong} selects this
+   * node, also reports the sender's last evictions, so that other members can check whether they
+   * missed them.
    */
   void senderEnded(String sender) {
     var lasts = counters.end(sender);

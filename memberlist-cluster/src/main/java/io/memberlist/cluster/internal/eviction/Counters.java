@@ -42,8 +42,8 @@ final class Counters {
   }
 
   /**
-   * Returns whether the given eviction is recorded, or a later one that its sender made from the
-   * same cache without restarting in between.
+   * Returns whether the eviction {@code last} or a later one is recorded for the same sender and
+   * cache. Eviction numbers from before and after a restart of the sender are not compared.
    */
   boolean has(Last last) {
     var known = oldestFirst.get(new Source(last.sender, last.id.run(), last.cache));

@@ -143,9 +143,9 @@ public final class EventGate {
   }
 
   /**
-   * Delivers each queued event whose sender's earlier cache evictions have been applied or whose
-   * wait for them has timed out, and schedules another call for the rest. Blocks instead of
-   * scheduling while the node is stopping or too many bytes are held.
+   * Delivers the held events that have finished waiting for their senders' cache evictions, and
+   * schedules another call for the rest. While this node is stopping or more than {@link
+   * #mostBytes} are held, it waits on the calling thread instead of scheduling a call.
    */
   private void release() {
     if (timer != null) {
@@ -218,9 +218,9 @@ public final class EventGate {
   }
 
   /**
-   * Records when the next message in the channel's queue arrived, so that time spent behind slow
-   * listeners counts towards the limit on its wait for its sender's cache evictions. This is done
-   * in advance, because the channel reports a message's age only while the message is queued.
+   * Saves the arrival time of the next event in the channel's queue, because the channel no longer
+   * reports it once the event is dequeued. The event's time-out, {@link #LONGEST_WAIT}, is measured
+   * from that arrival, so that it includes time spent queued behind slow listeners.
    */
   private void noteNextArrival() {
     var next = events.pending();

@@ -121,17 +121,16 @@ public final class EvictionChannel implements AutoCloseable {
   private static final Duration OVERTAKING = Duration.ofMillis(500);
 
   /**
-   * An allowance for the travel time of another member's report of a past eviction. The report
-   * gives the eviction's age, so latency makes the eviction seem more recent. An eviction that
-   * appears to be less than this long after this node's start is assumed to predate the start, and
-   * is not treated as missed.
+   * An allowance for network delay. Members report a past eviction by its age, so a delayed report
+   * makes it seem more recent. If it seems to have happened within this time after this node
+   * started, it is assumed to predate the start and does not count as missed.
    */
   private static final Duration TRAVEL = Duration.ofMillis(100);
 
   /**
-   * How many probe intervals this node is given to catch up on the member list after it was paused
-   * or unreachable. A member found to be gone in that time may have departed while this node was
-   * cut off, with evictions that never arrived here.
+   * For how many probe intervals after this node was paused or unreachable {@link
+   * #wasRecentlyAbsent} returns true. A member whose departure is noticed in that period may have
+   * left during the outage, after sending evictions that never arrived here.
    */
   private static final int CATCH_UP_PROBES = 60;
 
@@ -150,7 +149,7 @@ public final class EvictionChannel implements AutoCloseable {
   private final EvictionQueues queues;
   private final Progress progress = new Progress();
 
-  /** When each cache was last cleared for missing evictions. */
+  /** When each cache was last cleared because evictions from other members may have been lost. */
   private final Map<String, Long> clearedAt = new HashMap<>();
 
   private long startedAt;
@@ -192,11 +191,10 @@ public final class EvictionChannel implements AutoCloseable {
     this.sender = sender;
     this.listener = listener;
     this.reportChannel = node.channel("memberlist.caches.reports", new Reports());
-    // This channel ignores all messages, and exists only for peers on the first release of this
-    // library that had channels. On regaining contact with the cluster, such a peer asks here which
-    // instances kept running (a "roll call"). If none answers, it clears its caches, as this
-    // version always does. If the channel were not open, the peer would get a refusal, conclude
-    // that this member makes no evictions, and might keep stale entries.
+    // This channel ignores all messages, and is open only for peers on an older release. After an
+    // outage, such a peer asks on it which instances kept running, and clears its caches if none
+    // answers, which is safe. If the channel were not open, the peer would get a refusal, conclude
+    // that this node makes no evictions, and might keep stale entries.
     this.rollCall = node.channel("memberlist.caches.roll-call", ChannelHandler.NONE);
     this.reports = new CounterReports(node, reportChannel, peers, counters);
     this.clears = new Debouncer<>(channel, GATHER, BETWEEN_CLEARS, (all, misses) -> clear(misses));
@@ -277,9 +275,9 @@ public final class EvictionChannel implements AutoCloseable {
   }
 
   /**
-   * Handles another member's report of a departed sender's last eviction. If this node has missed
-   * that eviction, it schedules a clear of the cache, unless the eviction happened before this node
-   * started, or before it last cleared that cache because of lost evictions.
+   * Schedules a clear of a cache if another member has reported an eviction from it that this node
+   * never received. No clear is needed if the eviction happened before this node started, or before
+   * the cache's last clear in {@link #clearedAt}.
    */
   private void compare(Last reported) {
     if (counters.has(reported) || reported.sender().equals(node.config().name())) {
@@ -304,9 +302,9 @@ public final class EvictionChannel implements AutoCloseable {
   }
 
   /**
-   * Returns whether evictions for this instance may have been lost when a member stopped or failed.
-   * A member of another application counts only if it is known to have evicted from one of the
-   * local caches, or if this node was recently paused or unreachable and so may not have noticed.
+   * Returns whether a stopped or failed member may have evicted from a cache that this node has. A
+   * member of another application that shares caches counts if such an eviction is recorded, or if
+   * this node was recently paused or unreachable and so could have missed one.
    */
   private boolean mayHaveEvicted(Node member) {
     if (peers.isInstance(member)) {
@@ -335,10 +333,9 @@ public final class EvictionChannel implements AutoCloseable {
   }
 
   /**
-   * Receives reports of departed members' last evictions, and passes them to the main handler. Also
-   * sends each {@code ECHO} ping back on the eviction channel, behind this node's earlier
-   * evictions, which shows the pinging member that none of them is still in flight. The loss of a
-   * report or an echo is ignored.
+   * Handles {@link #reportChannel}, ignoring message loss. Reports of departed members' last
+   * evictions are passed to {@link Handler}. An {@link Echo} ping is sent back on the eviction
+   * channel, so that it arrives after any of this node's evictions that are still in flight.
    */
   private final class Reports implements ChannelHandler {
 
@@ -464,8 +461,8 @@ public final class EvictionChannel implements AutoCloseable {
     }
 
     /**
-     * Makes the numbering of outgoing evictions begin anew for the node's next start. {@link
-     * #started} does so too, but a restarted node may send an eviction before that callback runs.
+     * Resets the numbering of outgoing evictions, in case this node is restarted. The reset in
+     * {@link #started} is not enough, because an eviction may be sent before that callback runs.
      */
     @Override
     public void stopping() {

@@ -10,16 +10,16 @@ import java.util.Map;
 import java.util.Queue;
 
 /**
- * Applies each sender's evictions in order, because one cache may be filled from another. Use this
- * class only from the callbacks and tasks of its channel, which run one at a time.
+ * Applies each sender's evictions in order, because a cache could otherwise be refilled from
+ * another cache that is still stale. Use this class only from the callbacks and tasks of its
+ * channel, which run one at a time.
  *
- * <p>Clears are rate-limited: after a clear, a cache has a cooldown of {@link #REST}. Another clear
- * of that cache waits until the cooldown ends, and so do all later evictions from the same sender.
- * These waits do not add up, because one clear satisfies all clears of that cache received so far.
+ * <p>This class clears a cache at most once per {@link #REST}. A request to clear it sooner waits,
+ * and holds up its sender's later evictions. One clear then serves all queued requests to clear
+ * that cache, so that their waits do not add up.
  *
- * <p>A clear of cache A may thus take effect ahead of an eviction from cache B that was sent before
- * it and is still queued. A could then be refilled with stale data from B, so A is cleared again
- * after its next cooldown.
+ * <p>That shared clear can break the order: if a sender's queue holds "evict from B, then clear A",
+ * A may be cleared first and refilled with stale data from B. In that case A is cleared again.
  */
 final class EvictionQueues {
 

@@ -48,9 +48,9 @@ public final class EvictionSender {
   }
 
   /**
-   * Ends the current series ("run") of eviction numbers: the next eviction gets number 1 and a new
-   * random series ID. If the numbering continued across a restart of the node, a receiver that saw
-   * a higher number could wrongly conclude that it had missed no eviction from before the restart.
+   * Restarts the numbering: the next eviction gets number 1 and a new random sequence ID. If
+   * numbers continued across a restart of this node, a receiver could mistake a higher number for
+   * proof that it had missed no eviction from before the restart.
    */
   synchronized void endRun() {
     number = 0;
@@ -64,16 +64,16 @@ public final class EvictionSender {
   }
 
   /**
-   * Returns the ID and age of the last eviction sent, for attaching to an event. Returns null if
-   * none has been sent or the node is not running.
+   * Returns the ID and age of the last eviction sent, or null if none has been sent or this node is
+   * not running. The result is attached to an outgoing application event, so that receivers can
+   * apply that eviction before they deliver the event.
    */
   synchronized @Nullable Mark mark(boolean ownOnly) {
     if (channel == null || !channel.isRunning()) {
       return null;
     }
-    // The result tells an event's receivers which eviction to wait for, so first send those
-    // buffered while the node was not running. flush() sends them once the node has started, but an
-    // event may be published before that call.
+    // Send the evictions buffered while this node was not running, so that the result covers them
+    // too. flush() sends them after the node starts, but may not have been called yet.
     sendWaiting();
     return last == null
         ? null

@@ -36,9 +36,9 @@ final class Progress {
   }
 
   /**
-   * The maximum number of eviction sequences tracked; a sender begins one each time it starts.
-   * Beyond it, the least recently used one is dropped, which may later cost one extra round trip to
-   * its sender.
+   * The maximum size of {@link #runs}, which gains an entry for each sender and each restart of a
+   * sender. The least recently used entry is dropped first. If it is needed again, this node may
+   * have to ask that sender whether any evictions are still in flight.
    */
   private static final int MOST_RUNS = 10_000;
 
@@ -97,9 +97,9 @@ final class Progress {
   }
 
   /**
-   * Returns whether to ask the sender now whether the awaited eviction {@code id} is still in
-   * flight. It may never arrive if it was lost, or was sent just before this node started. An
-   * unanswered request is repeated at most once per {@code pauseNanos}.
+   * Returns whether to ask the sender now if eviction {@code id} is still in flight; it may have
+   * been lost, or sent just before this node started. Returns false if the sender's evictions are
+   * expected to arrive ({@code connected}), or if it was asked less than {@code pauseNanos} ago.
    */
   synchronized boolean shouldAsk(String sender, Id id, long now, long pauseNanos) {
     var run = run(sender, id);

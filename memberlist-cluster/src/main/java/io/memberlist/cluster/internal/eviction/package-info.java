@@ -6,14 +6,15 @@
  * (possible message loss). Three rules cover lost evictions:
  *
  * <ol>
- *   <li>A gap clears all caches. That includes the departure of an instance that may have had
- *       undelivered evictions.
- *   <li>The end of a silence also clears all caches, because every member that knew what was
- *       evicted in the meantime may be gone.
- *   <li>A few instances report the counters of senders that have stopped or failed. A member that
- *       has missed such an eviction, and has not cleared that cache since, clears it. This covers a
- *       partition: neither side notices a silence, and each side's gaps occur when it declares the
- *       other dead, which may be before the other's last eviction.
+ *   <li>A gap clears all caches. The departure of an instance that may have had undelivered
+ *       evictions counts as a gap.
+ *   <li>A node also clears all caches when it regains contact after a silence (defined below),
+ *       because every member that knew what was evicted during the silence may be gone.
+ *   <li>A few instances report the last evictions of senders that have stopped or failed. A member
+ *       that has missed such an eviction, and has not cleared that cache since, clears it. This
+ *       covers a partition. There, rule 2 does not apply, because members still hear their own
+ *       side. Rule 1 applies when one side declares the other dead, but the other may evict after
+ *       that.
  * </ol>
  *
  * <p>Two more rules keep the order:

@@ -68,7 +68,7 @@ final class Asker {
       send(request, body, timeout);
     } catch (RuntimeException e) {
       remove(request);
-      request.result.completeExceptionally(e); // ends the trace's span
+      request.result.completeExceptionally(e); // Ends any span that tracing.asking() began.
       throw e;
     }
     startTimer(request);
@@ -77,8 +77,8 @@ final class Asker {
   }
 
   /**
-   * Sends a request to the owner of a key, as soon as the owners are known. Until then, the request
-   * already counts as open and its time-out is running.
+   * Sends a request to the member that owns {@code key}, once {@code owners} knows which member
+   * that is. The wait for {@code owners} counts towards {@code timeout}.
    */
   <Q, A> CompletableFuture<Answers<A>> askOwner(
       Owners owners, String key, RequestType<Q, A> type, Q question, Duration timeout) {
@@ -226,9 +226,8 @@ final class Asker {
   }
 
   /**
-   * Completes the request's future, at most once. The request counts against the limit on
-   * outstanding requests until this point, so that limit also bounds the queue of tasks waiting to
-   * call this method.
+   * Completes the request's future, at most once. A request counts against {@code limits.maxOpen()}
+   * until it is removed here, so that requests waiting for completion cannot pile up without bound.
    */
   private <A> void complete(OpenRequest<A> request) {
     if (!remove(request)) {
@@ -270,8 +269,8 @@ final class Asker {
   }
 
   /**
-   * Resumes the requests that were still open when the node failed. Their timers and completion
-   * tasks were dropped, so they are scheduled again.
+   * Resumes the uncompleted requests after the local node has failed and been restarted. The
+   * failure discarded their time-out timers and completion tasks, so this schedules them again.
    */
   void restarted() {
     synchronized (this) {
@@ -287,7 +286,10 @@ final class Asker {
     }
   }
 
-  /** Completes all requests on the caller's thread, because the workers may not run again. */
+  /**
+   * Completes all outstanding requests without waiting for further answers. This happens on the
+   * calling thread, because a task handed to a worker thread during shutdown might never run.
+   */
   void stop() {
     synchronized (this) {
       stopping = true;

@@ -47,8 +47,8 @@ final class Outcomes {
   }
 
   /**
-   * Logs a warning, at most once a minute for each {@code kind}. The kind is kept as a map key, so
-   * peers must not control it. The text is escaped, and may contain their input.
+   * Logs a warning, at most once a minute for each {@code kind}. {@code kind} must not come from a
+   * peer, because every distinct value is kept in a map. {@code text} may, because it is escaped.
    */
   void warn(String kind, String text, @Nullable Throwable cause) {
     if (isDue(kind, clock.nanoTime())) {

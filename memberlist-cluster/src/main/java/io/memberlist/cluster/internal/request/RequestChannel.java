@@ -75,9 +75,9 @@ public final class RequestChannel implements ChannelHandler, NodeWatcher {
   }
 
   /**
-   * Returns false, so that a member never heard on this channel is assumed to have sent nothing,
-   * and its failure is not reported as possible message loss. A lost request of a failed member
-   * does not matter, because that member no longer waits for the answer.
+   * Returns false, so that the channel reports no possible message loss when a member fails before
+   * any message from it has arrived. If a request from that member was lost, nobody is waiting for
+   * the answer any more.
    */
   @Override
   public boolean maySend(Node member) {

@@ -70,7 +70,7 @@ final class Workers {
 
   /**
    * Runs a task, or queues it. Running tasks are counted per {@code kind}, so that one kind cannot
-   * starve the others. The counters are kept while the node runs, so there must be few kinds.
+   * starve the others. Use few distinct kinds, because each keeps a map entry until {@link #reset}.
    */
   void execute(String kind, Runnable task) {
     synchronized (this) {
