@@ -26,16 +26,15 @@ final class InboundLink {
   long heardAt;
 
   /**
-   * Whether the sender seems to have restarted since it began this message sequence. A node gets a
-   * new session id at every start, and the sender's latest answer to a ping had one other than
-   * {@link #senderSession}.
+   * Whether the sender seems to have restarted since it began this message sequence: it answered a
+   * ping with a session id other than {@link #senderSession}. That id changes at every start.
    */
   boolean superseded;
 
   /**
-   * The channels that the sender's previous process had left open, if the start of this message
-   * sequence revealed that the sender had restarted. This node's handlers for those channels were
-   * told of possible message loss then, and need no second report.
+   * The channels that the sender had left open before a restart. Their handlers on this node have
+   * been told of possible message loss, and need no second report. The list is empty unless this
+   * node learned of the restart from the first data of this message sequence.
    */
   List<String> endedChannels = List.of();
 
@@ -46,8 +45,8 @@ final class InboundLink {
   int quietTicks;
 
   /**
-   * When the sender closed this message sequence or was reported as failed. It is reset to {@code
-   * NEVER} when the sender announces itself as alive, or sends again after the reported failure.
+   * When the sender closed this message sequence or was reported as failed. It is {@code NEVER}
+   * until then, and again if the sender turns out to be alive.
    */
   long endedAt = Link.NEVER;
 
@@ -137,8 +136,8 @@ final class InboundLink {
   }
 
   /**
-   * Returns whether this message sequence is neither closed nor its sender reported as failed. If
-   * the sender disappears in this state, messages may have been lost.
+   * Returns whether this message sequence is still open and its sender has not been reported as
+   * failed. If the sender disappears in this state, messages may have been lost.
    */
   boolean isOpenEnded() {
     return activity != Activity.CLOSED && !failureReported;

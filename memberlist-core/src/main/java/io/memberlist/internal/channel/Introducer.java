@@ -16,16 +16,16 @@ final class Introducer {
   private static final long CHECK_NANOS = MILLISECONDS.toNanos(100);
 
   /**
-   * How long to wait for an ack from a receiver that has answered before. After that, it may have
-   * restarted and not know that this node has messages for it, so a third member may be asked to
-   * tell it.
+   * How long a receiver that has answered before may leave messages unacknowledged until it counts
+   * as possibly restarted. A restarted receiver does not know that messages are waiting for it, so
+   * this node may then ask a third member to tell it.
    */
   private static final long DOUBT_NANOS = MILLISECONDS.toNanos(1000);
 
   /**
-   * While a receiver is unreachable, this node repeatedly asks a random member to tell it that
-   * messages are waiting, since a single such member might stop before doing so. This is the first
-   * pause between those requests; it doubles each time.
+   * The first pause before this node again asks a random member to tell an unreachable receiver
+   * that messages are waiting. The pause doubles each time. Asking once is not enough, because the
+   * chosen member might stop before it has told the receiver.
    */
   private static final long FIRST_PAUSE_NANOS = MILLISECONDS.toNanos(500);
 

@@ -9,9 +9,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The send queue for one peer and channel: the part of their message sequence that the peer has yet
- * to acknowledge, as numbered bytes. Dropped messages leave a hole before {@link #first}, the
- * offset of the oldest queued byte, which is how the receiver learns of their loss.
+ * The send queue for one peer and channel. It holds the messages that the peer has yet to
+ * acknowledge, as consecutively numbered bytes. If messages are dropped from the queue, the peer
+ * detects the loss from the jump in the byte offsets.
  */
 final class Link {
 
@@ -144,10 +144,10 @@ final class Link {
   }
 
   /**
-   * Resets the message sequence for a peer that has restarted or answered for the first time. The
-   * peer gets the messages sent since its start, and is told if some of them are gone. Its start
-   * time is known only to within a round trip, so messages from that interval are dropped if the
-   * peer may have received them before the restart.
+   * Resets this send queue for a peer that has restarted or answered for the first time. Drops the
+   * messages sent before the peer started. That time is not known exactly, so it also drops
+   * messages that may have been delivered before the restart. The peer is told of a loss if a
+   * dropped message may have been sent after its start.
    */
   void bind(long newId) {
     for (var chunk = oldest(); chunk != null; chunk = oldest()) {
@@ -172,8 +172,8 @@ final class Link {
   }
 
   /**
-   * Returns whether there has been anything to send, or a third member may have told the peer to
-   * expect messages. Only then must the peer be told when this node is idle or stops sending.
+   * Returns whether the peer must be told when this node is idle or stops sending. That is so once
+   * messages have been queued for the peer, or if a third member may have told it to expect some.
    */
   boolean isInUse() {
     return end > 0 || expected;

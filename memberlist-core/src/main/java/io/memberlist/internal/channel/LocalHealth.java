@@ -4,10 +4,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks whether this node keeps up with its work. A node that is short of CPU reads all answers
- * late, and must not mistake that for network failures, because retransmissions would cost even
- * more CPU. Unlike the failure detector's health score, this ignores lost packets, so a network
- * outage does not count. The sender's lock guards it, except for {@link #isOverloaded}.
+ * Tracks whether this node is overloaded. A node that is short of CPU reads all acks late. It must
+ * not mistake that for packet loss, because retransmissions would cost even more CPU.
+ *
+ * <p>Unlike the failure detector's health score, this class ignores lost packets, so a network
+ * outage does not count as overload. All but {@link #isOverloaded} needs the {@link Sender}'s lock.
  */
 final class LocalHealth {
 
@@ -37,8 +38,9 @@ final class LocalHealth {
   private volatile long veryLateAt = Link.NEVER;
 
   /**
-   * Records how late an answer to a ping was, as a sign that this node is overloaded. One slow peer
-   * is no such sign, so the sample is the smaller of the delays of the last two different peers.
+   * Records how late an answer to a ping was, to detect that this node is overloaded. It uses the
+   * smaller delay of the last two different peers, so that one slow peer does not look like local
+   * overload.
    */
   void answered(Route route, long lateBy, long now) {
     if (route != lastRoute) {
@@ -51,8 +53,8 @@ final class LocalHealth {
   }
 
   /**
-   * Records how late a timer fired, which shows a lack of CPU sooner than answers do. The smaller
-   * of the last two delays counts, because a single late timer only indicates a pause.
+   * Records how late a timer fired, which reveals a lack of CPU sooner than late acks do. It uses
+   * the smaller of the last two delays, so that a single pause of this process is ignored.
    */
   void timerFired(long lateBy, long now) {
     long twiceLateBy = Math.min(lateBy, lastTimerLateBy);

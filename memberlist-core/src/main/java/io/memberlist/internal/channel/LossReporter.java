@@ -14,13 +14,12 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tells members about senders whose messages they may have missed entirely. A member that a sender
- * never reached cannot detect the loss itself.
+ * Tells other members about messages that they may have missed. A member that a sender never
+ * reached cannot detect the loss itself.
  *
- * <p>This node forwards introductions, in which a sender says that it has messages for a member
- * that it cannot reach. When a suspected or dead member returns, this node repeats the
- * introductions for it, and tells it which of the nodes that were sending to this one have stopped
- * or failed meanwhile.
+ * <p>This node passes on two kinds of report: that a sender has messages for a member that it
+ * cannot reach (an introduction), and that a sender has stopped or failed. It keeps both kinds, to
+ * send them to suspected or dead members once those are alive again.
  */
 final class LossReporter {
 
@@ -34,9 +33,9 @@ final class LossReporter {
   static final int MOST_REMEMBERED = 1024;
 
   /**
-   * Extends the period in which a member was suspected or dead at both ends, when deciding which
-   * messages it may have missed. A member is unreachable before it is suspected, and not every
-   * sender sees it return at once.
+   * A member is assumed to have been unreachable from this long before it was suspected or dead
+   * until this long after it was alive again, when deciding which messages it may have missed. An
+   * outage takes time to detect, and not every sender sees the member return at once.
    */
   private static final long MARGIN_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -65,8 +64,7 @@ final class LossReporter {
 
   /**
    * Returns whether this is one of the two internal channels on which members tell each other of
-   * messages that they may have missed. The failure or shutdown of a sender on these two channels
-   * causes no such report itself.
+   * messages that they may have missed.
    */
   static boolean owns(String channel) {
     return channel.equals(REPORTS) || channel.equals(INTRODUCTIONS);
@@ -99,9 +97,9 @@ final class LossReporter {
   }
 
   /**
-   * Records that a node that was sending to this one has stopped or failed. Reports that to the
-   * members that are alive again but were suspected or dead around the time of its last message,
-   * since they may have missed messages from it.
+   * Records that a sender has stopped or failed. Members that were suspected or dead around the
+   * time of the sender's last message may have missed messages, so this method passes the report to
+   * those that are alive again.
    */
   void linkEnded(LinkReport link) {
     var returned = new ArrayList<String>();
@@ -169,10 +167,9 @@ final class LossReporter {
   }
 
   /**
-   * Forwards a sender's report of waiting messages to the receiver that it cannot reach. An unknown
-   * receiver may have been unreachable since before this node started, so the report is kept in a
-   * bounded map until the receiver appears. Sending at once would create a send queue per name, so
-   * made-up names could use unlimited memory.
+   * Tells a receiver, on behalf of a sender that cannot reach it, that messages are waiting. If
+   * this node does not know the receiver, the report waits in a bounded map: the receiver may have
+   * been unreachable since before this node started, and appear later.
    */
   private void passOn(LinkReport link) {
     var receiver = link.receiver();
@@ -185,16 +182,17 @@ final class LossReporter {
         remember(absences, receiver, new Absence(from, STILL_AWAY));
       }
     }
-    // If the report's receiver was not a known node above, check again: it may have just joined.
+    // Send only to a known node: each name gets a send queue, so made-up names could use unlimited
+    // memory. Look an unknown receiver up again, because it may have just joined.
     if (!unknown || host.node(receiver).isPresent()) {
       report(link, receiver);
     }
   }
 
   /**
-   * Tells the channel's handler that messages from the reported sender may have been lost. Does
-   * nothing if this node started after the last of them, has told the handler before, or already
-   * tracks that sender's message sequence and so detects losses directly.
+   * Tells the channel's handler, once, that messages from the reported sender may have been lost.
+   * Does nothing if the messages predate this node's start (a negative {@code lastMessageAt}), or
+   * if this node already tracks that sender's message sequence and so detects losses itself.
    */
   private void missed(LinkReport link, String reason) {
     var handlerQueue = session.handlerQueues.get(link.channel());

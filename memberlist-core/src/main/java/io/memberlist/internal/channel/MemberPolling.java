@@ -55,8 +55,9 @@ final class MemberPolling {
   }
 
   /**
-   * Records whether this node has left the cluster. It then gets no gossip, so it starts polling
-   * for new members if a channel is open, or if {@link #neverRest} asked to poll until shutdown.
+   * Records whether this node has left the cluster. After leaving, it gets no gossip and has to
+   * poll for new members. Polling starts here if a channel is open or {@link #neverRest} has
+   * cleared {@code mayRest}.
    */
   void setLeft(boolean hasLeft) {
     left = hasLeft;
@@ -113,7 +114,8 @@ final class MemberPolling {
     if (alive.isEmpty()) {
       return Optional.empty();
     }
-    int first = host.localName().hashCode(); // Nodes that stop together ask different members.
+    // Start at a hash of this node's name, so that nodes that stop together poll different members.
+    int first = host.localName().hashCode();
     return Optional.of(alive.get(Math.floorMod(first + turn.getAndIncrement(), alive.size())));
   }
 

@@ -34,8 +34,8 @@ final class OpenChannel implements Channel {
   private static final Duration LONGEST_DELAY = Duration.ofDays(36_500);
 
   /**
-   * The value of {@code silentSince} (when this node stopped hearing other nodes) while no
-   * notification that it hears them again is queued.
+   * Marks {@code Attachment.silentSince} as unset. That field holds the time at which this node
+   * stopped hearing other nodes, until the {@link NodeWatcher} is told that contact is restored.
    */
   private static final long NO_SILENCE = Long.MAX_VALUE;
 
@@ -137,8 +137,8 @@ final class OpenChannel implements Channel {
   }
 
   /**
-   * Queues a callback to the {@link NodeWatcher} unless the flag shows that one is queued already,
-   * so that they cannot pile up behind a slow message handler, which uses the same queue.
+   * Queues a {@link NodeWatcher} callback unless {@code queued} shows that one is waiting already.
+   * Callbacks share a queue with messages, and would otherwise pile up behind a slow handler.
    */
   private void tellWatcherUnless(AtomicBoolean queued, Consumer<NodeWatcher> call) {
     if (queued.compareAndSet(false, true)) {

@@ -17,21 +17,23 @@ final class Peer {
   private static final long IN_TOUCH_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   /**
-   * The initial round-trip limit ({@link #patience}) for the first answer from a new or restarted
-   * peer; above it, this node waits for a faster answer. The peer's start time is computed from the
-   * uptime in its answer, so it is only as exact as the round trip.
+   * The initial limit on the round-trip time of a ping to a new or restarted peer. The peer's start
+   * time is computed from the uptime in its answer, and can be wrong by up to the round-trip time.
    */
   private static final long PROMPT_ANSWER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** Two clocks are taken to differ in speed by at most one part in this many. */
   private static final int DRIFT_DIVISOR = 500;
 
-  /** A process that has left, and then answers nothing for this long, counts as stopped. */
+  /**
+   * When a new process replaces a peer that has left the cluster, the old process is assumed to
+   * have kept receiving messages for this long after its last answer to a ping.
+   */
   private static final long STOPPED_AFTER_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   /**
-   * A new process is assumed to need at least this long to start under the name of a process that
-   * has left and stopped.
+   * The assumed minimum time between the shutdown of a peer that has left the cluster and the start
+   * of a new process under the same node name.
    */
   private static final long FASTEST_START_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -83,8 +85,8 @@ final class Peer {
   long candidateAt = Link.NEVER;
 
   /**
-   * When to send the peer a hello, a request for the id that it gets anew at each start, or {@code
-   * Long.MAX_VALUE} if there is no need.
+   * When to ask the peer for its session id, which changes at each restart, or {@code
+   * Long.MAX_VALUE} if no such request (a hello) is due.
    */
   long helloAt = Long.MAX_VALUE;
 
@@ -119,9 +121,8 @@ final class Peer {
   private long newsAt = Link.NEVER;
 
   /**
-   * When an answer to a ping was ignored because its round trip was too long to compute the peer's
-   * start time from the uptime in it. It is reset to {@code Long.MAX_VALUE} when an answer is
-   * accepted, or a ping sent since then is answered.
+   * When {@link #identify} ignored the peer's answer to a ping because the round trip took longer
+   * than {@link #patience}, or {@code Long.MAX_VALUE} if this node awaits no faster answer.
    */
   private long ignoredAt = Long.MAX_VALUE;
 
@@ -208,16 +209,16 @@ final class Peer {
   }
 
   /**
-   * Returns whether a faster answer is needed from the peer, because a round trip was too long to
-   * compute the peer's start time from its uptime.
+   * Returns whether this node is waiting for a faster answer to a ping. The peer's start time is
+   * computed from the uptime in its answer, and a long round trip makes the result imprecise.
    */
   boolean awaitsPromptAnswer() {
     return ignoredAt != Long.MAX_VALUE;
   }
 
   /**
-   * Returns the peer's latest answer to a ping, or null. Answers that were outdated, too slow or
-   * from software without channel support do not count. The caller needs no lock.
+   * Returns the latest ping answer that {@link #identify} has recorded for this peer, or null. The
+   * caller needs no lock.
    */
   @Nullable Answer lastAnswer() {
     return lastAnswer;
@@ -225,16 +226,15 @@ final class Peer {
 
   /**
    * Updates the peer's session id (new at each start), start time and support for channels from its
-   * answer to a ping. Returns true if the caller must act on it: the id is new, the support has
-   * been determined, or a possible restart is confirmed or ruled out. Outdated or too slow answers
-   * return false.
+   * answer to a ping. Returns true if the answer is accepted and gives a new session id, determines
+   * whether the peer supports channels, or completes a pending check for a restart.
    */
   boolean identify(Receipt receipt, long sentAt, long now) {
     boolean plain = receipt.status() == Status.NO_CHANNELS;
     boolean sameSession = !plain && receipt.session() == session;
     if (!sameSession && sentAt < answeredAt) {
-      // This ping was sent before the peer's current process was last identified (answeredAt), so
-      // the answer may come from the process that ran before a restart.
+      // Ignore this answer: it lacks the peer's known session id, and its ping was sent before that
+      // id was last confirmed (answeredAt). It may date from before a restart of the peer.
       return false;
     }
     long drift = receipt.uptime() / DRIFT_DIVISOR;
@@ -250,15 +250,16 @@ final class Peer {
     if (!sameSession && !plain && now - sentAt > patience) {
       slowAnswer = new Answer(receipt.session(), sentAt, earliestStart);
       ignoredAt = Math.min(ignoredAt, now);
-      // The round trip was too long to compute the peer's start time from its uptime. Wait for the
-      // next answer, which may be faster if one of the two nodes was only paused.
+      // The peer's start time is computed from the uptime in its answer, and this long round trip
+      // makes it imprecise. Wait for the next answer, which may be faster if this node or the peer
+      // was only paused.
       return false;
     }
     ignoredAt = Long.MAX_VALUE;
     patience = PROMPT_ANSWER_NANOS;
     boolean endsDoubt = doubtedAt != Link.NEVER && sentAt >= doubtedAt;
-    // Since doubtedAt, this node has been in doubt whether the peer has restarted. Only a ping sent
-    // since then settles that: an earlier one may have reached a process that is gone by now.
+    // doubtedAt is when this node decided to check whether the peer has restarted. A ping sent
+    // earlier cannot complete that check, because the peer may have restarted after answering it.
     if (sentAt >= doubtedAt) {
       doubtedAt = Link.NEVER;
       helloAt = Long.MAX_VALUE;
@@ -287,10 +288,10 @@ final class Peer {
       session = receipt.session();
       startedAfter = earliestStart;
       startedBefore = now - receipt.uptime() + drift;
-      // Estimate until when the peer's old process could receive messages. If it left the cluster
-      // and was replaced (handedOver), assume that it stopped soon after its last answer
-      // (stoppedAt). Later answers may have been lost, so also assume that it ran at least until
-      // STOPPED_AFTER_NANOS before the new process started.
+      // Estimate until when the peer's old process could receive messages. By default, that is
+      // until the new one started (startedBefore). A process that left and was replaced
+      // (handedOver) is assumed to have stopped soon after its last answer (stoppedAt). Later
+      // answers may have been lost, so go back at most STOPPED_AFTER_NANOS from startedBefore.
       long endedBefore = Math.max(stoppedAt, startedBefore - STOPPED_AFTER_NANOS);
       predecessorEndedBefore =
           handedOver ? Math.min(startedBefore - FASTEST_START_NANOS, endedBefore) : startedBefore;

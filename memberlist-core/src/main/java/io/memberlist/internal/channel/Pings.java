@@ -27,7 +27,7 @@ final class Pings {
 
   /**
    * The age at which an unanswered ping may be forgotten. It is long because acks take many seconds
-   * in an overloaded cluster, where each ignored ack causes more retransmissions.
+   * in an overloaded cluster. The ack of a forgotten ping is ignored, which causes retransmissions.
    */
   private static final long FORGET_AFTER_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -47,7 +47,7 @@ final class Pings {
     return ++sequence | Integer.MIN_VALUE;
   }
 
-  /** Sends the frame in a UDP ping. The callback runs on the thread that gets the ack, if any. */
+  /** Sends the frame in a UDP ping. If an ack arrives, the receiving thread calls the callback. */
   void sendPacket(Node to, Frame frame, Consumer<Receipt> onReceipt) {
     int seqNo = nextSeqNo();
     long now = host.uptime();
