@@ -44,9 +44,9 @@ final class Receiver {
   private static final int MAX_QUIET_TICKS = 40;
 
   /**
-   * The time-out (60 s) after which an idle sender counts as failed if it is not in the member
-   * table (all known nodes, even dead ones). If the sender is alive and this node only missed its
-   * join, an exchange of member tables adds it within that time.
+   * The time-out (60 s) after which an idle sender counts as failed if this node has no membership
+   * entry for it. If this node only missed the sender's join, it gets the entry from another member
+   * within that time.
    */
   private static final int MAX_QUIET_TICKS_IF_UNKNOWN = 240;
 
@@ -57,10 +57,9 @@ final class Receiver {
   private static final int MAX_QUIET_TICKS_AFTER_LEAVE = 7;
 
   /**
-   * For up to this long after a sender's message sequence on a channel has closed or failed, news
-   * that the sender is dead or has left is not reported as message loss: the channel's handler has
-   * already been told that it stopped or failed. Later news is assumed to be about a new process
-   * with the same name.
+   * For up to this long after a channel's handler was told that a sender stopped or failed, that
+   * sender's death or leave is not reported to the handler as well. A later death or leave is
+   * assumed to be that of a new process with the same name.
    */
   private static final long VERDICT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -71,8 +70,8 @@ final class Receiver {
   private final Map<Long, InboundLink> links = new LinkedHashMap<>();
 
   /**
-   * The incoming message sequences (links) by sender name: those opened since the sender's latest
-   * start, and those from before a restart that delayed data has reopened.
+   * The incoming message sequences (links) by sender name. When a restarted sender opens a link,
+   * its old links are removed. An old link is added again if delayed data arrives and reopens it.
    */
   private final Map<String, Set<InboundLink>> bySender = new HashMap<>();
 
@@ -152,9 +151,10 @@ final class Receiver {
   }
 
   /**
-   * Registers a new or reopened incoming message sequence (link), and queues a check of whether its
-   * sender has restarted. A stalled relay may have delivered the old process's data long after a
-   * restart. Possible message loss must then be reported, and only asking the sender reveals that.
+   * Registers a new or reopened incoming message sequence (link), and queues a ping that asks its
+   * sender whether it has restarted. The link's data may have been delayed at a relay, and so come
+   * from a process that has been replaced. That process's last messages may be lost, and without
+   * the ping this node would not notice.
    */
   private void verifySender(InboundLink link) {
     bySender.computeIfAbsent(link.sender, sender -> new LinkedHashSet<>()).add(link);
@@ -223,9 +223,9 @@ final class Receiver {
   }
 
   /**
-   * Applies a member's new state to the message sequences (links) from it; they fail if it was
-   * declared dead. Returns true if the member announced itself as alive while it has an open link.
-   * The caller must then check for a restart, as the announcement may come from a new process.
+   * Applies a member's new state to the message sequences (links) that this node receives from it.
+   * Returns true if the new state is alive and one of the links is open. The caller must then check
+   * for a restart, because the alive message may come from a new process with the same name.
    */
   boolean memberChanged(Node node) {
     boolean inDoubt = false;
@@ -261,13 +261,13 @@ final class Receiver {
   }
 
   /**
-   * Returns whether the sender has a message sequence (link) to this node on the channel that is
-   * open or has ended recently. Such a link tells the channel's handler of the sender's failure or
-   * shutdown, so no other report is needed.
+   * Returns whether an incoming message sequence (link) from the sender on this channel is open or
+   * has ended recently. Such a link itself tells the channel's handler when the sender fails or
+   * shuts down, so the caller need not.
    *
-   * @param successor the id of the sender's new process after a restart, or 0. A link from that
-   *     process counts only if its first data revealed the restart, and the old process was then
-   *     reported as failed on this channel.
+   * @param successor the session id of the sender's new process after a restart, or 0. For a link
+   *     from the new process, the test is instead whether opening it made this node report the old
+   *     process as failed on this channel.
    */
   synchronized boolean hasLinkFrom(String sender, String channel, long successor) {
     long since = host.uptime() - VERDICT_NANOS;
@@ -280,10 +280,12 @@ final class Receiver {
   }
 
   /**
-   * Handles a member's answer to a ping sent at {@code askedAt}. The answer holds the member's
-   * {@code current} session id, which changes at every start. An incoming message sequence (link)
-   * with another id dates from before a restart, so it fails at once. But if it has had traffic
-   * since the ping, the answer may be outdated, and the link is left to time out.
+   * Fails the incoming message sequences (links) that a member began before it restarted. A link
+   * that has received data after {@code askedAt} is left to time out instead, because it may belong
+   * to a newer process than the one that answered.
+   *
+   * @param current the session id (new at every start) in the member's answer to a ping
+   * @param askedAt when this node sent that ping
    */
   void sessionAnswered(String name, long current, long askedAt) {
     synchronized (this) {
@@ -327,8 +329,8 @@ final class Receiver {
     if (++link.quietTicks < (senderLeft ? MAX_QUIET_TICKS_AFTER_LEAVE : limit)) {
       return true;
     }
-    // Forget that the sender seemed to have restarted (superseded). If data still arrives here
-    // after the time-out, that belief was probably wrong, and a set flag would prevent a new check.
+    // The superseded flag means that the sender seems to have restarted. If more data arrives on
+    // this link, the flag was probably wrong. Clear it so that verifySender() then checks again.
     link.superseded = false;
     fail(link, senderLeft ? "it left without confirming its last message" : "it has fallen silent");
     return false;
@@ -336,8 +338,8 @@ final class Receiver {
 
   /**
    * Returns whether the sender of this message sequence (link) has restarted, is dead or is
-   * unknown. Such a link must time out even if it is idle: a delayed packet may have reopened it
-   * after the sender was declared dead, and no further membership change would end it.
+   * unknown. Idle links normally have no time-out, but such a link needs one: if a delayed packet
+   * reopened it after the sender was declared dead, no further membership change would end it.
    */
   private boolean outlivesItsSender(InboundLink link) {
     return link.superseded

@@ -21,9 +21,9 @@ sealed interface Recipients {
     List<Link> links = List.of();
 
     /**
-     * The send buffer of the channel for which {@link #links}, the matching members' send queues,
-     * were cached. They are valid only for this buffer, which a restart of this node replaces, and
-     * until a member changes: while {@link #version} equals {@link Destinations#version()}.
+     * The buffer that computed the cached {@link #links}. The cache is valid only for that buffer,
+     * because a restart of this node creates new buffers. A membership change also invalidates the
+     * cache, which is detected through {@link #version}.
      */
     @Nullable ChannelBuffer channelBuffer;
 

@@ -23,9 +23,9 @@ final class RestartCheck {
   private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * When this node recovers from a pause or network outage, it checks members for restarts. A
-   * restart up to this long after that check is still reported as possible loss of the old
-   * process's messages. For a later restart, this node is assumed to have seen the old process
+   * A member's restart is treated as missed by this node if it happened no later than this long
+   * after this node recovered from a pause or network outage. A missed restart is reported as
+   * possible message loss. For a later restart, this node is assumed to have seen the old process
    * leave or be declared dead.
    */
   private static final long LATEST_START_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -33,8 +33,8 @@ final class RestartCheck {
   private static final long STILL_SUSPECTED = Long.MAX_VALUE;
 
   /**
-   * A task that asks a member whether it has restarted, queued among the calls to one channel's
-   * handler. A null member means all members.
+   * A task that asks a member, or all members if null, whether it has restarted. The task runs in
+   * the queue of a channel's handler, because it asks the handler which members may send messages.
    */
   private record Check(HandlerQueue handlerQueue, @Nullable String member) {}
 
@@ -56,8 +56,8 @@ final class RestartCheck {
   private final Map<String, Long> reportedSuccessors = new ConcurrentHashMap<>();
 
   /**
-   * The checks for restarted members that wait in a channel handler's queue. They are tracked so
-   * that duplicates do not pile up behind a slow handler.
+   * The restart checks that are queued but have not begun. They share a queue with the calls to a
+   * channel's handler, so without this set duplicates would pile up behind a slow handler.
    */
   private final Set<Check> waiting = ConcurrentHashMap.newKeySet();
 
@@ -102,8 +102,8 @@ final class RestartCheck {
   }
 
   /**
-   * Checks whether members restarted while this node was paused or unreachable, by asking those
-   * that may send it messages for their uptime and the id that they got at their latest start.
+   * Checks whether members restarted while this node was paused or unreachable. Each member that
+   * may send messages to this node is asked for its uptime.
    */
   void outOfTouch() {
     long now = session.host.uptime();
@@ -151,9 +151,9 @@ final class RestartCheck {
       return;
     }
     if (!wasAbsent(answer) && reportIfSuspected(name, answer)) {
-      // Keep the member's old time in startedBy, so that its restart can be reported again if this
-      // node later finds that it was paused or unreachable itself. Until such an outage is known,
-      // the cache eviction handler may ignore the report if the member runs another application.
+      // Leave startedBy unchanged, so that the member's restart can be reported again if this node
+      // later learns that it was itself paused or unreachable. A channel's handler may ignore the
+      // first report and act only once that outage is known (see EvictionChannel.mayHaveEvicted).
       return;
     }
     long now = session.host.uptime();

@@ -20,8 +20,8 @@ final class Route {
   static final long CONNECT_TIMEOUT_NANOS = MILLISECONDS.toNanos(1000);
 
   /**
-   * An unanswered packet may be delayed rather than lost until its age reaches this multiple of the
-   * recent queueing delay.
+   * An unanswered packet counts as possibly still queued, rather than lost, until its age reaches
+   * this multiple of the recently measured queueing delay.
    */
   static final int PATIENCE_FACTOR = 4;
 
@@ -68,11 +68,7 @@ final class Route {
     this.health = health;
   }
 
-  /**
-   * Returns the lower bound of the retransmission time-out, which assumes no queueing delay. A node
-   * that is leaving, has left or is shutting down adds nothing for such a delay, but still backs
-   * off from a peer that does not answer.
-   */
+  /** Returns the lower bound of the retransmission time-out, which assumes no queueing delay. */
   private long shortestTimeout() {
     return Math.min(MIN_TIMEOUT_NANOS + 2 * roundTrip.low(), MAX_TIMEOUT_NANOS);
   }
@@ -125,7 +121,10 @@ final class Route {
     return Math.max(CONNECT_TIMEOUT_NANOS, 4 * timeout(now));
   }
 
-  /** Returns whether about three packets in a row went unanswered, so that a relay is tried. */
+  /**
+   * Returns whether the peer has not answered for so long (the time for about three attempts) that
+   * sending through another member should be tried.
+   */
   boolean isSilent(long now) {
     return silence(now) > Math.max(2 * timeout(now), patience(now));
   }

@@ -14,9 +14,8 @@ final class SendWindow {
   private static final long MAX_BUSY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
   /**
-   * The range of bytes that one packet carries. If it is empty, the packet only tells the receiver
-   * the sender's byte offsets in the message sequence, and whether that sequence is active, idle or
-   * closed.
+   * The range of message bytes that one packet carries. An empty range stands for a packet that
+   * only reports the sender's status: its byte offsets, and whether it is active, idle or closed.
    */
   static final class Segment {
     final long offset;
@@ -49,8 +48,8 @@ final class SendWindow {
   long answeredAt = Link.NEVER;
 
   /**
-   * Whether the data that was last acknowledged announced the sender as active, not idle or closed.
-   * The receiver then expects to hear more, and reports message loss if nothing arrives.
+   * Whether the receiver expects more data, and will report message loss if none arrives. Each
+   * transmission says whether the sender is active; this field reflects the one last acknowledged.
    */
   boolean receiverExpectsMore;
 
@@ -93,9 +92,9 @@ final class SendWindow {
   }
 
   /**
-   * Records an acknowledgement, and whether it says that the receiver is busy. A busy receiver may
-   * discard unconfirmed bytes, so they are sent again after a pause. {@code busy} is ignored for
-   * data sent before the end of that pause, or each answer to such data would cause another resend.
+   * Records an acknowledgement of data sent at {@code sentAt}. A {@code busy} receiver may have
+   * discarded the unconfirmed bytes, so the sender pauses until {@link #busyUntil} and resends
+   * them. Answers to data sent before that time start no new pause, or each would cause a resend.
    */
   void answered(boolean busy, long sentAt, long now) {
     answeredAt = now;

@@ -90,8 +90,8 @@ final class Sender {
     synchronized (changedMembers) {
       var earlier = changedMembers.put(node.name(), node);
       if (earlier != null && earlier.state() != node.state()) {
-        // Only the latest change is kept, which may hide that the member was gone and has returned
-        // as a new process. So check again whether it supports channels.
+        // The send loop will never see the overwritten state, so it may miss that the member was
+        // gone and has returned as a new process. Check again whether the member supports channels.
         sendLoop.inputs.add(() -> doubtSupport(node.name()));
       }
     }
@@ -99,8 +99,7 @@ final class Sender {
   }
 
   /**
-   * Asks a member for its session id, which changes at every start and so reveals a restart. The
-   * ping goes by UDP or TCP, directly or through another member.
+   * Pings a member to learn its session id, which changes at every start and so reveals a restart.
    */
   void askForSession(String name) {
     sendLoop.submit(
@@ -164,8 +163,8 @@ final class Sender {
 
   private void updatePeers(long now) {
     var name = host.localName();
-    // When this node is renamed, the member table has the new name before localName() does, so the
-    // entry may have been mistaken for another node's. Apply it again, now as this node's own.
+    // When this node is renamed, its new name appears in the member table before localName()
+    // returns it. updatePeer() may have taken that entry for a remote node's, so process it again.
     if (!name.equals(localName)) {
       host.node(name).ifPresent(node -> updatePeer(node, now));
     }

@@ -3,10 +3,10 @@ package io.memberlist.internal.channel;
 import java.util.random.RandomGenerator;
 
 /**
- * Generates an id for each session (the time from start to shutdown) of one node object. The ids
- * share their upper 32 bits, so that a peer can tell a restart of that object from a new process.
- * Only in the first case do the application's handlers remember the messages that they have
- * received.
+ * Generates an id for each session (the time from start to shutdown) of one {@code Memberlist}
+ * instance. The ids share their upper 32 bits, so that a peer can tell a restarted instance from a
+ * new one. That matters because only a restarted instance still has its message handlers, which
+ * remember what they have received.
  */
 final class SessionIds {
 

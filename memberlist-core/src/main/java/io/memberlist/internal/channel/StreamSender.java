@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 final class StreamSender {
 
   /**
-   * The minimum time between a link's TCP streams, because each leaves a closed connection behind
-   * in the operating system. It does not apply if as many bytes are waiting as one stream may
-   * carry.
+   * The minimum time between two TCP streams to one receiver on one channel, unless enough bytes
+   * are waiting to fill a stream. It limits the closed connections that linger in the operating
+   * system.
    */
   private static final long STREAM_INTERVAL_NANOS = MILLISECONDS.toNanos(10);
 

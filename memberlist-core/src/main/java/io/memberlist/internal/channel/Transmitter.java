@@ -84,8 +84,8 @@ final class Transmitter {
     void changed(Peer peer);
 
     /**
-     * Signals that a peer's answer has established the id that it got at its latest start, or
-     * whether it supports channels.
+     * Tells the sender that an answer has shown whether the peer supports channels, or which
+     * session id the peer has. That id changes whenever the peer restarts.
      */
     void identified(Peer peer);
 
@@ -202,10 +202,8 @@ final class Transmitter {
 
   /**
    * Returns whether the next new packet for one receiver on one channel (a link) is subject to the
-   * rate limit of an overloaded node. If such nodes sent to all peers at once, the queues would
-   * grow until no ack came in time, and retransmissions would keep them full. A link with no packet
-   * in flight is exempt if its receiver expects more data, because that receiver would report the
-   * silence as message loss.
+   * rate limit. Without the limit, overloaded nodes that send to many peers would queue so many
+   * packets that every ack would miss its time-out, and retransmissions would keep the queues full.
    */
   private boolean needsBudget(Link link, long end, boolean silent, long now) {
     if (!context.health().isOverloaded(now) || context.busyLinks(MANY_LINKS) < MANY_LINKS) {
@@ -216,6 +214,8 @@ final class Transmitter {
     if (oldest != null && now - oldest.sentAt >= MAX_HELD_NANOS) {
       return false;
     }
+    // If no packet is in flight and the receiver expects more data, skip the rate limit: the
+    // receiver would report the silence as message loss.
     return sendWindow.segments.isEmpty()
         ? !sendWindow.receiverExpectsMore
         : !silent && sendWindow.segments.size() < MIN_PACKETS_PER_LINK && sendWindow.unsent < end;
@@ -223,9 +223,9 @@ final class Transmitter {
 
   private static long dueAt(Peer peer, Segment segment, long now) {
     long wait = peer.route.retransmitAfter(segment.repetitions, segment.jitter, now);
-    // If the peer answered too slowly to compute its start time from its uptime, cap the time-out
-    // to ask again sooner: the next round trip may be shorter. With an imprecise start time, the
-    // peer might get messages that were sent before it started.
+    // Cap the wait while this node needs a quick answer from the peer. The peer's start time is
+    // computed from the uptime in its answer, and is imprecise if the round trip was long. With an
+    // imprecise start time, the peer might get messages that were sent before it started.
     return segment.waitsSince
         + (peer.awaitsPromptAnswer() ? Math.min(wait, Route.MAX_TIMEOUT_NANOS) : wait);
   }

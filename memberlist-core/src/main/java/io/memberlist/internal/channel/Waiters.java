@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The callers that wait for members to acknowledge sent messages, or the notice that no more will
- * follow. It runs under the sender's lock.
+ * Tracks the callers that wait for acknowledgements from other members, as in a flush or a
+ * shutdown. The lock of {@link Sender} guards it.
  */
 final class Waiters {
 
@@ -30,9 +30,11 @@ final class Waiters {
   }
 
   /**
-   * Registers a future that completes when the receivers have acknowledged either all chunks
-   * (groups of sent messages) numbered up to {@code last}, or the notice that the sender has
-   * dropped them. Receivers that are gone do not count. A null {@code channel} means all channels.
+   * Registers a future that completes when the receivers have acknowledged all chunks (groups of
+   * messages) numbered up to {@code last}. If the sender has dropped a chunk, they must acknowledge
+   * its loss instead. Receivers that have left or died do not count.
+   *
+   * @param channel the channel to wait for, or null for all channels
    */
   void forChunks(@Nullable String channel, long last, CompletableFuture<@Nullable Void> done) {
     Predicate<Link> pending =

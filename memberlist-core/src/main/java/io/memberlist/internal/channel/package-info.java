@@ -60,11 +60,11 @@
  *       sender reports the end of that link when the receiver returns.
  * </ul>
  *
- * <p>A report may be outdated, or come from a witness that had a network outage itself. So {@code
- * ExpectedLinks} first gives the sender time to make contact. All of these classes report a gap
- * when unsure, report nothing if a link covers the case, and send nothing while members reach each
- * other. A loss goes undetected if the sender stops before it has reached anybody, and the member
- * list does not show that it stopped.
+ * <p>A witness's report may no longer be true when it arrives, or the witness may have had a
+ * network outage itself. So {@code ExpectedLinks} first gives the sender time to make contact. All
+ * of these classes report a gap when unsure, report nothing if a link covers the case, and send
+ * nothing while members reach each other. A loss goes undetected if the sender stops before it has
+ * reached anybody, and the member list does not show that it stopped.
  *
  * <p>These classes read the state of links, peers and handler queues, and so share this package.
  */
