@@ -79,9 +79,9 @@ final class JobRecords {
   }
 
   /**
-   * Updates a job's last failure from a new outcome. An earlier run that is recorded as lost (its
-   * instance vanished mid-run) becomes the last failure, unless this outcome is the result of that
-   * same run, which shows that the instance was only unreachable.
+   * Updates a job's last failure from a new outcome. A run is recorded as lost if its instance
+   * vanished mid-run. The lost run becomes the last failure when another run's outcome follows it.
+   * If its own outcome arrives instead, its instance was only unreachable.
    */
   private void noteFailures(Outcome outcome) {
     var run = runOf(outcome);

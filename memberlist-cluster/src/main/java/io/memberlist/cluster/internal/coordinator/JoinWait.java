@@ -68,10 +68,11 @@ final class JoinWait {
   }
 
   /**
-   * Records that this instance has elected itself, for a job or as the coordinator, while still
-   * trying to join the others. Does nothing at any other time.
+   * Records that this instance has elected itself, for a job or as the coordinator. Does nothing
+   * unless scheduled runs are on hold ({@code holding}) and this instance is still searching for
+   * peers to join ({@code searchedAt} equals {@code now}).
    *
-   * @param withRuns whether it has scheduled runs that must wait for the join, which is logged once
+   * @param withRuns whether it has scheduled runs; if so, a message that they wait is logged once
    */
   void hasDuty(boolean withRuns, long now) {
     if (!holding || now != searchedAt) {
@@ -89,9 +90,9 @@ final class JoinWait {
   }
 
   /**
-   * Returns whether a peer may have been holding back its scheduled runs when the given run was
-   * queued here, because the peer had recently started and had not yet joined this instance, or had
-   * only just done so.
+   * Returns whether the peer may still have been holding back its scheduled runs when the given run
+   * was queued on this instance. A newly started peer can hold them back until shortly after it has
+   * joined the cluster, for at most {@code joinWait}.
    */
   boolean mayHaveHeldBack(Peer peer, DueTime time) {
     return time.since - peer.upSince < CoordinatorSettings.nanos(settings.joinWait())

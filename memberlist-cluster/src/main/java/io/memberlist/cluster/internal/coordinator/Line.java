@@ -42,10 +42,11 @@ final class Line {
   }
 
   /**
-   * Returns the sender's election state for this job (for the coordinator role if {@code job} is
-   * null), or null if the sender lacks the job. While any instance runs an older library version,
-   * jobs stay with the coordinator, so the sender's state for that role stands in for a missing
-   * job.
+   * Returns the election state that a status reports for this job, or for the coordinator role if
+   * {@code job} is null.
+   *
+   * <p>If the status lacks the job, the result is normally null. While an older library version is
+   * present, it is the state for the coordinator role, because the coordinator then runs all jobs.
    */
   @Nullable Claim claimIn(Status status) {
     var claim = job == null ? null : status.claim(job);
@@ -122,8 +123,8 @@ final class Line {
   }
 
   /**
-   * Returns whether the instance elected here is responsible for the named job. The election for a
-   * job covers only that job. The election of the coordinator ({@code job == null}) covers every
+   * Returns whether the winner of this election is responsible for the named job. The election for
+   * a job covers only that job. The election of the coordinator ({@code job == null}) covers every
    * job that no peer has registered.
    */
   boolean covers(String name) {

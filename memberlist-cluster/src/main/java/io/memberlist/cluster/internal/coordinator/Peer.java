@@ -45,14 +45,15 @@ final class Peer {
   long askedAt;
 
   /**
-   * Whether the member has answered a status request. The request carries this instance's uptime,
-   * so the member has then had the chance to correct its rank in the election, which favors older
-   * instances, if clock skew made it seem the older of the two.
+   * Whether the member has answered a status request. Until then, clock skew may wrongly rank it as
+   * older than this instance, and so ahead in the election. The request carries this instance's
+   * uptime, which lets the member correct its own rank.
    */
   boolean introduced;
 
   /**
-   * Whether the status request was repeated because the member's first status did not answer it.
+   * Whether this instance has repeated its status request to the member. It does so once if the
+   * member's first status message is not a reply to the request.
    */
   boolean askedBack;
 
@@ -132,9 +133,9 @@ final class Peer {
   }
 
   /**
-   * Returns whether this member may be the coordinator although it has sent no status message yet.
-   * For example, after the local instance restarts at a new address, the member cannot answer while
-   * it still lists the old address.
+   * Returns whether this member has sent no status message yet, but may have been elected without
+   * this instance knowing. For example, if this instance restarts at a new address, the member
+   * cannot reach it while still listing the old address.
    */
   boolean mayHoldUnheard() {
     return found && status == null && takesPart();

@@ -28,7 +28,7 @@ final class PendingRuns {
     return queues.containsKey(job) || queues.size() < RunHistory.MOST_JOBS;
   }
 
-  /** Returns the queue of a job. Adding to it is left to {@link #insert}. */
+  /** Returns the queue of a job. Callers must use {@link #insert} to add to it. */
   Deque<DueTime> of(String job) {
     return queues.getOrDefault(job, new ArrayDeque<>());
   }

@@ -17,8 +17,8 @@ enum Phase {
    */
   UNANNOUNCED,
   /**
-   * The elected instance has stepped down gracefully, and no instance has taken over yet. Unlike
-   * after a failure, it is known what has run, so work is kept for the successor.
+   * The elected instance has stepped down gracefully, and no instance has taken over yet. Pending
+   * work is kept for the successor: unlike after a failure, there is no doubt about what has run.
    */
   HAND_OVER,
   /**

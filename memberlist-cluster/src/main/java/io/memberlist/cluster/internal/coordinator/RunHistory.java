@@ -48,9 +48,9 @@ final class RunHistory {
   }
 
   /**
-   * Returns whether an instance has already said that it is starting or skipping this scheduled run
-   * or a later one of the same job, so that this one must not run. This instance's own notice that
-   * it is starting {@code time} does not count.
+   * Returns whether the given run must not start, because an instance has already said that it is
+   * starting or skipping that run or a later one of the same job. This instance's own notice for
+   * the given run ({@code time.announced}) does not count.
    */
   boolean ranElsewhere(DueTime time) {
     var run = covering(time.job, time.due);
@@ -108,8 +108,8 @@ final class RunHistory {
 
   /**
    * Stores a run as the latest of its job, if it is scheduled later than the stored run or reports
-   * the end of that run. A run far in the future comes from a wrong clock, and always loses to a
-   * plausible one, which is needed to prevent duplicate runs.
+   * the stored run's end. As an exception, a run with a plausible time always wins over one far in
+   * the future, which comes from a wrong clock. Otherwise the plausible run could be repeated.
    */
   void add(Run run) {
     var known = runs.get(run.job());

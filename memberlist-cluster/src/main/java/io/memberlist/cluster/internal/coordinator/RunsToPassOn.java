@@ -46,8 +46,8 @@ final class RunsToPassOn {
 
   /**
    * Marks the pending runs that were just sent to all peers as passed on, if any peer can take them
-   * over. That peer logs them as skipped if they never run, so this instance need not do so when it
-   * stops.
+   * over. When this instance stops, it need not log the marked runs as skipped: the peer logs any
+   * that never start.
    */
   void toldAll() {
     if (candidates.any(this::canAdopt)) {

@@ -11,13 +11,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * Grants turns (permissions to run work once) for one job or for the coordinator role, counts those
- * in use, and keeps the requests that must wait. Thread-safe.
+ * Grants turns (permissions to run work once) for one job or for the coordinator role, counts the
+ * turns in use, and keeps the requests that must wait. Thread-safe.
  *
- * <p>While another instance is elected for a periodic job, one request from the local scheduler is
- * kept waiting. Otherwise an instance that lives for less than a period would never run the job.
- * When the job moves here, that request is granted once the job's last run is at least a period
- * ago. Later runs follow the local scheduler's timing.
+ * <p>While a peer is elected for a periodic job, one request from the local scheduler is kept. It
+ * is granted once this instance is elected and a period has passed since the job last ran. Without
+ * it, a short-lived instance could stop before its scheduler fires again, and never run the job.
  */
 final class Turns {
 
@@ -38,9 +37,8 @@ final class Turns {
     final Call call;
 
     /**
-     * Whether this request to run a job arrived while the job was already running here, triggered
-     * manually or by an earlier deferred request. It then starts when that run ends, instead of one
-     * job interval later.
+     * Whether this request arrived during an on-demand or deferred run of the same job on this
+     * instance. If so, it may start as soon as that run ends, without waiting for the job's period.
      */
     final boolean behindRun;
 
@@ -95,9 +93,9 @@ final class Turns {
    * Returns the permission to run the requested work now, or empty if the request is deferred or
    * dropped.
    *
-   * @param goodStanding whether this instance is running, reaches enough instances, and is not
-   *     waiting for peers to confirm that they list it as a member. This is false just after the
-   *     process was paused, even if {@code phase} still says that this instance is elected.
+   * @param goodStanding whether this instance is running, reaches {@code minMembers} instances, and
+   *     need not wait for peers to confirm its membership. It must wait for that after a process
+   *     pause, even if it still considers itself elected.
    */
   Optional<Turn> call(Object call, Call request, boolean goodStanding) {
     long periodNanos = request.period.nanos();
@@ -111,9 +109,9 @@ final class Turns {
       }
       var running = beingMade.get(call);
       if (running != null) {
-        // An earlier, deferred run of this work is still in progress. Queue a fixed-rate run behind
-        // it, but not twice in a row, or a job that is slower than its rate would be catching up
-        // forever.
+        // A deferred run of this job is still in progress. Queue a fixed-rate request behind it,
+        // unless that run was itself queued behind another (behindRun). Otherwise a job that takes
+        // longer than its period would be catching up forever.
         if (request.period.isRate() && !running.behindRun) {
           deferred.put(call, new Deferred(request, true));
         }
@@ -218,9 +216,9 @@ final class Turns {
   }
 
   /**
-   * Drops the requests to run work that were waiting for the election, because another instance has
-   * won it and its application makes the same requests. Those for periodic jobs are kept, in case
-   * the job moves here.
+   * Drops the deferred requests to run work when a peer is elected, because the application on that
+   * peer makes the same requests. Requests for periodic jobs are kept, in case this instance is
+   * elected later.
    */
   synchronized void forget() {
     var forgotten =

@@ -51,9 +51,9 @@ final class UnfinishedRuns {
   }
 
   /**
-   * Blocks new runs of a job that a stopping instance left running, for the time given in the
-   * report. Further reports are ignored until then, so that instances which repeat the report to
-   * each other do not extend the wait.
+   * Blocks a job that a stopping instance left running, for the wait given in {@code run}. Does
+   * nothing if the job is already blocked, so that peers repeating the same message cannot extend
+   * the wait.
    */
   synchronized void heard(Unfinished run) {
     if (ends.size() >= RunHistory.MOST_JOBS) {
@@ -71,7 +71,7 @@ final class UnfinishedRuns {
 
   /**
    * Returns the jobs that must not start yet because a stopping instance left them running, each
-   * with its remaining wait. They are sent to a peer that may have missed that instance's report.
+   * with its remaining wait. The caller forwards them to a peer that may not know of them.
    */
   synchronized List<Unfinished> all() {
     return ends.keySet().stream()
@@ -85,9 +85,9 @@ final class UnfinishedRuns {
   }
 
   /**
-   * Returns the nanoseconds since the end of the wait for a run of this job that a stopping
-   * instance left unfinished. It is negative during the wait, and {@code Long.MAX_VALUE} if there
-   * was none.
+   * Returns the nanoseconds since the job was unblocked: negative while it is blocked, and {@code
+   * Long.MAX_VALUE} if no block is recorded. A job is blocked for a while when a stopping instance
+   * leaves it running.
    */
   synchronized long nanosSinceWait(String job) {
     var end = ends.get(job);

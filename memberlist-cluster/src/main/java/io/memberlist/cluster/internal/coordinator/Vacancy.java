@@ -79,10 +79,7 @@ final class Vacancy {
             + others;
   }
 
-  /**
-   * Returns whether no instance has held the job or coordinator role for long enough to warrant a
-   * warning.
-   */
+  /** Returns whether the job or coordinator role has been vacant long enough for a warning. */
   boolean isLong() {
     return warned;
   }
