@@ -24,13 +24,12 @@ import org.jspecify.annotations.Nullable;
 final class Candidates {
 
   /**
-   * Describes peers that went away before this instance received any status message from them, so
-   * that it does not know what they ran.
+   * Describes peers that went away before this instance received any status message from them. This
+   * instance does not know what they ran.
    *
    * @param any whether there is such a peer
-   * @param ofHolder whether one of them may have been elected for a job or as the coordinator,
-   *     because it was already a member before this instance received its first status from any
-   *     peer
+   * @param ofHolder whether one of them may have been elected, for a job or as the coordinator,
+   *     without this instance knowing (see {@link Peer#found})
    * @param agoNanos for how long the last of them has been known to be gone
    */
   record UnheardLoss(boolean any, boolean ofHolder, long agoNanos) {}
@@ -62,9 +61,9 @@ final class Candidates {
   private static final int MOST_STRANGERS = 100;
 
   /**
-   * For this long after startup, this instance blames its own clock if a peer's metadata shows a
-   * start time in the future, and ranks itself as younger than that peer. This applies only to
-   * peers that have not reported their uptime.
+   * For this long after startup, a peer's start time that lies in the future is taken to mean that
+   * the local clock is behind, and that the peer started first. {@link #queueBehind} uses this rule
+   * for peers that have not reported their uptime.
    */
   private static final long NEWCOMER_NANOS = Duration.ofSeconds(10).toNanos();
 
@@ -102,7 +101,10 @@ final class Candidates {
     this.roster = roster;
   }
 
-  /** Resets the state for a new start of the local node. That start may have been a while ago. */
+  /**
+   * Resets the state after the local node has started. The uptime is counted from the node's start,
+   * which may have been a while before this call.
+   */
   void reset(Node local, boolean ready) {
     readiness = new Readiness(ready);
     olderVersion = false;
@@ -209,8 +211,8 @@ final class Candidates {
 
   /**
    * Returns whether the peer has restarted since it entered the member list: its reported uptime is
-   * shorter than its time in the list. A message that was delayed also reports too short an uptime,
-   * so this returns false if the peer's start time is unchanged.
+   * shorter than its time in the list. A status that was delayed in transit can give the same
+   * impression, so this returns false if the peer still reports the same start time.
    */
   private boolean isFromALaterProcess(Status status, Peer peer) {
     boolean sameStart = peer.listedStart > Roster.BY_NAME && status.start() == peer.listedStart;
@@ -219,9 +221,9 @@ final class Candidates {
   }
 
   /**
-   * Records that a peer has rejected an election message, and so takes no part in the election. If
-   * the peer has sent a status before, the rejection may be outdated. This then returns a fresh
-   * {@link Peer} in its place, whose status the caller must request.
+   * Marks a peer that has rejected an election message as taking no part in the election, and
+   * returns empty. If the peer has also sent a status, it may take part by now. In that case this
+   * returns a fresh, unmarked {@link Peer}, whose status the caller must request.
    */
   Optional<Peer> refused(Peer peer, Refusal reason) {
     if (peer.status != null) {
@@ -251,9 +253,9 @@ final class Candidates {
   }
 
   /**
-   * Updates whether this instance and its peers are ready for work, which ranks them first in the
-   * election. A change counts once it has lasted 3 s. If this instance is already the coordinator,
-   * becoming ready counts at once, because that does not move the role.
+   * Updates which instances are ready for work, since the election prefers those that are. {@link
+   * Readiness} delays each change by 3 s. The delay is bypassed when this instance becomes ready
+   * while it is the coordinator, because that cannot change who is coordinator.
    */
   void observeReadiness(boolean ready, boolean coordinator, long now) {
     readiness = ready && coordinator ? new Readiness(true) : readiness;
@@ -324,9 +326,9 @@ final class Candidates {
   }
 
   /**
-   * Tracks strangers: instances that request this one's status while they are not in the local
-   * member list. Such a request adds or renews the sender's entry. Otherwise an existing entry gets
-   * the new status, but keeps the time of its last request.
+   * Remembers the sender of a status as a stranger if it is not in the local member list and
+   * requests this instance's status ({@code question}). Any other status from a known stranger only
+   * replaces the stored one.
    */
   void followStranger(String name, Status status) {
     boolean hasRoom = strangers.size() < MOST_STRANGERS || strangers.containsKey(name);

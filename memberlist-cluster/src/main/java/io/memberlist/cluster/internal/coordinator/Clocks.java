@@ -23,9 +23,9 @@ final class Clocks {
   private long offset;
 
   /**
-   * An estimate of the job scheduler's time of day minus the monotonic time. It starts as {@link
-   * #offset}, and is raised when the scheduler fires a run that seems to lie in the future, since
-   * the scheduler's clock must have reached that time.
+   * Like {@link #offset}, but estimated for the job scheduler's clock, which may be ahead. When the
+   * scheduler fires a run, its clock must have reached the scheduled time, so {@link #reported}
+   * raises this estimate if necessary.
    */
   private long reportedOffset;
 
@@ -79,9 +79,8 @@ final class Clocks {
   void heard(Peer peer, long itsMillis) {
     long lead = itsMillis - millis();
     warnIfAhead(peer, lead);
-    // If the application has not supplied its scheduler's clock, the lead (how far the peer is
-    // ahead) was measured with the node's clock. Jobs may be scheduled by a different clock, so
-    // only warn, and store no lead.
+    // Store the difference only if it was measured with the job scheduler's clock. Without that
+    // clock, millis() uses the local node's, which may not be the one that jobs are scheduled by.
     peer.clockLead = schedulerClock == null ? 0 : lead;
   }
 

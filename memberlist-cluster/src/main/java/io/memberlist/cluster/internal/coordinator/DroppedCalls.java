@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Warns when work that only the coordinator may do was requested but ran on no instance. Such a
- * request (a call) is logged once per name and per period without a coordinator. A failure takes
- * time to detect, so this includes calls that this instance recently ignored because it relied on a
- * coordinator that turns out to have failed. Thread-safe.
+ * Warns when the application asked to run coordinator-only work (a call), but there was no
+ * coordinator to run it. That includes calls that were left to a coordinator shortly before its
+ * failure was detected. Each call name is logged once per period without a coordinator.
+ * Thread-safe.
  */
 final class DroppedCalls {
 
@@ -44,9 +44,8 @@ final class DroppedCalls {
   }
 
   /**
-   * Warns, once, that coordinator-only work ({@code call}) runs on no instance. This instance
-   * leaves it to the coordinator, but the application there has no coordinator-only code (it is
-   * idle), so it never runs that work.
+   * Warns, once, that the work named {@code call} runs nowhere: only the coordinator may run it,
+   * but the coordinator is a peer whose application contains no coordinator-only code.
    */
   synchronized void leftToIdle(String call) {
     if (!warnedOfIdle) {
@@ -60,10 +59,10 @@ final class DroppedCalls {
   }
 
   /**
-   * Reports as dropped the requests to run work that this instance ignored because it relied on the
-   * elected instance, which has failed and may already have been down at the time.
+   * Handles the failure of the elected peer. Work that this instance left to that peer is reported
+   * as dropped if the peer may already have been down when the work was requested.
    *
-   * @param aliveAt when that instance was last seen alive and not suspected
+   * @param aliveAt when the peer was last seen alive and not suspected
    */
   synchronized void holderFailed(long aliveAt) {
     leftToOthers.forEach(

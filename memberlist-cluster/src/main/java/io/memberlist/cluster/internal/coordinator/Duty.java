@@ -128,9 +128,9 @@ final class Duty {
   }
 
   /**
-   * Records a hand-over if a peer's status says that this duty (a job or the coordinator role) has
-   * been released. A peer that has not registered the job may still have run it as the coordinator,
-   * so for such a peer the release of the coordinator role counts.
+   * Records a hand-over if a peer's status says that this job or coordinator role was released. If
+   * the status does not list the job, a release of the coordinator role counts instead, because the
+   * peer may have run the job as coordinator without registering it.
    */
   void heard(String sender, Status status, long now) {
     var claim = Objects.requireNonNullElse(line.claimIn(status), status.claimOfRole());
@@ -162,8 +162,9 @@ final class Duty {
     if (drainingElsewhere) {
       drainedElsewhereAt = now;
     }
-    // Give the election state (phase) to turns, which permits work to run, before listeners are
-    // told that this instance is the coordinator: a listener may ask to run work at once.
+    // This call makes the new phase decide whether work may run. The call must come before
+    // Election.hold tells listeners that this instance is the coordinator, because a listener may
+    // ask to run work at once.
     turns.enter(phase, holder != null && !holder.takesPart());
     if (previous == Phase.ELSEWHERE && phase == Phase.VACANT && before != null) {
       turns.holderFailed(before);
@@ -183,8 +184,9 @@ final class Duty {
       dueTimes.waitForManualRun(now);
     }
     boolean mayStart = role().occupies() && shared.quorum().isGood() && !turns.holdsScheduledRuns();
-    // An instance that elected itself before joining the cluster treats its scheduled runs as if
-    // nobody were elected yet (STARTING): the peers it has not reached may have elected another.
+    // If this instance elected itself (HERE) while still joining the cluster, peers that it has not
+    // reached may have elected one of their own. So treat scheduled runs as if nobody were elected
+    // yet (STARTING).
     boolean unjoined = phase == Phase.HERE && shared.joinWait().isHolding();
     dueTimes.update(unjoined ? Phase.STARTING : phase, mayStart, vacancy.isLong(), loss);
   }
@@ -199,10 +201,11 @@ final class Duty {
   }
 
   /**
-   * Releases this duty (a job or the coordinator role) to the next instance, if this one has
-   * stepped down and need not wait for running work. Until the hand-over timeout it waits for the
-   * work of every duty that it is giving up ({@code anyIsDraining}), so that they all move
-   * together.
+   * Releases this job or coordinator role to the next instance, once this instance has stepped down
+   * and need not wait for running work.
+   *
+   * @param anyIsDraining whether any job or role that this instance is giving up still has running
+   *     work. If so, all of them wait, up to the hand-over timeout, so that they move together.
    */
   void finishHandOver(long now, boolean anyIsDraining) {
     warnedOfWait &= role() == Role.DRAINING;
@@ -275,11 +278,9 @@ final class Duty {
   }
 
   /**
-   * Returns whether this instance may delay handing over this job or coordinator role beyond the
-   * timeout, until running work ends. It does so to avoid overlapping with its successor's runs,
-   * unless it is leaving the election, lacks its quorum, or an older library version is present.
-   * Delaying the coordinator role blocks other work too, so the {@code maxLateness} setting limits
-   * that wait.
+   * Returns whether a hand-over may keep waiting for running work after its timeout, so that this
+   * work does not overlap with the successor's. For the coordinator role ({@code job()} is null)
+   * the wait is limited, because it blocks other coordinator-only work too.
    */
   private boolean mayWaitLonger(long now) {
     return available

@@ -16,9 +16,8 @@ import java.util.function.Consumer;
 record EarlyDueTime(Shared shared, String job, long due, Consumer<Turn> later) {
 
   /**
-   * How long to wait, after leaving this run to the elected instance, before warning that no
-   * instance has run it. If that instance started together with this one, it should have done so by
-   * then.
+   * How long an elected peer gets to execute this run before this instance warns that the run was
+   * skipped. This should be enough for a peer that started at the same time as this instance.
    */
   private static final Duration PATIENCE = Duration.ofSeconds(3);
 
