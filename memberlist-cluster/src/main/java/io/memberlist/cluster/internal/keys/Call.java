@@ -105,9 +105,9 @@ public final class Call {
   }
 
   /**
-   * Runs the final round of requests, which switches to the new key or removes the old one, and
-   * asks all members to undo it if it fails. A node that has joined or restarted since the previous
-   * round may have only the old key, so without the undo a retry could not reach that node.
+   * Asks all members to switch to the new key or remove the old one, and to undo that if the
+   * request fails for any member. The undo keeps a retry possible: a node that has just joined or
+   * restarted may have only the old key, and could not decrypt requests sent with the new one.
    */
   private CompletableFuture<ClusterKeys> commit(Kind kind) {
     return round(kind, NO_KEY)
@@ -158,10 +158,10 @@ public final class Call {
   }
 
   /**
-   * Adds to {@code obstacles} the reasons in one member's report why the key change cannot
-   * continue. A failed ("missing") member that the user has not declared gone for good
-   * ("dismissed") blocks the change even if only a peer reports it, because this node may have
-   * started after that failure.
+   * Adds to {@code obstacles} everything in one member's report that blocks the key rotation or
+   * removal. That includes failed ("missing") members, unless the user has dismissed them as gone
+   * for good. A peer's report of a failed member is enough, because this node may have started too
+   * late to see the failure itself.
    */
   private void addObstacles(String member, Report report, Map<String, String> obstacles) {
     if (!report.obstacle().isEmpty()) {

@@ -95,8 +95,9 @@ public final class KeyHolder {
   }
 
   /**
-   * Returns how much longer to wait for packets encrypted with the previous primary key. The result
-   * is capped at {@link #DRAIN_TIME}, because a restart of the node sets its clock back.
+   * Returns how much longer to wait for packets encrypted with the previous primary key. The cap at
+   * {@link #DRAIN_TIME} is needed because {@code channel.nanoTime()} goes back when the local node
+   * restarts, which can leave the deadline {@code drainedAt} far in the future.
    */
   private Duration timeToDrain() {
     synchronized (ring) {

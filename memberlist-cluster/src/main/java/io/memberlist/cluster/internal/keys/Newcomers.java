@@ -62,9 +62,8 @@ final class Newcomers implements KeyHandover {
       int held = ring.size();
       ring.add(key);
       if (ring.size() == held) {
-        // The keyring already has the key, perhaps because another member sent it first. Report
-        // success only if it is in "agreed": the keys that became primary here through a key
-        // rotation or through this method.
+        // The keyring already had the received key, perhaps from another member. Report success
+        // only if a key rotation or an earlier call of this method has made it the primary key.
         return agreed.contains(fingerprint);
       }
       ring.use(key);
@@ -79,8 +78,8 @@ final class Newcomers implements KeyHandover {
   }
 
   /**
-   * Saves the keyring, and only logs a failure. The received key stays in use, because the node can
-   * ask for it again after a restart.
+   * Saves the keyring after a new key has been received from another member. A failure to save is
+   * only logged, because this node can ask for the key again after a restart.
    */
   private void save() {
     try {

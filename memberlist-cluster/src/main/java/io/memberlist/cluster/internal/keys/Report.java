@@ -9,12 +9,12 @@ import java.util.List;
  * A member's answer to one step of a key rotation or removal.
  *
  * @param obstacle why the member has refused the step, or empty if it has applied it
- * @param ticket the random token that the member issued in the first step. It refuses later steps
- *     without its newest token, which shuts out the requests of an earlier rotation or removal.
- * @param keys the fingerprints of its keys, the primary one first
+ * @param ticket a random token that the member issues in the first step and requires in the later
+ *     steps, so that it can refuse delayed requests of an earlier rotation or removal
+ * @param keys the fingerprints of the member's keys, the primary one first
  * @param strangers the live members in its member list to which the step was not sent
  * @param missing the failed members that it expects to return and to which the step was not sent
- * @param outdated whether it would restart with an old key
+ * @param outdated whether the member would go back to an old, configured key if it restarted
  */
 public record Report(
     String obstacle,

@@ -37,16 +37,16 @@ final class Announcements {
   private static final long UNLISTED_NANOS = SECONDS.toNanos(60);
 
   /**
-   * The number of remembered peers may exceed the size of the member list by this much. At the
-   * limit, messages from unknown senders are dropped. If such a sender may run an application whose
-   * key owners this node tracks, it is asked for its state once it appears in the member list.
+   * Limits the peers whose state is stored to the size of the member list plus this number. The
+   * extra room is for senders that are not in that list. At the limit, messages from new senders
+   * are dropped.
    */
   private static final int MOST_UNLISTED = 1024;
 
   private record Message(Announcement content, byte type) {}
 
   private static final class Peer {
-    /** The entry of the member list, or null while there is none. */
+    /** This peer's entry in the local member list, or null while it is not in that list. */
     @Nullable Node member;
 
     @Nullable Announcement said;
@@ -82,9 +82,8 @@ final class Announcements {
   }
 
   /**
-   * Reads the member list, and marks the peers that are new or may have restarted. The next {@code
-   * send} asks such a peer for its key-ownership state if the two already exchange that state, or
-   * if the peer may run an application whose key owners this node tracks.
+   * Updates {@code peers} from the member list. Peers that are new or may have restarted are
+   * marked, so that {@code send} can ask them for their key-ownership state.
    */
   void readMembers() {
     var members = new TreeMap<String, Node>();
@@ -124,9 +123,9 @@ final class Announcements {
   }
 
   /**
-   * Marks a peer for a new exchange of announcements (each side's ownership state), after a message
-   * was lost or refused. This applies even to a peer whose application this node does not track,
-   * because the lost message may have been that peer's request for this node's state.
+   * Makes the next {@code send} exchange key-ownership state with the named peer again, after a
+   * message was lost or refused. Even if this node does not need the peer's state, the peer may
+   * have asked for this node's state in the lost message.
    */
   void askAgain(String name) {
     var peer = peers.get(name);
@@ -238,8 +237,9 @@ final class Announcements {
   }
 
   /**
-   * Returns an application's instances that are ready to own shards but divide them among a
-   * different set of instances than {@code own}, grouped by the set that they have announced.
+   * Returns the names of the peers that have announced a shard assignment other than {@code own},
+   * grouped by their assignment. Only instances of {@code application} that are ready to own shards
+   * are included.
    */
   Map<ShardAssignment, Set<String>> dissenting(String application, ShardAssignment own) {
     var dissent = new HashMap<ShardAssignment, Set<String>>();

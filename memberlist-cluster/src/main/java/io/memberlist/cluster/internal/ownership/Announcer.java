@@ -42,9 +42,8 @@ final class Announcer {
   }
 
   /**
-   * Begins a new 200 ms period of the rate limit: the set of instances that share the shards, as
-   * sent to peers, may change only once per period. Returns whether the limit has held back a
-   * change that must now be sent.
+   * Starts a new 200 ms period. In each period, {@link #announce} sends peers at most one new shard
+   * assignment. Returns true if it has held one back and must therefore be called again.
    */
   boolean tick() {
     renewed = false;

@@ -29,8 +29,8 @@ final class Applications {
   private final Map<String, ApplicationOwners> all = new ConcurrentHashMap<>();
 
   /**
-   * The applications whose members this node asks whether they are ready to own keys. Any thread
-   * may add an application to {@link #all}; a task on the channel then adds it here.
+   * The names of the applications whose key owners this node tracks. Unlike {@link #all}, this set
+   * is not thread-safe, so {@link #get} adds a new name to it later, in a task on the channel.
    */
   private final Set<String> followed = new TreeSet<>();
 

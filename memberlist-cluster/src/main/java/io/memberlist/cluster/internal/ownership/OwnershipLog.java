@@ -81,8 +81,10 @@ final class OwnershipLog {
   }
 
   /**
-   * Records the disagreement with a peer on the number of shards that makes this instance wait and
-   * own nothing, or null if there is none. Logs a warning when the wait begins.
+   * Logs a warning when this instance starts to wait, owning nothing, because a peer uses a
+   * different number of shards.
+   *
+   * @param conflict the disagreement with that peer, or null if this instance is not waiting
    */
   void waiting(@Nullable Conflict conflict) {
     if (conflict != null && awaited == null) {
@@ -109,8 +111,9 @@ final class OwnershipLog {
   }
 
   /**
-   * Warns if an instance of another application has announced a different count for a shard set
-   * than this instance uses to look up owners in that application.
+   * Warns if this instance and {@code sender} disagree on the number of shards in a set, and so
+   * compute different owners. The sender belongs to another application, whose shard owners this
+   * instance looks up.
    */
   void compare(String sender, List<ShardSet> theirs, List<ShardSet> ours) {
     for (var own : ours) {

@@ -34,8 +34,9 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
   /**
    * What this instance owns, and its status, as last computed.
    *
-   * @param withdrawals how many calls of {@code setReady(false)} the decision takes into account; a
-   *     further call, or {@code close()}, invalidates the decision at once, from any thread
+   * @param withdrawals how many calls of {@code setReady(false)} had been processed when this
+   *     decision was made. {@code isInForce} compares it with the current count, so that a later
+   *     call on any thread invalidates the decision at once.
    */
   private record Decision(Share share, Status status, long withdrawals) {
     static final Decision NONE = new Decision(Share.NOTHING, Status.NOT_READY, 0);
@@ -99,9 +100,9 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
    * timer has detected the pause.
    */
   Share share() {
-    // Call isGood() before reading decision, the cached ownership. After a process pause, isGood()
-    // turns true again only once decision has been recomputed, so this order never returns keys
-    // from before the pause, which another instance may have taken over.
+    // Read decision (the cached ownership) after isGood(), which is false from a process pause
+    // until decision has been recomputed. The opposite order could return keys that another
+    // instance took over during the pause.
     boolean good = quorum.isGood();
     var latest = decision;
     return good && isInForce(latest) ? latest.share : Share.NOTHING;
@@ -194,9 +195,9 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
   }
 
   /**
-   * Returns false, so that a member never heard on this channel is assumed to have sent nothing,
-   * and its failure causes no call of {@link #missed}. This class learns of failures from the
-   * member list instead.
+   * Tells the channel to assume that {@code member}, from which nothing has arrived, has sent
+   * nothing. Otherwise the channel would report possible message loss to {@link #missed} when the
+   * member fails. This class needs no such report, because it watches the member list for failures.
    */
   @Override
   public boolean maySend(Node member) {
@@ -276,9 +277,8 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
   }
 
   private Status statusWith(Share share, boolean willing) {
-    // Check the channel too: if another thread has closed it, the quorum check fails, so share (the
-    // keys and shards owned here) is empty. The last line would mistake that for TAKING_OVER, the
-    // wait before this instance owns its keys.
+    // Another thread may have closed the channel, which leaves this instance owning nothing.
+    // Without the isRunning() check, that would be reported as TAKING_OVER (about to own keys).
     if (!willing || !channel.isRunning()) {
       return Status.NOT_READY;
     }
@@ -294,10 +294,10 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
   }
 
   /**
-   * Returns whether to confirm to the peer {@code caller} that this instance knows it, which the
-   * peer awaits before it takes over keys. This instance confirms only once it has recomputed the
-   * owners from the peer's state message and the current member list, because by then it has given
-   * up the keys that move to the peer.
+   * Returns whether this instance has processed the ownership state sent by the peer {@code
+   * caller}, and so has given up the keys that move to that peer. The peer waits for this
+   * confirmation before it takes them over. Refreshes first if the member list has changed, because
+   * the owners depend on that list too.
    */
   @Override
   public boolean acknowledges(String caller) {

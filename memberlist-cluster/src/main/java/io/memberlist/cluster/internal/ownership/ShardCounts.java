@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Prevents instances that disagree on the number of shards in a named set from being ready to own
- * shards at the same time. The instance that comes second waits, and leaves all work to the others.
- * They need not cooperate, so this also works when they run an older version.
+ * shards at the same time. An instance that finds such a peer already ready waits and owns nothing.
+ * The peer need not do anything, so it may run an older version of this library.
  */
 final class ShardCounts {
 
@@ -31,8 +31,8 @@ final class ShardCounts {
   private volatile Map<ShardSet, String> others = Map.of();
 
   /**
-   * The shard sets in which this instance took up its shards while no peer disagreed on the number
-   * of shards. A later disagreement does not take those shards away at once.
+   * The shard sets in which this instance became an owner before any peer disagreed on the number
+   * of shards. For these sets, {@link #mayOwn} stays true if a peer disagrees later.
    */
   private volatile Set<ShardSet> owned = Set.of();
 
@@ -70,9 +70,11 @@ final class ShardCounts {
 
   /**
    * Returns whether this instance must own nothing for now, because a peer disagrees on the number
-   * of shards in a set. If both have already {@code announced} that they are ready to own shards,
-   * they tolerate the conflict for different times, so that only one backs off: the one that has
-   * not owned the shards yet or, if that is a tie, the one with the higher number of shards.
+   * of shards in a set.
+   *
+   * <p>An instance that has already {@code announced} that it is ready to own shards first holds
+   * out for 0 to 3 seconds, so that only one of the two gives way. A current owner holds out longer
+   * than a non-owner; on a tie, the instance with the lower number of shards does.
    */
   boolean mustWait(boolean announced, long now) {
     if (conflict == null) {

@@ -31,13 +31,13 @@ final class Takeover {
   }
 
   /**
-   * Switches to a new assignment of keys and shards, and returns what this instance owns now: it
-   * owns newly assigned ones only after {@code delay}. It returns the same {@link Share} object
-   * until the assignment or {@code dissent} changes, or a delay ends.
+   * Applies {@code division}, the latest assignment of keys and shards to instances, and returns
+   * what this instance owns now. Newly assigned keys and shards are included only after {@code
+   * delay + lag}. While nothing changes, the same object is returned.
    *
-   * @param dissent the peers that divide shards among a different set of instances, grouped by that
-   *     set; this instance does not take a shard that such a peer assigns to itself
-   * @param lag how long it may take until the peers are told of the assignment; added to the delay
+   * @param dissent the names of the peers whose shard assignment differs from the local one,
+   *     grouped by their assignment; a shard that such a peer assigns to itself is left out
+   * @param lag how long it may take until the new assignment is sent to the peers
    */
   Share update(
       Division division, Map<ShardAssignment, Set<String>> dissent, long now, Duration lag) {

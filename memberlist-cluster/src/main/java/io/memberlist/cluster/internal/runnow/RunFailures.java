@@ -39,7 +39,10 @@ public final class RunFailures {
     return new RunNowException(reason, text.formatted(escape(job), escape(instance)));
   }
 
-  /** Returns the exception for a job that no instance schedules, and whose cron is "-" here. */
+  /**
+   * Returns the exception for a request to run a job that no instance schedules, and that the local
+   * configuration disables with the cron expression "-".
+   */
   public static RunNowException switchedOff(String job) {
     var text =
         "No instance has the job '%s', because its schedule is switched off with the cron '-'. To"

@@ -139,10 +139,9 @@ public final class RunRequests implements ChannelHandler, NodeWatcher {
   }
 
   /**
-   * Sends the request to the given instance, or runs the job directly if that is this instance.
-   * Sending to itself would not always work: on a network that is not {@link #trusted}, a node
-   * refuses all requests, even those in its own name, because anybody could forge the sender's
-   * name.
+   * Asks the given instance to run the job. The local instance is called directly, because it would
+   * refuse even its own request message if the network is not {@link #trusted}: on such a network,
+   * anybody could forge the sender's name.
    */
   private void send(Call call, String instance) {
     if (instance.equals(node.config().name())) {
@@ -263,9 +262,9 @@ public final class RunRequests implements ChannelHandler, NodeWatcher {
   }
 
   /**
-   * Returns false, so that a member never heard on this channel is assumed to have sent nothing,
-   * and its failure is not reported as possible message loss. This class learns of failures from
-   * the member list instead.
+   * Tells the channel to assume that {@code member}, from which nothing has arrived, has sent
+   * nothing. Otherwise the channel would report possible message loss when the member fails. This
+   * class needs no such report, because it watches the member list for failures.
    */
   @Override
   public boolean maySend(Node member) {
@@ -278,8 +277,9 @@ public final class RunRequests implements ChannelHandler, NodeWatcher {
   }
 
   /**
-   * Fails all pending {@code runNow} calls. The local node calls this on an orderly shutdown, but
-   * not when it stops because of a failure; the owner of this object must call it then.
+   * Fails all pending {@code runNow} calls. The local node calls this method on an orderly
+   * shutdown. If the node fails instead, the code that opened this {@code RunRequests} must call
+   * it.
    */
   @Override
   public void stopping() {

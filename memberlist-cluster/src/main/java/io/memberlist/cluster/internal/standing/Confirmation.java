@@ -69,8 +69,8 @@ final class Confirmation {
       return true;
     }
     long waited = now - since;
-    // This runs for every message, so the stream is kept lazy: the member-list lookups in
-    // heartbeat.is() stop at the first instance whose answer must still be waited for.
+    // The filter is evaluated lazily because this method is called for every message: the
+    // member-list lookups in heartbeat.is() then stop at the first match.
     var awaited =
         unconfirmed().stream()
             .filter(name -> waited < SUSPECT_NANOS || !heartbeat.is(name, NodeState.SUSPECT));
@@ -79,10 +79,9 @@ final class Confirmation {
   }
 
   /**
-   * Returns whether one of {@code awaited} still answers no, after the time-out, when asked whether
-   * it lists this instance as a member. The wait for a yes then continues, because that instance
-   * may have taken over this one's work. Instances that do not answer at all are given up on.
-   * Either case logs one warning.
+   * Returns whether any instance in {@code awaited} has answered, within the last 10 s, that it
+   * does not list the local instance as a member. Such an instance may have taken over the local
+   * instance's work, so {@link #isComplete} keeps waiting for its confirmation past the time-out.
    */
   private boolean isDenied(Stream<String> awaited, long now) {
     Predicate<String> denies = name -> heartbeat.hasAnswered(name, now - PATIENCE_NANOS);

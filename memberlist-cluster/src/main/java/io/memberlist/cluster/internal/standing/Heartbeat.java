@@ -142,9 +142,9 @@ final class Heartbeat {
   }
 
   /**
-   * Counts the instances towards a majority: this one, those that confirmed its membership when
-   * asked at or after {@code since}, and those that do not have the channel open ({@code mute}) but
-   * are alive in the member list.
+   * Returns how many instances count as reachable, including the local one. A peer counts if it
+   * answered yes to a "do you list me as a member?" sent at or after {@code since}. A {@code mute}
+   * peer, which cannot answer because it does not have the channel open, counts if it is alive.
    */
   long countPresent(long since) {
     return 1

@@ -57,8 +57,9 @@ final class Majority {
   }
 
   /**
-   * Starts a new count of the reachable instances after a process pause. An earlier count must not
-   * time out now, because its answers may have arrived but not been read yet.
+   * Polls all instances after a process pause, to check that a majority is still reachable. This
+   * restarts the time-out of any poll in progress, which could otherwise expire while answers that
+   * arrived during the pause are still unread.
    */
   void woke(long now) {
     if (held && minMembers > 1) {
@@ -91,10 +92,9 @@ final class Majority {
     var fromHere = Comparator.comparing((String name) -> name.compareTo(local) < 0);
     next = ring.stream().min(fromHere.thenComparing(Comparator.naturalOrder())).orElse(null);
     nextCalledAt = now;
-    // Normally only the next instance by name is polled. Poll all if the last one polled did not
-    // confirm this instance's membership. Do so too while any instance is mute (does not have the
-    // channel open): it is never polled, so only recounting all reachable instances, as count()
-    // does, notices when it is gone.
+    // Normally poll only the next instance in name order. Recount all reachable instances if the
+    // previous poll got no positive answer (silent), or if an instance cannot be polled because it
+    // does not have the channel open (mute). Only a recount notices that a mute instance is gone.
     if (!counting && (silent || heartbeat.hasMute())) {
       count(now);
       alarmDue = silent;

@@ -30,9 +30,10 @@ public final class QuorumGuard {
     Collection<String> instances();
 
     /**
-     * Returns whether to answer yes when {@code caller}, a peer in the member list, asks "do you
-     * list me as a member?". A peer that needs a yes keeps asking until it gets it. Messages that
-     * this method sends on the channel reach the peer before the answer.
+     * Returns whether the guard may confirm to the peer {@code caller} that the peer is in the
+     * local member list. Return false to delay that confirmation; a peer that needs it asks again.
+     * Any message that an implementation sends on the channel here arrives before the guard's
+     * answer.
      */
     default boolean acknowledges(String caller) {
       return true;
@@ -55,9 +56,9 @@ public final class QuorumGuard {
   public static final Duration TICK = Duration.ofMillis(200);
 
   /**
-   * If this class has not run for this long despite its timer, the process is considered to have
-   * been paused, as by a garbage collection. The value is below the default delay of 1 s after
-   * which another instance takes over the ownership of a key.
+   * A gap this long between calls of {@link #update}, which the timer makes every {@link #TICK},
+   * counts as a process pause, such as a long garbage collection. It is shorter than the 1 s that
+   * another instance waits by default before it takes over this instance's keys.
    */
   private static final long PAUSE_NANOS = Duration.ofMillis(800).toNanos();
 
@@ -99,9 +100,9 @@ public final class QuorumGuard {
   }
 
   /**
-   * Returns false while this instance waits for the others to confirm that they list it as a
-   * member. After a process pause it is false at once, even before the timer has detected the
-   * pause, until they have confirmed that again.
+   * Returns false while this instance needs the other instances to confirm that they list it as a
+   * member. That is the case immediately after a process pause (such as a long garbage collection),
+   * even before the timer has detected the pause.
    */
   public boolean isConfirmed() {
     return isAwake() && confirmed;
