@@ -14,9 +14,9 @@ import java.util.concurrent.TimeUnit;
 final class DepartureGaps {
 
   /**
-   * After hearing that a member has left or restarted, this node waits this long before checking
-   * whether it was itself paused or unreachable, and so may have missed the member's messages. The
-   * news can arrive before this node has noticed its own outage.
+   * After hearing that a member has left or restarted, this node allows this long to find out that
+   * it was itself paused or unreachable, and so may have missed the member's messages. The news can
+   * arrive before this node has noticed its own outage.
    */
   static final long FIND_OUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 

@@ -21,8 +21,8 @@ record Drain(ChannelSession session) {
   private static final long CLOSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   /**
-   * How long a shutdown waits for channel handlers. It equals the shutdown's time-out for the
-   * application's other callbacks.
+   * The limit on each of a shutdown's two waits for channel handlers. It equals the shutdown's
+   * time-out for the application's other callbacks.
    */
   private static final long HANDLER_NANOS = TimeUnit.SECONDS.toNanos(3);
 

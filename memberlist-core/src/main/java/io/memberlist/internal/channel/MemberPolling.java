@@ -56,8 +56,8 @@ final class MemberPolling {
 
   /**
    * Records whether this node has left the cluster. After leaving, it gets no gossip and has to
-   * poll for new members. Polling starts here if a channel is open or {@link #neverRest} has
-   * cleared {@code mayRest}.
+   * poll for new members. Polling starts here if a channel is open, or if a caller has asked for
+   * polling until shutdown ({@link #neverRest}).
    */
   void setLeft(boolean hasLeft) {
     left = hasLeft;

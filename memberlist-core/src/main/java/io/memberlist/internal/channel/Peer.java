@@ -27,7 +27,8 @@ final class Peer {
 
   /**
    * When a new process replaces a peer that has left the cluster, the old process is assumed to
-   * have kept receiving messages for this long after its last answer to a ping.
+   * have stopped this long after its last answer to a ping. Answers can be lost, so it is also
+   * assumed to have run until at least this close to the new process's start.
    */
   private static final long STOPPED_AFTER_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 

@@ -23,10 +23,10 @@ final class RestartCheck {
   private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * A member's restart is treated as missed by this node if it happened no later than this long
-   * after this node recovered from a pause or network outage. A missed restart is reported as
-   * possible message loss. For a later restart, this node is assumed to have seen the old process
-   * leave or be declared dead.
+   * A member's restart is reported as possible message loss if it happened no later than this long
+   * after this node recovered from a pause or network outage. A later restart is reported only if
+   * the member was suspected; otherwise this node is assumed to have seen the old process leave or
+   * be declared dead.
    */
   private static final long LATEST_START_NANOS = TimeUnit.SECONDS.toNanos(10);
 
