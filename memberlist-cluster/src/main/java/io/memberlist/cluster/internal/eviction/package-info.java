@@ -12,9 +12,8 @@
  *       because every member that knew what was evicted during the silence may be gone.
  *   <li>A few instances report the last evictions of senders that have stopped or failed. A member
  *       that has missed such an eviction, and has not cleared that cache since, clears it. This
- *       covers a partition. There, rule 2 does not apply, because members still hear their own
- *       side. Rule 1 applies when one side declares the other dead, but the other may evict after
- *       that.
+ *       covers a partition. There, rule 2 does not apply to members that still hear their own side.
+ *       Rule 1 applies when one side declares the other dead, but the other may evict after that.
  * </ol>
  *
  * <p>Two more rules keep the order:

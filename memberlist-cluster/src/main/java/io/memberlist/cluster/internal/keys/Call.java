@@ -105,9 +105,10 @@ public final class Call {
   }
 
   /**
-   * Asks all members to switch to the new key or remove the old one, and to undo that if the
-   * request fails for any member. The undo keeps a retry possible: a node that has just joined or
-   * restarted may have only the old key, and could not decrypt requests sent with the new one.
+   * Asks all members to switch to the new key or remove the old one, and to undo that if any member
+   * fails to confirm it or was left out. The undo keeps a retry possible: a node that has just
+   * joined or restarted may have only the old key, and could not decrypt requests sent with the new
+   * one.
    */
   private CompletableFuture<ClusterKeys> commit(Kind kind) {
     return round(kind, NO_KEY)

@@ -14,7 +14,8 @@ import java.util.List;
  * @param keys the fingerprints of the member's keys, the primary one first
  * @param strangers the live members in its member list to which the step was not sent
  * @param missing the failed members that it expects to return and to which the step was not sent
- * @param outdated whether the member would go back to an old, configured key if it restarted
+ * @param outdated whether the member would restart with outdated keys: it does not save its keys,
+ *     and its configuration lacks the current primary key or makes a removed key the primary one
  */
 public record Report(
     String obstacle,

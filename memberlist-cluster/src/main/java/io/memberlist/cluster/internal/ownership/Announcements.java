@@ -39,7 +39,7 @@ final class Announcements {
   /**
    * Limits the peers whose state is stored to the size of the member list plus this number. The
    * extra room is for senders that are not in that list. At the limit, messages from new senders
-   * are dropped.
+   * are dropped. If this node needs such a sender's state, it asks once the sender is in the list.
    */
   private static final int MOST_UNLISTED = 1024;
 

@@ -82,6 +82,7 @@ final class Confirmation {
    * Returns whether any instance in {@code awaited} has answered, within the last 10 s, that it
    * does not list the local instance as a member. Such an instance may have taken over the local
    * instance's work, so {@link #isComplete} keeps waiting for its confirmation past the time-out.
+   * The time-out only ends the wait for instances that do not answer.
    */
   private boolean isDenied(Stream<String> awaited, long now) {
     Predicate<String> denies = name -> heartbeat.hasAnswered(name, now - PATIENCE_NANOS);
