@@ -166,8 +166,8 @@ final class HandlerQueue {
   }
 
   /**
-   * Asks the handler whether the member may send on this channel. Call this only from a task on
-   * this queue, since calls to the handler must not overlap.
+   * Asks the handler whether the member is a possible sender on this channel. Call this only from a
+   * task on this queue, since calls to the handler must not overlap.
    */
   boolean maySend(Node member) {
     return handler.maySend(member);

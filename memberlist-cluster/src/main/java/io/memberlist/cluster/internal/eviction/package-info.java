@@ -20,9 +20,9 @@
  *
  * <ol start="4">
  *   <li>An eviction is not applied before an earlier clear from its sender: {@code EvictionQueues}.
- *   <li>An event carries a mark, and waits until that eviction and all earlier ones are applied or
- *       covered by a clear, but at most a second: {@code EventGate}. A receiver that cannot tell
- *       whether the eviction will arrive sends an echo.
+ *   <li>An application's cluster event carries a mark, and waits until that eviction and all
+ *       earlier ones are applied or covered by a clear, but at most a second: {@code EventGate}. A
+ *       receiver that cannot tell whether the eviction will arrive sends an echo.
  * </ol>
  *
  * <p>Terms:
@@ -32,13 +32,13 @@
  *   <li><i>sequence</i> ({@code run} in identifiers): consecutively numbered evictions of one
  *       sender. Each session begins a new sequence.
  *   <li><i>gap</i>: a channel's notice that messages may have been lost.
- *   <li><i>silence</i>: three or more probe intervals in which this node heard from none of at
- *       least two other members.
+ *   <li><i>silence</i>: three or more probe intervals in which this node heard from no other
+ *       member, although there are at least two.
  *   <li><i>counter</i>: the number and time of a sender's last known eviction from one cache.
  *   <li><i>report</i>: a message that passes on a counter of a sender that has stopped or failed.
  *   <li><i>mark</i>: the ID and age of a sender's latest eviction, attached to an event.
- *   <li><i>echo</i>: a message that a sender returns on the eviction channel, to show that its
- *       earlier evictions are no longer in flight.
+ *   <li><i>echo</i>: a message from a receiver that the sender of evictions returns on the eviction
+ *       channel, to show that its earlier evictions are no longer in flight.
  *   <li><i>cooldown</i> ({@code rest} in identifiers): the minimum time between two clears or scans
  *       of a cache.
  * </ul>
