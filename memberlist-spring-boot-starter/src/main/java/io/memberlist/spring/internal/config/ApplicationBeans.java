@@ -28,7 +28,7 @@ public final class ApplicationBeans {
   }
 
   /** Describes the application's own nodes and configurations. The text is empty if it has none. */
-  public String describeWiring() {
+  public String describeNodesAndConfigs() {
     return String.join(
         " and ",
         Stream.of(Memberlist.class, Config.class)

@@ -62,7 +62,7 @@ public final class KeyRequirement {
     if (unused == null) {
       return requirement.orThrow();
     }
-    var wiring = new ApplicationBeans(context.getBeanFactory()).describeWiring();
+    var wiring = new ApplicationBeans(context.getBeanFactory()).describeNodesAndConfigs();
     var remedy =
         wiring.isEmpty()
             ? "Check the form of the value, and whether a bean or a customizer leaves the key out"

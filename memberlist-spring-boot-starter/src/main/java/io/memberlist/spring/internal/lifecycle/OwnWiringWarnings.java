@@ -60,7 +60,7 @@ public final class OwnWiringWarnings
       return;
     }
     try {
-      if (own.describeWiring().isEmpty() || TestMode.isOn(context.getEnvironment())) {
+      if (own.describeNodesAndConfigs().isEmpty() || TestMode.isOn(context.getEnvironment())) {
         return;
       }
       // A mock whose configuration is stubbed still has no status.
@@ -123,7 +123,7 @@ public final class OwnWiringWarnings
           "The node does not call {}, because the starter adds no delegate beans to the application's {}."
               + " Use a MemberlistConfigCustomizer instead, or set each delegate on your Config",
           String.join(", ", unused),
-          own.describeWiring());
+          own.describeNodesAndConfigs());
     }
   }
 
@@ -141,7 +141,10 @@ public final class OwnWiringWarnings
     return context.getBeanNamesForType(type, true, false).length > 0;
   }
 
-  /** Returns the singletons of a type that have been created already. */
+  /**
+   * Returns the singletons of a type that have been created already. It avoids {@code getBean},
+   * which would make a {@code FactoryBean} create its product.
+   */
   private <T> Stream<T> existing(Class<T> type) {
     return Stream.of(context.getBeanNamesForType(type, false, false))
         .map(context.getBeanFactory()::getSingleton)
