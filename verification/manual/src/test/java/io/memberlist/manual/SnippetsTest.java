@@ -109,7 +109,7 @@ class SnippetsTest {
     var sources = new ArrayList<String>();
     for (var block : Pages.blocks("java")) {
       boolean elsewhere = block.page().equals(ELSEWHERE) && !block.text().startsWith("import ");
-      elsewhere |= block.page().equals("testing.md"); // these are parts of ShopTest
+      elsewhere |= block.page().equals("testing.md"); // parts of ShopTest and MocksTest
       if (!elsewhere && !block.text().contains("HttpSecurity")) {
         sources.add(source("Snippet" + sources.size(), block.text()));
       }

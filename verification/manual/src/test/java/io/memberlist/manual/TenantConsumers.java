@@ -1,0 +1,45 @@
+package io.memberlist.manual;
+
+import io.memberlist.cluster.Ownership;
+import io.memberlist.spring.cluster.OwnershipChangedEvent;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+
+/** The long-running work that {@code docs/ownership.md} shows. */
+@Component
+class TenantConsumers {
+
+  /** Stands for the client of your message broker. */
+  interface Broker {
+    void startConsumer(String tenant);
+
+    void stopConsumer(String tenant);
+  }
+
+  private final Set<String> running = new HashSet<>();
+  private final Ownership ownership;
+  private final Broker broker;
+
+  TenantConsumers(Ownership ownership, Broker broker) {
+    this.ownership = ownership;
+    this.broker = broker;
+  }
+
+  @EventListener({OwnershipChangedEvent.class, ContextClosedEvent.class})
+  synchronized void update() {
+    for (var tenant : List.of("acme", "globex", "initech")) {
+      boolean mine = ownership.isMine(tenant);
+      if (mine && !running.contains(tenant)) {
+        broker.startConsumer(tenant);
+        running.add(tenant);
+      } else if (!mine && running.contains(tenant)) {
+        broker.stopConsumer(tenant);
+        running.remove(tenant);
+      }
+    }
+  }
+}
