@@ -128,12 +128,20 @@ final class NodeLifecycle {
     }
   }
 
+  /**
+   * Lets the channels deliver their last messages. An earlier interrupt is set aside meanwhile,
+   * because it is often the reason for the shutdown, and would end every wait at once.
+   */
   private void drainChannels() {
     var session = present();
     if (session != null) {
+      boolean interrupted = Thread.interrupted();
       Guard.run(
           session.localNode().channels::drainForShutdown,
           e -> log.error("Channels could not deliver their last messages", e));
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
     }
   }
 

@@ -125,6 +125,20 @@ class ChannelSocketsTest {
   }
 
   @Test
+  void anInterruptedThreadDeliversTheLastMessagesWhenItClosesTheNode() {
+    var pair = nodes.pair(c -> c);
+    var channel = connect(pair);
+    IntStream.range(0, 100).forEach(i -> channel.send(numbered(i)));
+
+    Thread.currentThread().interrupt();
+    pair.get(0).close();
+
+    assertThat(Thread.interrupted()).as("flag after the call").isTrue();
+    assertThat(pair.get(0).statistics().get(Metric.CHANNEL_DROPPED_STOPPED)).isZero();
+    assertNumbered(100);
+  }
+
+  @Test
   void aBlockedHandlerHoldsUpNoOtherChannel() {
     var pair = nodes.pair(c -> c);
     var release = new CompletableFuture<Void>();
