@@ -8,7 +8,8 @@ import java.net.InetSocketAddress;
 
 /**
  * One stream to a peer. {@link #close()} may be called from any thread and ends blocked reads and
- * writes.
+ * writes. It must not block, because the node also calls it on its timer thread, which starts the
+ * workers for channel handlers.
  */
 public interface StreamConnection extends Closeable {
 

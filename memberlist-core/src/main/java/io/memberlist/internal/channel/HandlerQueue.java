@@ -297,7 +297,11 @@ final class HandlerQueue {
 
   private void startWorker() {
     host.scheduleSelfCheck();
-    if (!host.execute(this::drain) && !closed) {
+    host.executePooled(this::drain, this::startWorkerLater);
+  }
+
+  private void startWorkerLater() {
+    if (!closed) {
       host.scheduleAt(host.uptime() + WORKER_RETRY_NANOS, this::startWorker);
     }
   }

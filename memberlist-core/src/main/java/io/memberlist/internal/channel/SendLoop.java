@@ -62,9 +62,11 @@ final class SendLoop {
   }
 
   private void startWorker() {
-    if (!host.execute(this::runWhileWanted)) {
-      host.scheduleAt(host.uptime() + RETRY_NANOS, this::startWorker);
-    }
+    host.executePooled(this::runWhileWanted, this::startWorkerLater);
+  }
+
+  private void startWorkerLater() {
+    host.scheduleAt(host.uptime() + RETRY_NANOS, this::startWorker);
   }
 
   private void runWhileWanted() {

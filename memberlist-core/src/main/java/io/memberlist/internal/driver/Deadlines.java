@@ -27,6 +27,15 @@ final class Deadlines {
     executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
   }
 
+  /** Starts the thread now, so that it inherits nothing from whoever schedules first. */
+  void start() {
+    executor.prestartCoreThread();
+  }
+
+  boolean isCurrentThread() {
+    return threads.contains(Thread.currentThread());
+  }
+
   private Thread register(Thread thread) {
     threads.add(thread);
     return thread;

@@ -12,10 +12,16 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The pool of workers for streams. Threads are created on demand and end after 5 s without work.
+ *
+ * <p>A thread inherits the inheritable thread-locals of its creator, such as the tenant of a web
+ * request. Only the protocol thread and the timer thread therefore add workers to the pool: they
+ * have the values of the thread that started the node. A worker that any other thread creates ends
+ * after its one task.
  */
 final class StreamThreads implements Executor {
 
@@ -23,29 +29,39 @@ final class StreamThreads implements Executor {
 
   private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
   private final ThreadPoolExecutor pool;
+  private final ThreadPoolExecutor singleUse;
+  private final Deadlines deadlines;
+  private final ProtocolLoop loop;
   private final Set<Thread> busy = ConcurrentHashMap.newKeySet();
   private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
 
-  StreamThreads(String node, @Nullable ThreadFactory custom) {
+  StreamThreads(
+      String node, @Nullable ThreadFactory custom, Deadlines deadlines, ProtocolLoop loop) {
+    this.deadlines = deadlines;
+    this.loop = loop;
     var numbers = new AtomicInteger();
     ThreadFactory factory =
         custom != null
             ? custom
             : body -> Guard.newDaemonThread(node, "stream-" + numbers.getAndIncrement(), body);
-    pool =
-        new ThreadPoolExecutor(
-            0,
-            Integer.MAX_VALUE,
-            IDLE_SECONDS,
-            TimeUnit.SECONDS,
-            new SynchronousQueue<>(),
-            body -> newThread(factory, () -> runThread(body)));
+    pool = newPool(factory, IDLE_SECONDS);
+    singleUse = newPool(factory, 0);
+  }
+
+  private ThreadPoolExecutor newPool(ThreadFactory factory, int idleSeconds) {
+    return new ThreadPoolExecutor(
+        0,
+        Integer.MAX_VALUE,
+        idleSeconds,
+        TimeUnit.SECONDS,
+        new SynchronousQueue<>(),
+        body -> newThread(factory, () -> runThread(body)));
   }
 
   /**
-   * Creates a worker as if the thread that started the node did. Any thread that sends on a channel
-   * may create one, and would pass its own class loader on to the application's handlers.
+   * Creates a worker with the class loader of the thread that started the node. Any thread may
+   * create a single-use worker, and would pass its own loader on to the application's delegates.
    */
   private Thread newThread(ThreadFactory factory, Runnable body) {
     return Guard.withClassLoader(loader, () -> factory.newThread(body));
@@ -73,16 +89,62 @@ final class StreamThreads implements Executor {
   }
 
   /**
-   * Runs the task on a stream thread.
+   * Runs the task on an idle worker, or else on one that the caller creates.
    *
    * @throws RejectedExecutionException after {@link #close}, or if the system has no thread left
    */
   @Override
   public void execute(Runnable task) {
     try {
-      pool.execute(() -> run(task));
+      if (mayAddWorker()) {
+        pool.execute(() -> run(task));
+      } else if (!offerToIdleWorker(task)) {
+        singleUse.execute(() -> run(task));
+        addWorkerSoon();
+      }
     } catch (OutOfMemoryError e) {
-      throw new RejectedExecutionException("no thread for a stream: " + e.getMessage(), e);
+      throw noThread(e);
+    }
+  }
+
+  /**
+   * Runs the task on a pooled worker. If none is idle and the caller may not add one, the timer
+   * thread does that. The caller does not wait for it.
+   */
+  void executePooled(Runnable task, Consumer<RejectedExecutionException> onRejected) {
+    try {
+      if (mayAddWorker()) {
+        pool.execute(() -> run(task));
+      } else if (!offerToIdleWorker(task)) {
+        deadlines.scheduleAt(System.nanoTime(), () -> executePooled(task, onRejected));
+      }
+    } catch (RuntimeException | OutOfMemoryError e) {
+      // This includes the failures of a custom factory, which the timer thread would swallow.
+      onRejected.accept(noThread(e));
+    }
+  }
+
+  private static RejectedExecutionException noThread(Throwable cause) {
+    return new RejectedExecutionException("no thread for a stream: " + cause.getMessage(), cause);
+  }
+
+  private boolean mayAddWorker() {
+    return loop.isCurrentThread() || deadlines.isCurrentThread();
+  }
+
+  private boolean offerToIdleWorker(Runnable task) {
+    return !pool.isShutdown() && pool.getQueue().offer(() -> run(task));
+  }
+
+  /**
+   * Has the timer thread add a worker unless one is idle, so that the next caller need not create a
+   * thread. A failure does no harm, and is ignored.
+   */
+  private void addWorkerSoon() {
+    try {
+      deadlines.scheduleAt(System.nanoTime(), () -> pool.execute(() -> {}));
+    } catch (OutOfMemoryError e) {
+      // the caller's task is running, and must not be reported as rejected
     }
   }
 
@@ -115,22 +177,28 @@ final class StreamThreads implements Executor {
    */
   void close(Duration timeout) {
     closed = true;
+    singleUse.shutdown();
     pool.shutdown();
     if (isCurrentThread()) {
       return;
     }
     if (!awaitTermination(timeout)) {
+      singleUse.shutdownNow();
       pool.shutdownNow();
       awaitTermination(timeout);
     }
   }
 
-  /** Waits for the pool first, because only then has every thread registered itself. */
+  /** Waits for the executors first, because only then has every thread registered itself. */
   private boolean awaitTermination(Duration timeout) {
     long deadline = System.nanoTime() + timeout.toNanos();
     boolean terminated =
         Guard.awaitUninterruptibly(
-            timeout, remaining -> pool.awaitTermination(remaining, TimeUnit.NANOSECONDS));
+            timeout,
+            remaining ->
+                pool.awaitTermination(remaining, TimeUnit.NANOSECONDS)
+                    && singleUse.awaitTermination(
+                        deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
     for (var thread : threads) {
       terminated &=
           Guard.joinUninterruptibly(

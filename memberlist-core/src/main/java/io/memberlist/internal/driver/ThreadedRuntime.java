@@ -32,6 +32,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -91,7 +92,7 @@ final class ThreadedRuntime implements NodeRuntime {
     inbox = new Inbox(config.handoffQueueDepth(), INBOX_BYTES);
     loop = new ProtocolLoop(inbox, logs.state());
     deadlines = new Deadlines(config.name());
-    streams = new StreamThreads(config.name(), config.streamThreads());
+    streams = new StreamThreads(config.name(), config.streamThreads(), deadlines, loop);
     selfChecks =
         new SelfCheckScheduler(
             (delay, action) -> deadlines.scheduleAt(nanoTime() + delay.toNanos(), action),
@@ -139,6 +140,11 @@ final class ThreadedRuntime implements NodeRuntime {
   @Override
   public void execute(Runnable task) {
     streams.execute(task);
+  }
+
+  @Override
+  public void executePooled(Runnable task, Consumer<RejectedExecutionException> onRejected) {
+    streams.executePooled(task, onRejected);
   }
 
   @Override

@@ -62,7 +62,7 @@ final class ThreadedSession implements Session {
 
   private volatile boolean closing;
 
-  /** Binds the transport and creates the session, without starting a thread. */
+  /** Binds the transport and creates the session, starting only its timer thread. */
   static Session open(
       Config configured, Measurements measurements, BiConsumer<Session, Throwable> onFailure) {
     var meta = Operations.nodeMeta(configured);
@@ -112,6 +112,7 @@ final class ThreadedSession implements Session {
             transport::droppedPackets,
             runtime);
     messageThread = messages == null ? null : essentialThread("messages", messages);
+    runtime.deadlines.start(); // before the open channels let other threads reach this session
   }
 
   private Thread essentialThread(String role, Runnable body) {

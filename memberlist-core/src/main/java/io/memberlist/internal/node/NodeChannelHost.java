@@ -62,10 +62,24 @@ final class NodeChannelHost implements ChannelHost {
       runtime.execute(task);
       return true;
     } catch (RejectedExecutionException e) {
-      if (!runtime.isClosed()) {
-        log().log(Level.ERROR, "Channels have to wait: " + e.getMessage());
-      }
+      logRejection(e);
       return false;
+    }
+  }
+
+  @Override
+  public void executePooled(Runnable task, Runnable onRejected) {
+    runtime.executePooled(
+        task,
+        e -> {
+          logRejection(e);
+          onRejected.run();
+        });
+  }
+
+  private void logRejection(RejectedExecutionException e) {
+    if (!runtime.isClosed()) {
+      log().log(Level.ERROR, "Channels have to wait: " + e.getMessage());
     }
   }
 
