@@ -9,7 +9,9 @@ import jakarta.annotation.PreDestroy;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -66,6 +68,62 @@ class RefreshedJobsTest {
       context.getBean(RefreshScope.class).refreshAll();
 
       assertThat(context.getBean(Table.class).rows).containsExactly("last");
+    }
+  }
+
+  static class Seconds {
+    final AtomicInteger passed = new AtomicInteger();
+
+    @Scheduled(cron = "* * * * * *")
+    void count() {
+      passed.incrementAndGet();
+    }
+  }
+
+  @Scope("refresh")
+  static class Export {
+    @Autowired private Table table;
+    @Autowired private Seconds seconds;
+    private volatile boolean slowToClose;
+    private volatile String state = "open";
+
+    @Scheduled(cron = "* * * * * *")
+    @RunOnCoordinator
+    public void run() {
+      table.rows.add(state);
+    }
+
+    public void closeSlowly() {
+      slowToClose = true;
+    }
+
+    /** The scheduler has one thread, so the job has fallen due between any two counts. */
+    @PreDestroy
+    public void close() {
+      int before = seconds.passed.get();
+      await().until(() -> !slowToClose || seconds.passed.get() >= before + 2);
+      state = "destroyed";
+    }
+  }
+
+  @Test
+  void aJobThatFallsDueMeanwhileDoesNotRunOnTheDestroyedBean() {
+    try (var application =
+        TestApplication.start(
+            List.of(Table.class, Seconds.class, Export.class),
+            "spring.main.web-application-type=none",
+            "memberlist.coordinator.settle-time=0")) {
+      var context = application.context();
+      var rows = context.getBean(Table.class).rows;
+      await().until(() -> !rows.isEmpty());
+      context.getBean(Export.class).closeSlowly();
+
+      context.getBean(RefreshScope.class).refreshAll();
+      rows.clear();
+      context.getBean(Export.class); // creates the new bean
+
+      await().until(() -> rows.size() >= 3);
+      assertThat(rows).containsOnly("open");
     }
   }
 }

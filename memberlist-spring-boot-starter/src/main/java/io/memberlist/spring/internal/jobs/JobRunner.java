@@ -55,6 +55,10 @@ public final class JobRunner {
   private final TaskDecorator decorator;
   private final ManualRuns manualRuns;
   private final Map<String, JobTimes> times = new ConcurrentHashMap<>();
+
+  /** For each job, the call of its method on the current bean, which a refresh replaces. */
+  private final Map<String, Consumer<JobRun>> calls = new ConcurrentHashMap<>();
+
   private final Set<JobRun> running = ConcurrentHashMap.newKeySet();
   private volatile @Nullable JobMeters meters;
 
@@ -108,6 +112,7 @@ public final class JobRunner {
   /** Adds a scheduled job, with its method and the task that calls that for a run on demand. */
   void add(String job, Schedule schedule, Method method, Runnable task) {
     times.put(job, new JobTimes(schedule, Instant.now()));
+    calls.put(job, run -> new Granted(method, run).run(task));
     manualRuns.add(job, run -> new Granted(method, run).run(() -> decorator.decorate(task).run()));
     election.addJob(job, schedule.toString());
     var present = meters;
@@ -120,6 +125,7 @@ public final class JobRunner {
     election.removeJob(job);
     manualRuns.remove(job);
     times.remove(job);
+    calls.remove(job);
     var present = meters;
     if (present != null) {
       present.remove(job);
@@ -153,7 +159,11 @@ public final class JobRunner {
       own.called(instant != null && instant.isAfter(now) ? instant : now);
       var unused = due.returned.thenAccept(own::returned);
     }
-    var later = onScheduler(due.scheduler, turn -> late.accept(scheduledRun(job, turn)));
+    // A job is unregistered while its bean is being destroyed, but Spring still schedules it. Such
+    // a
+    // call is deferred until the job is registered again, and must then go to the new bean.
+    Consumer<JobRun> call = own != null ? late : run -> calls.getOrDefault(job, late).accept(run);
+    var later = onScheduler(due.scheduler, turn -> call.accept(scheduledRun(job, turn)));
     Optional<Turn> turn;
     if (isAlone()) {
       manualRuns.awaitEnd(job);
