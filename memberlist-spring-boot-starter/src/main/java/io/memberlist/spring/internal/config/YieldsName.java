@@ -1,5 +1,6 @@
 package io.memberlist.spring.internal.config;
 
+import io.memberlist.Config;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -7,7 +8,9 @@ import java.lang.annotation.Target;
 import java.util.ArrayList;
 import java.util.List;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.AutowireCandidateQualifier;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.annotation.Condition;
@@ -41,8 +44,8 @@ public @interface YieldsName {
 
   /**
    * Defines each bean whose name was taken, with the suffix {@code OfStarter}, unless a bean of its
-   * type exists. Spring calls this after it has registered the importing class's {@code @Bean}
-   * methods.
+   * type exists. The original name becomes its qualifier. Spring calls this after it has registered
+   * the importing class's {@code @Bean} methods.
    */
   final class Registrar implements ImportBeanDefinitionRegistrar {
 
@@ -63,6 +66,7 @@ public @interface YieldsName {
           definition.setFactoryBeanName(namesOf(owner.getClassName()).get(0));
           definition.setUniqueFactoryMethodName(name);
           definition.setAutowireMode(RootBeanDefinition.AUTOWIRE_CONSTRUCTOR);
+          definition.addQualifier(new AutowireCandidateQualifier(Qualifier.class, name));
           registry.registerBeanDefinition(name + "OfStarter", definition);
         }
       }
@@ -71,16 +75,30 @@ public @interface YieldsName {
     /**
      * Returns the names of the beans of a type, in this context and its ancestors. Like Spring
      * Boot's conditions, it includes a parent's bean that a child hides with one of the same name.
+     * It leaves out a {@link Config} that the starter's node could not get.
      */
     private List<String> namesOf(String className) {
       var type = ClassUtils.resolveClassName(className, loader);
       var names = new ArrayList<String>();
       var next = beans;
       while (next instanceof ConfigurableListableBeanFactory factory) {
-        names.addAll(List.of(factory.getBeanNamesForType(type, true, false)));
+        for (var name : factory.getBeanNamesForType(type, true, false)) {
+          if (type != Config.class || !isHiddenFromStartersNode(factory, name)) {
+            names.add(name);
+          }
+        }
         next = factory.getParentBeanFactory();
       }
       return names;
+    }
+
+    /** Returns whether the starter defines the node, and Spring would not inject this bean. */
+    private boolean isHiddenFromStartersNode(ConfigurableListableBeanFactory factory, String name) {
+      return factory.containsBeanDefinition(name)
+          && factory.getMergedBeanDefinition(name) instanceof RootBeanDefinition definition
+          && !(definition.isAutowireCandidate() && definition.isDefaultCandidate())
+          && beans instanceof ConfigurableListableBeanFactory local
+          && new ApplicationBeans(local).leavesNodeToStarter();
     }
   }
 }

@@ -1,0 +1,86 @@
+package io.memberlist.spring.autoconfigure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.memberlist.Config;
+import io.memberlist.Memberlist;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Bean;
+
+/** The application has a bean named {@code memberlistConfig}, like the starter's {@link Config}. */
+class TakenConfigNameTest {
+
+  private final ApplicationContextRunner runner =
+      Nodes.runner().withPropertyValues("memberlist.name=a");
+
+  static class Taken {
+    @Bean
+    String memberlistConfig() {
+      return "own";
+    }
+  }
+
+  static class NoDefault extends Taken {
+    @Bean(defaultCandidate = false)
+    Config wan() {
+      return Nodes.config("wan").build();
+    }
+  }
+
+  static class NoCandidate extends Taken {
+    @Bean(autowireCandidate = false)
+    Config wan() {
+      return Nodes.config("wan").build();
+    }
+  }
+
+  static class NoDefaultOfThatName {
+    @Bean(defaultCandidate = false)
+    Config memberlistConfig() {
+      return Nodes.config("wan").build();
+    }
+  }
+
+  static class OwnNode extends NoDefault {
+    @Bean
+    Memberlist node(@Qualifier("wan") Config config) {
+      return Memberlist.create(config);
+    }
+  }
+
+  record Qualified(
+      @Qualifier("memberlistConfig") Config config, @Qualifier("memberlistConfig") Object any) {}
+
+  @ParameterizedTest
+  @ValueSource(classes = {NoDefault.class, NoCandidate.class, NoDefaultOfThatName.class})
+  void aConfigThatSpringWouldNotInjectLeavesTheStartersInPlace(Class<?> beans) {
+    runner
+        .withUserConfiguration(beans)
+        .run(
+            context ->
+                assertThat(context.getBean(Memberlist.class).config().name()).isEqualTo("a"));
+  }
+
+  @Test
+  void anOwnNodeGetsNoSecondConfig() {
+    runner
+        .withUserConfiguration(OwnNode.class)
+        .run(context -> assertThat(context).getBeanNames(Config.class).containsExactly("wan"));
+  }
+
+  @Test
+  void theQualifierFindsTheStartersConfigWhereTheOwnBeanDoesNotFit() {
+    runner
+        .withUserConfiguration(Taken.class, Qualified.class)
+        .run(
+            context -> {
+              var injected = context.getBean(Qualified.class);
+              assertThat(injected.config().name()).isEqualTo("a");
+              assertThat(injected.any()).isEqualTo("own");
+            });
+  }
+}
