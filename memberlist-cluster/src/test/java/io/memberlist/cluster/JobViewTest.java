@@ -95,4 +95,44 @@ class JobViewTest {
     stage.run(1000);
     assertThat(view(stage, 0, "orphaned").addedBy()).isEqualTo(AddedBy.NOBODY);
   }
+
+  @ParameterizedTest
+  @MethodSource(SEEDS)
+  void aJobEndsWhenTheLastInstanceRemovesItAndReturnsWhenOneAddsIt(long seed) {
+    var stage = Stage.of(seed, 3, builder -> builder);
+    stage.coordinator(0).addJob("export", "nightly");
+    stage.coordinator(1).addJob("export", "nightly");
+    stage.run(5000);
+
+    stage.coordinator(0).removeJob("export");
+    assertAllSee(stage, AddedBy.RUNNING_INSTANCE);
+    stage.coordinator(1).removeJob("export");
+    assertAllSee(stage, AddedBy.NOBODY);
+    stage.coordinator(1).addJob("export", "nightly");
+    assertAllSee(stage, AddedBy.RUNNING_INSTANCE);
+  }
+
+  private static void assertAllSee(Stage stage, AddedBy expected) {
+    stage.run(5000);
+    for (int place = 0; place < stage.line.size(); place++) {
+      assertThat(view(stage, place, "export").addedBy())
+          .as("instance " + place)
+          .isEqualTo(expected);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource(SEEDS)
+  void aJobStaysWithAnInstanceThatIsKilledInTheMiddleOfARefresh(long seed) {
+    var stage = Stage.of(seed, 2, builder -> builder);
+    stage.coordinator(1).addJob("export", "nightly");
+    stage.run(5000);
+    stage.coordinator(1).removeJob("export");
+    stage.run(1000);
+
+    stage.deployment.kill(stage.line.get(1));
+    stage.run(10_000);
+
+    assertThat(view(stage, 0, "export").addedBy()).isEqualTo(AddedBy.FAILED_INSTANCE);
+  }
 }

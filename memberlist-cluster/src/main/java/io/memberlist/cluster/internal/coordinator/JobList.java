@@ -14,13 +14,30 @@ import org.jspecify.annotations.Nullable;
 /** Describes the jobs that this instance has or has heard of. */
 final class JobList {
 
-  private record Claims(String instance, long startId, Map<String, Claim> jobs) {}
+  private record Claims(
+      String instance, long startId, Role coordinatorRole, Map<String, Claim> jobs) {
+
+    /**
+     * Returns false if the instance has never had the job, or has removed it. A removal shows as
+     * retiring from the job alone, whereas a stopping instance gives up the coordinator role too.
+     */
+    boolean mayHave(String job) {
+      var claim = jobs.get(job);
+      return claim != null
+          && (claim.role() != Role.RETIRED
+              || coordinatorRole == Role.RETIRED
+              || coordinatorRole == Role.DRAINING);
+    }
+  }
 
   private final Memberlist node;
   private final Duties duties;
   private final JobRecords records;
   private final RunHistory history;
   private volatile List<Claims> others = List.of();
+
+  /** Whether a peer's version is too old to report its jobs. */
+  private volatile boolean hasOlderVersion;
 
   /**
    * The last known jobs of instances that have gone away, by instance name. An entry is used only
@@ -51,7 +68,7 @@ final class JobList {
     var current = new ArrayList<Claims>();
     for (var peer : candidates.all()) {
       if (peer.status != null) {
-        current.add(new Claims(peer.name(), peer.status.startId(), peer.jobs()));
+        current.add(new Claims(peer.name(), peer.status.startId(), peer.role(), peer.jobs()));
       }
     }
     for (int i = 0; i < others.size(); i++) {
@@ -63,6 +80,7 @@ final class JobList {
         wentAway(before);
       }
     }
+    hasOlderVersion = candidates.hasOlderVersion();
     others = current;
   }
 
@@ -128,8 +146,21 @@ final class JobList {
         addedBy = AddedBy.FAILED_INSTANCE;
       }
     }
+    if ((own == null || own.isRemoved()) && noPeerHas(job, claims, failed)) {
+      addedBy = AddedBy.NOBODY;
+    }
     schedule = schedule != null ? schedule : records.scheduleOf(job);
     var instance = own != null ? own.named() : schedule == null ? coordinator : null;
     return records.describe(job, schedule, instance, addedBy);
+  }
+
+  /**
+   * Returns whether it is certain that no other instance has the job. A failed instance counts even
+   * if it had removed the job, because it may have failed in the middle of a refresh.
+   */
+  private boolean noPeerHas(String job, List<Claims> claims, List<Claims> failed) {
+    return !hasOlderVersion
+        && claims.stream().noneMatch(each -> each.mayHave(job))
+        && failed.stream().noneMatch(each -> each.jobs.containsKey(job));
   }
 }
