@@ -9,6 +9,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.memberlist.KeyHandover;
 import io.memberlist.Keyring;
 import io.memberlist.internal.net.FormerMember;
 import io.memberlist.simulator.SimCluster;
@@ -139,5 +140,33 @@ class NewcomersTest {
 
     assertThat(ring(a).handover().orElseThrow().accept(OLD)).isFalse();
     assertThat(ring(a).keys()).containsExactly(NEW);
+  }
+
+  @Test
+  void aKeyThatHasMeanwhileArrivedByAnotherRouteCostsNoAttempt() {
+    var keys = Keyring.of(OLD);
+    var newcomer =
+        cluster.node(2).memberlist(cluster.node(2).config().toBuilder().keyring(keys).build());
+    try (var rotation = KeyRotation.open(newcomer, null)) {
+      var handover = keys.handover().orElseThrow();
+      keys.handOver(
+          new KeyHandover() {
+            @Override
+            public byte[] offer() {
+              return handover.offer();
+            }
+
+            @Override
+            public boolean accept(byte[] key) {
+              keys.add(key);
+              return handover.accept(key);
+            }
+          });
+      newcomer.start();
+
+      newcomer.join(List.of(a.memberlist().localNode().addressText()));
+
+      assertThat(newcomer.numMembers()).isEqualTo(3);
+    }
   }
 }

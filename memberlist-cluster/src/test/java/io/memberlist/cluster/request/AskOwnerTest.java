@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.memberlist.cluster.ManagedOwnership;
 import io.memberlist.cluster.Ownership;
+import io.memberlist.cluster.internal.request.RequestTracing;
 import io.memberlist.cluster.request.Answer.Missing;
 import io.memberlist.cluster.request.Answer.Value;
 import io.memberlist.cluster.request.Requests.Counter;
@@ -103,5 +104,26 @@ class AskOwnerTest {
     cluster.advance(ofSeconds(10));
     assertThat(owners.instances()).hasSize(3);
     assertThat(handled()).isZero();
+  }
+
+  @Test
+  void aRequestWhoseTracingThrowsDoesNotStayOpen() {
+    var owners = own.of("billing");
+    asker.trace(
+        new RequestTracing() {
+          @Override
+          public byte[] asking(String type, CompletableFuture<?> result) {
+            throw new IllegalStateException("no tracer");
+          }
+        });
+    for (int i = 0; i < 30; i++) {
+      assertThatExceptionOfType(IllegalStateException.class)
+          .isThrownBy(() -> asker.askOwner(owners, "key", IS_MINE, "key"));
+    }
+    asker.trace(RequestTracing.NONE);
+
+    assertThat(result(asker.askOwner(owners, "key", IS_MINE, "key"))).isInstanceOf(Value.class);
+    cluster.advance(ofSeconds(10));
+    assertThat(asker.count(Counter.MISSING)).isZero();
   }
 }

@@ -37,7 +37,7 @@ final class KeyRequests {
     return key == null ? null : localNode.codec.encodeAck(new Ack(ping.seqNo(), key), askersKey);
   }
 
-  /** Returns whether the ack has given this node a new key. */
+  /** Takes the key from an ack, and returns whether this node has that key now. */
   boolean accept(Ack ack, InboundFrame frame) {
     var handover = handover();
     var key = ack.payload();

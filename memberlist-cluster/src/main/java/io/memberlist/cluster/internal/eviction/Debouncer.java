@@ -40,11 +40,6 @@ final class Debouncer<T> {
     }
   }
 
-  /** Returns whether the debounced action has been requested for this cache and has yet to run. */
-  boolean isDue(String cache) {
-    return !waiting.getOrDefault(cache, List.of()).isEmpty();
-  }
-
   /** Schedules the timers again after a restart, because a node drops its timers when it stops. */
   void restart() {
     waiting.keySet().forEach(cache -> channel.schedule(gather, () -> run(cache)));

@@ -62,9 +62,8 @@ final class Newcomers implements KeyHandover {
       int held = ring.size();
       ring.add(key);
       if (ring.size() == held) {
-        // The keyring already had the received key, perhaps from another member. Report success
-        // only if a key rotation or an earlier call of this method has made it the primary key.
-        return agreed.contains(fingerprint);
+        // The keyring already had the received key, perhaps from another member.
+        return true;
       }
       ring.use(key);
       agreed.add(fingerprint);

@@ -88,7 +88,13 @@ final class Asker {
     long start = channel.nanoTime();
     register(request);
     startTimer(request);
-    request.trace = tracing.asking(type.name(), request.result);
+    try {
+      request.trace = tracing.asking(type.name(), request.result);
+    } catch (RuntimeException e) {
+      remove(request);
+      request.result.completeExceptionally(e); // Ends any span that tracing.asking() began.
+      throw e;
+    }
     known.thenRun(
         () -> {
           var owner = owners.ownerOf(key).map(Node::name).orElse(null);
