@@ -25,6 +25,12 @@ public interface Ownership extends Owners {
    * Returns whether this instance owns the key now. It allocates nothing, so ask before each piece
    * of work instead of keeping the answer.
    *
+   * <p>An instance owns nothing until shortly after it has become ready. In Spring Boot, the answer
+   * is therefore false in a runner, at {@code ApplicationReadyEvent}, and in the first run of a
+   * {@code fixedRate} or {@code fixedDelay} method, although it is true there in a test. The first
+   * such call is logged. Start and stop long-running work on {@code OwnershipChangedEvent} or in
+   * the builder's listener, and schedule rare work with {@code cron}.
+   *
    * @throws NullPointerException if the key is null
    */
   boolean isMine(String key);

@@ -18,7 +18,8 @@ public interface Shards {
 
   /**
    * Returns the shards that this instance owns now, in ascending order, as an immutable snapshot.
-   * It is empty for the shards of another application.
+   * It is empty for the shards of another application, and {@linkplain Ownership#isMine at
+   * startup}.
    */
   Set<Integer> mine();
 

@@ -29,14 +29,20 @@ final class ApplicationOwners implements Owners {
 
   private final Channel channel;
   private final Function<ShardSet, Set<Integer>> share;
+  private final Runnable mineCalled;
   private final Runnable shardsAdded;
   private final Map<String, NamedShards> shards = new ConcurrentSkipListMap<>();
   private final CompletableFuture<Void> known = new CompletableFuture<>();
   private volatile View view = View.EMPTY;
 
-  ApplicationOwners(Channel channel, Function<ShardSet, Set<Integer>> share, Runnable shardsAdded) {
+  ApplicationOwners(
+      Channel channel,
+      Function<ShardSet, Set<Integer>> share,
+      Runnable mineCalled,
+      Runnable shardsAdded) {
     this.channel = channel;
     this.share = share;
+    this.mineCalled = mineCalled;
     this.shardsAdded = shardsAdded;
   }
 
@@ -142,6 +148,7 @@ final class ApplicationOwners implements Owners {
 
     @Override
     public Set<Integer> mine() {
+      mineCalled.run();
       return share.apply(set);
     }
 
@@ -163,7 +170,7 @@ final class ApplicationOwners implements Owners {
 
     @Override
     public String toString() {
-      return name() + " " + mine() + " of " + count();
+      return name() + " " + share.apply(set) + " of " + count();
     }
   }
 }

@@ -60,7 +60,7 @@ final class Applications {
     if (found != null) {
       return found;
     }
-    var created = new ApplicationOwners(channel, set -> Set.of(), () -> {});
+    var created = new ApplicationOwners(channel, set -> Set.of(), () -> {}, () -> {});
     found = all.putIfAbsent(name, created);
     channel.execute(
         () -> {

@@ -43,6 +43,7 @@ public final class DefaultOwnership implements ManagedOwnership {
   @Override
   public boolean isMine(String key) {
     long hash = Hash.ofKey(key);
+    participant.logIfAskedEarly();
     return participant.share().contains(hash);
   }
 

@@ -53,6 +53,11 @@ final class Notifier {
     return due.get();
   }
 
+  /** Returns whether the caller is inside {@link #deliver}. It takes no lock. */
+  boolean isDeliveringThread() {
+    return Thread.holdsLock(this);
+  }
+
   void close() {
     lane.close();
   }

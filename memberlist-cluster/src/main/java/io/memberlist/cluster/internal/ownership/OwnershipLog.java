@@ -143,4 +143,14 @@ final class OwnershipLog {
           escape(cause.toString()));
     }
   }
+
+  /** Explains why the application was told that it owns nothing. Any thread may call this. */
+  void askedEarly() {
+    log.info(
+        "isMine or mine() was called before {} first owned keys of {}, so the answer was that it"
+            + " owns nothing. That is normal at startup. Start long-running work on"
+            + " OwnershipChangedEvent, or without Spring in the ownership's listener",
+        local.get(),
+        settings.application());
+  }
 }

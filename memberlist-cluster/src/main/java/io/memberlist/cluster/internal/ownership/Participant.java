@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -55,6 +56,10 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
   private final Notifier notifier;
   private final ShardCounts counts = new ShardCounts();
   private final AtomicLong withdrawals = new AtomicLong();
+
+  /** True until this instance first owns keys, or has logged that it was asked before that. */
+  private final AtomicBoolean mayLogEarlyCall = new AtomicBoolean(true);
+
   private volatile Decision decision = Decision.NONE;
   private volatile boolean closed;
 
@@ -76,7 +81,12 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
     Supplier<String> local = () -> node.config().name();
     log = new OwnershipLog(local, settings);
     peers = new Announcements(node, channel, settings.candidates());
-    own = new ApplicationOwners(channel, this::shardsOf, () -> channel.execute(this::shardsAdded));
+    own =
+        new ApplicationOwners(
+            channel,
+            this::shardsOf,
+            this::logIfAskedEarly,
+            () -> channel.execute(this::shardsAdded));
     applications = new Applications(channel, peers, log, application, own, this::refresh);
     announcer = new Announcer(application, peers);
     quorum = new QuorumGuard(node, channel, settings.minMembers(), this);
@@ -106,6 +116,18 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
     boolean good = quorum.isGood();
     var latest = decision;
     return good && isInForce(latest) ? latest.share : Share.NOTHING;
+  }
+
+  /**
+   * Logs, once, that the application asks what it owns before this instance first owns keys. A call
+   * from the listener does not count, because the listener is called again when the keys arrive.
+   */
+  void logIfAskedEarly() {
+    if (mayLogEarlyCall.get()
+        && !notifier.isDeliveringThread()
+        && mayLogEarlyCall.getAndSet(false)) {
+      log.askedEarly();
+    }
   }
 
   private Set<Integer> shardsOf(ShardSet set) {
@@ -266,6 +288,9 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
     var dissent = peers.dissenting(application, division.roster());
     var share = takeover.update(division, dissent, now, lag);
     counts.owning(share.isEmpty() ? List.of() : own.shardSets());
+    if (!share.isEmpty()) {
+      mayLogEarlyCall.set(false);
+    }
     var previous = decision.share;
     decision = new Decision(share, statusWith(share, willing), readyAfter);
     log.status(decision.status, own.division().names().size(), now);

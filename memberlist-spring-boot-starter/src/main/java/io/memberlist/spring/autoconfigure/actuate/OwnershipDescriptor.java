@@ -2,6 +2,7 @@ package io.memberlist.spring.autoconfigure.actuate;
 
 import io.memberlist.Node;
 import io.memberlist.cluster.ManagedOwnership;
+import io.memberlist.cluster.ManagedOwnership.Status;
 import io.memberlist.cluster.Shards;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,12 +30,13 @@ public record OwnershipDescriptor(
 
   static OwnershipDescriptor of(ManagedOwnership ownership) {
     var shards = new TreeMap<String, ShardOwners>();
-    ownership.allShards().forEach(each -> shards.put(each.name(), owners(each)));
+    var status = ownership.status();
+    ownership.allShards().forEach(each -> shards.put(each.name(), owners(each, status)));
     var instances = ownership.instances().stream().map(Node::name).toList();
-    return new OwnershipDescriptor(ownership.status().name(), instances, shards);
+    return new OwnershipDescriptor(status.name(), instances, shards);
   }
 
-  private static ShardOwners owners(Shards shards) {
+  private static ShardOwners owners(Shards shards, Status status) {
     var owners = new TreeMap<String, List<Integer>>();
     for (int shard = 0; shard < shards.count(); shard++) {
       var owner = shards.ownerOf(shard);
@@ -42,6 +44,8 @@ public record OwnershipDescriptor(
         owners.computeIfAbsent(owner.get().name(), name -> new ArrayList<>()).add(shard);
       }
     }
-    return new ShardOwners(shards.count(), List.copyOf(shards.mine()), owners);
+    // At startup, a call of mine() would be logged as if the application had made it.
+    List<Integer> mine = status == Status.OWNING ? List.copyOf(shards.mine()) : List.of();
+    return new ShardOwners(shards.count(), mine, owners);
   }
 }

@@ -2,11 +2,13 @@ package io.memberlist.spring.internal.ownership;
 
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
+import io.memberlist.cluster.ManagedOwnership;
 import io.memberlist.cluster.Owners;
 import io.memberlist.cluster.Ownership;
 import io.memberlist.cluster.Shards;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -19,11 +21,11 @@ import java.util.stream.IntStream;
  */
 final class SoleOwnership implements Ownership {
 
-  private final Ownership shared;
+  private final ManagedOwnership shared;
   private final Memberlist node;
   private final BooleanSupplier alone;
 
-  SoleOwnership(Ownership shared, Memberlist node, BooleanSupplier alone) {
+  SoleOwnership(ManagedOwnership shared, Memberlist node, BooleanSupplier alone) {
     this.shared = shared;
     this.node = node;
     this.alone = alone;
@@ -41,7 +43,11 @@ final class SoleOwnership implements Ownership {
 
   @Override
   public boolean isMine(String key) {
-    return shared.isMine(key) || ownsAll();
+    Objects.requireNonNull(key, "The key is null; only a string can have an owner");
+    // Until the real ownership has keys, it is asked last, because it would log that it owns none.
+    return shared.status() == ManagedOwnership.Status.OWNING
+        ? shared.isMine(key) || ownsAll()
+        : ownsAll() || shared.isMine(key);
   }
 
   @Override
