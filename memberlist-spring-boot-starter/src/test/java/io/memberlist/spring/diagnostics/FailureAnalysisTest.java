@@ -7,6 +7,7 @@ import io.memberlist.Delegate;
 import io.memberlist.Keyring;
 import io.memberlist.Memberlist;
 import io.memberlist.NoAdvertiseAddressException;
+import io.memberlist.cluster.Coordinator;
 import io.memberlist.cluster.Ownership;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
 import io.memberlist.spring.cluster.MemberlistCoordinator;
@@ -181,6 +182,17 @@ class FailureAnalysisTest extends StartFailures {
     assertThat(printed.description())
         .contains(user.getRecordComponents()[0].getType().getName(), "'memberlist.enabled' is set");
     assertThat(printed.action()).contains("memberlist.standalone=true");
+  }
+
+  record InjectsLibraryType(Coordinator coordinator) {}
+
+  @Test
+  void theLibrarysCoordinatorIsInjected(CapturedOutput output) {
+    var printed = start(output, List.of(InjectsLibraryType.class));
+
+    assertThat(printed.description())
+        .contains(InjectsLibraryType.class.getName(), Coordinator.class.getName());
+    assertThat(printed.action()).contains(MemberlistCoordinator.class.getName());
   }
 
   @Test
