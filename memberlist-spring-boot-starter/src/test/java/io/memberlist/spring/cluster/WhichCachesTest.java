@@ -305,7 +305,10 @@ class WhichCachesTest {
 
     assertThat(output)
         .containsOnlyOnce("are left out of cache eviction")
-        .contains("The caches [later] are left out", "list all caches in");
+        .contains(
+            "The caches [later] are left out",
+            "list all caches in",
+            "except those that must never be emptied");
   }
 
   @Test

@@ -137,7 +137,9 @@ class SecondLevelCacheTest {
             EHCACHE,
             "by-name=true",
             "memberlist.cache-eviction.caches=prices")) {
-      assertThat(output).contains("'entityManagerFactory' is not shared", "add one of its regions");
+      assertThat(output)
+          .contains("'entityManagerFactory' is not shared", "add one of its regions")
+          .doesNotContain("Remove memberlist");
       assertThat(UnsharedCaches.in(alone.context().getBeanFactory()))
           .containsExactly("Hibernate's second-level cache of 'entityManagerFactory'");
     }

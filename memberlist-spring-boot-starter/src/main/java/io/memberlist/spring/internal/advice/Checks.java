@@ -89,7 +89,7 @@ final class Checks {
         () -> unsharedCaches.get().stream().filter(name -> !excludedCaches.contains(name)).toList(),
         "Local caches go stale when another instance changes the data",
         (isOn("memberlist.cache-eviction.enabled")
-                ? "Add them to memberlist.cache-eviction.caches, or remove that list."
+                ? "Add them to memberlist.cache-eviction.caches."
                 : "Set memberlist.cache-eviction.enabled=true.")
             + " A shared cache may be emptied at any time, so list those that hold counters,"
             + " one-time codes or revoked tokens in memberlist.cache-eviction.exclude.");

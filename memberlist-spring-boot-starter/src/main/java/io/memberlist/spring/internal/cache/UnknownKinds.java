@@ -44,8 +44,9 @@ final class UnknownKinds {
   private static void warn(Set<String> caches) {
     log.warn(
         "The caches {} are left out of cache eviction, because they are not known to be local. If"
-            + " they are, list all caches in memberlist.cache-eviction.caches. If not, name their"
-            + " manager in memberlist.cache-eviction.shared-store-managers",
+            + " they are, list all caches in memberlist.cache-eviction.caches, except those that"
+            + " must never be emptied, such as counters, codes or revoked tokens. If not, name"
+            + " their manager in memberlist.cache-eviction.shared-store-managers",
         caches);
   }
 }

@@ -78,7 +78,7 @@ public final class UnsharedCaches {
             unit.regions().stream().anyMatch(caches::selects)
                 ? "Create that factory with Spring's LocalContainerEntityManagerFactoryBean, let no"
                     + " BeanPostProcessor depend on it, and build no native image."
-                : "Remove memberlist.cache-eviction.caches, or add one of its regions.",
+                : "To share it, add one of its regions to memberlist.cache-eviction.caches.",
             unit.regions());
       } else {
         var text =

@@ -138,6 +138,16 @@ class AdviceTest {
         .endsWith(advice.unseen().orElseThrow());
   }
 
+  @Test
+  void itAdvisesToExtendAListOfCachesAndNotToRemoveIt(CapturedOutput log) {
+    unshared.add("prices");
+
+    var advice = advice("memberlist.cache-eviction.enabled=true");
+
+    assertThat(names(advice, "caches")).containsExactly("prices");
+    assertThat(log).contains("Add them to memberlist.cache-eviction.caches. A shared cache");
+  }
+
   @EnableScheduling
   static class Mail {
     @Scheduled(cron = NEVER)
