@@ -235,7 +235,7 @@ final class Peer {
     boolean sameSession = !plain && receipt.session() == session;
     if (!sameSession && sentAt < answeredAt) {
       // Ignore this answer: it lacks the peer's known session id, and its ping was sent before that
-      // id was last confirmed (answeredAt). It may date from before a restart of the peer.
+      // id was learned or last rechecked (answeredAt). It may date from before the peer restarted.
       return false;
     }
     long drift = receipt.uptime() / DRIFT_DIVISOR;

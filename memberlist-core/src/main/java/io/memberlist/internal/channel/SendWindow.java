@@ -41,7 +41,7 @@ final class SendWindow {
   /** The unconfirmed packets, in the order of their offsets. */
   final List<Segment> segments = new ArrayList<>(2);
 
-  /** The offset of the first byte that no packet has carried. */
+  /** The offset of the next byte to send in a packet. */
   long unsent;
 
   /** When the latest acknowledgement came from the receiver. */
