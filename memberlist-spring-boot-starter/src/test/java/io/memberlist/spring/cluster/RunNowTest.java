@@ -1,5 +1,6 @@
 package io.memberlist.spring.cluster;
 
+import static io.memberlist.cluster.RunNowException.Reason.NO_INSTANCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 import static org.awaitility.Awaitility.await;
@@ -26,7 +27,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cloud.context.scope.refresh.RefreshScope;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.annotation.Scope;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -283,5 +286,44 @@ class RunNowTest {
 
     assertThat(waited).isTrue();
     await().atMost(Duration.ofSeconds(20)).until(() -> !closer.isAlive());
+  }
+
+  @EnableScheduling
+  static class Scheduling {}
+
+  @Scope("refresh")
+  static class Export {
+    @Scheduled(cron = "${export.cron}")
+    @RunOnCoordinator(name = "export")
+    public void run() {}
+  }
+
+  private static TestApplication exporting(String name, String cron, String seeds) {
+    return TestApplication.start(
+        List.of(Scheduling.class, Export.class),
+        TRUSTED,
+        "spring.main.web-application-type=none",
+        "memberlist.coordinator.settle-time=0",
+        "memberlist.name=" + name,
+        "memberlist.join.seeds=" + seeds,
+        "export.cron=" + cron);
+  }
+
+  @Test
+  void aJobThatAWorkerIsRefreshingIsNotReportedAsSwitchedOff() {
+    try (var refreshed = exporting("refreshed", YEARLY, "");
+        var caller = exporting("caller", "-", refreshed.seed())) {
+      await().until(() -> hasInstance(caller, "export"));
+
+      refreshed.context().getBean(RefreshScope.class).refreshAll();
+      await().until(() -> !hasInstance(caller, "export"));
+
+      assertThat(failureOf(coordinator(caller).runNow("export")).reason()).isEqualTo(NO_INSTANCE);
+    }
+  }
+
+  private static boolean hasInstance(TestApplication application, String job) {
+    return coordinator(application).jobs().stream()
+        .anyMatch(each -> each.name().equals(job) && each.instance() != null);
   }
 }

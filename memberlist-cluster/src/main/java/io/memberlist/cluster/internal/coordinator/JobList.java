@@ -127,6 +127,11 @@ final class JobList {
     return describe(job, others, failed(), coordinator);
   }
 
+  boolean belongsToPeer(String job) {
+    return duties.added(job) == null
+        && others.stream().anyMatch(each -> each.jobs.containsKey(job));
+  }
+
   private JobView describe(
       String job, List<Claims> claims, List<Claims> failed, @Nullable String coordinator) {
     var own = duties.added(job);

@@ -65,7 +65,9 @@ public final class ManualRuns implements SmartLifecycle {
 
   /** Returns whether a job is switched off here and no other instance, such as a worker, has it. */
   boolean isSwitchedOff(String job) {
-    return switchedOff.contains(job) && runner.election().job(job).addedBy() == AddedBy.NOBODY;
+    return switchedOff.contains(job)
+        && runner.election().job(job).addedBy() == AddedBy.NOBODY
+        && !runner.election().belongsToPeer(job);
   }
 
   /** Runs a job wherever it is. The future's dependent stages may block. */
