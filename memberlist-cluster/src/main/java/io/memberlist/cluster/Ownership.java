@@ -27,9 +27,9 @@ public interface Ownership extends Owners {
    *
    * <p>An instance owns nothing until shortly after it has become ready. In Spring Boot, the answer
    * is therefore false in a runner, at {@code ApplicationReadyEvent}, and in the first run of a
-   * {@code fixedRate} or {@code fixedDelay} method, although it is true there in a test. The first
-   * such call is logged. Start and stop long-running work on {@code OwnershipChangedEvent} or in
-   * the builder's listener, and schedule rare work with {@code cron}.
+   * {@code fixedRate} or {@code fixedDelay} method without an initial delay, although it is true
+   * there in a test. The first such call is logged. Start and stop long-running work on {@code
+   * OwnershipChangedEvent} or in the builder's listener, and schedule rare work with {@code cron}.
    *
    * @throws NullPointerException if the key is null
    */

@@ -159,9 +159,8 @@ public final class JobRunner {
       own.called(instant != null && instant.isAfter(now) ? instant : now);
       var unused = due.returned.thenAccept(own::returned);
     }
-    // A job is unregistered while its bean is being destroyed, but Spring still schedules it. Such
-    // a
-    // call is deferred until the job is registered again, and must then go to the new bean.
+    // A job is unregistered while its bean is being destroyed, but Spring still schedules it.
+    // Such a call waits until the job is registered again, and must then go to the new bean.
     Consumer<JobRun> call = own != null ? late : run -> calls.getOrDefault(job, late).accept(run);
     var later = onScheduler(due.scheduler, turn -> call.accept(scheduledRun(job, turn)));
     Optional<Turn> turn;
