@@ -10,7 +10,7 @@ class UpgradeTest {
 
   @Test
   void aRolloutWithSurgeFromTheLastReleaseLosesNothing() throws Exception {
-    assertNothingIsLost("742df8d5");
+    assertNothingIsLost("e38f7392");
   }
 
   /** That release needs a list of caches, and does not keep Hibernate's cache fresh. */
