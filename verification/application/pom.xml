@@ -21,6 +21,8 @@
     <maven.source.skip>true</maven.source.skip>
     <!-- The application's dependencies do not converge, and are not ours to choose -->
     <enforcer.skip>true</enforcer.skip>
+    <!-- These tests run Maven, which may need a proxy or a trust store from JAVA_TOOL_OPTIONS. -->
+    <surefire.excludedEnvironmentVariables/>
   </properties>
 
   <dependencies>

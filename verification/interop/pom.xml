@@ -19,6 +19,8 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.install.skip>true</maven.install.skip>
     <maven.source.skip>true</maven.source.skip>
+    <!-- These tests run Maven, which may need a proxy or a trust store from JAVA_TOOL_OPTIONS. -->
+    <surefire.excludedEnvironmentVariables/>
   </properties>
 
   <dependencies>

@@ -36,10 +36,7 @@ class CliJarIT {
     assertThat(Files.exists(JAR)).as("%s: run the phase package first", JAR).isTrue();
     var command = new ArrayList<>(List.of(JAVA, "-jar", JAR.toString()));
     command.addAll(List.of(arguments));
-    var process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
-    // whatever the place: output is UTF-8
-    process.environment().put("LC_ALL", "C");
-    return process;
+    return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
   }
 
   private static int exitCode(Process process) throws InterruptedException {
@@ -59,7 +56,12 @@ class CliJarIT {
 
   @Test
   void outputIsUtf8WhateverTheLocale() throws IOException, InterruptedException {
-    var process = jar("decode", "--json", "0082a44e6f6465a2c3a9a55365714e6f01").start();
+    var builder = jar("decode", "--json", "0082a44e6f6465a2c3a9a55365714e6f01");
+    // These are the encodings of LC_ALL=C, under which Java cannot open a path with an umlaut.
+    for (var property : List.of("file.encoding", "stdout.encoding", "sun.stdout.encoding")) {
+      builder.command().add(1, "-D" + property + "=US-ASCII");
+    }
+    var process = builder.start();
     var out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
     assertThat(exitCode(process)).isZero();

@@ -49,7 +49,11 @@ class MsgpackTest {
             System.getProperty("java.class.path"),
             Encoding.class.getName());
     var errors = Files.createTempFile("msgpack", ".err");
-    var process = new ProcessBuilder(command).redirectError(errors.toFile()).start();
+    var builder = new ProcessBuilder(command).redirectError(errors.toFile());
+    // A JVM prints a notice for each of these variables.
+    List.of("JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS", "JDK_JAVA_OPTIONS")
+        .forEach(builder.environment()::remove);
+    var process = builder.start();
 
     assertThat(text(process.getInputStream().readAllBytes())).isEqualTo("0b81a55365714e6f05");
     assertThat(process.waitFor()).isZero();

@@ -67,6 +67,7 @@ class StartClassesTest {
     var command = new ArrayList<>(List.of(java, "-Xlog:class+load:file=" + log, "-cp"));
     command.add(System.getProperty("java.class.path"));
     command.add("-Dspring.backgroundpreinitializer.ignore=true");
+    command.add("-Dspring.getenv.ignore=true");
     command.addAll(
         List.of(
             Application.class.getName(),

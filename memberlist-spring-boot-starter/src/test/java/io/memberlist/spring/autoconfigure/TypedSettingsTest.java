@@ -142,7 +142,7 @@ class TypedSettingsTest {
   @CsvSource({
     "memberlist.secret-key, ''",
     "memberlist.secret-key, ' '",
-    "memberlist.secret-key, ${GOSSIP_KEY:}",
+    "memberlist.secret-key, ${UNSET_GOSSIP_KEY:}",
     "memberlist.secret-key, '\"\"'",
     "memberlist.encryption.keys, ''",
     "memberlist.encryption.keyring-file, ''"

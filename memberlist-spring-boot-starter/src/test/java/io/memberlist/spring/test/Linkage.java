@@ -22,6 +22,7 @@ import org.springframework.asm.MethodVisitor;
 import org.springframework.asm.SpringAsmInfo;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ResourceUtils;
 
 /** Resolves what class files refer to against the class path, as the JVM would on first use. */
 public final class Linkage {
@@ -55,10 +56,11 @@ public final class Linkage {
   /** Returns the names of the main classes in a package, given with a final dot, and below it. */
   public static List<String> classes(String prefix) throws IOException {
     var pattern = "classpath*:" + prefix.replace('.', '/') + "**/*.class";
-    var tests = Linkage.class.getProtectionDomain().getCodeSource().getLocation().getPath();
+    var location = Linkage.class.getProtectionDomain().getCodeSource().getLocation();
+    var tests = ResourceUtils.getFile(location).toPath();
     var names = new ArrayList<String>();
     for (var file : new PathMatchingResourcePatternResolver(LOADER).getResources(pattern)) {
-      if (!file.getURL().getPath().startsWith(tests)) {
+      if (!file.isFile() || !file.getFile().toPath().startsWith(tests)) {
         names.add(new ClassReader(file.getContentAsByteArray()).getClassName().replace('/', '.'));
       }
     }

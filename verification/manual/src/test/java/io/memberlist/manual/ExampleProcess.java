@@ -91,6 +91,7 @@ final class ExampleProcess {
     var command = new ArrayList<String>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of(jvmOptions));
+    command.add("-Dspring.getenv.ignore=true");
     command.addAll(
         List.of(
             "-cp",

@@ -217,8 +217,7 @@ class ReadmeStartTest {
 
   private Process paste(String commands) throws IOException {
     var shell = new ProcessBuilder("bash", "-c", commands).directory(folder.toFile());
-    var environment = shell.environment();
-    environment.remove("GOSSIP_KEY");
+    var environment = ReadersProject.cleanEnvironment(shell);
     environment.merge(
         "PATH", System.getProperty("java.home") + "/bin:", (rest, java) -> java + rest);
     environment.put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");

@@ -147,7 +147,7 @@ class TutorialTest {
             "--server.address=" + host,
             "--server.port=0",
             "--memberlist.bind-addr=" + host);
-    process.environment().putAll(environment);
+    ReadersProject.cleanEnvironment(process).putAll(environment);
     return process
         .directory(folder.toFile())
         .redirectErrorStream(true)
