@@ -33,6 +33,16 @@ check_java() {
     die "a JDK of version 17 or newer is needed: install one and set JAVA_HOME to it, or put its bin folder on the PATH"
 }
 
+# A build takes up to a fifth longer with the default collector. This option is not in jvm.config, because Java does
+# not start if the user has chosen a collector too.
+choose_collector() {
+  options="${MAVEN_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${_JAVA_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}"
+  case $options$(cat /etc/mavenrc /usr/local/etc/mavenrc "${HOME:-}/.mavenrc" 2>/dev/null || true) in
+    *-XX:+Use*GC*) ;;
+    *) export MAVEN_OPTS="-XX:+UseParallelGC ${MAVEN_OPTS:-}" ;;
+  esac
+}
+
 digests() {
   if command -v sha512sum >/dev/null 2>&1; then
     sha512sum "$@"
@@ -113,4 +123,5 @@ if [ ! -x "$home/bin/mvn" ]; then
 fi
 genuine_programs ||
   die "the programs in $home are not those that were published: remove that folder and start again"
+choose_collector
 exec "$home/bin/mvn" "$@"

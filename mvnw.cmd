@@ -57,5 +57,7 @@ powershell -NoProfile -ExecutionPolicy Bypass -Command ^
   "if (([BitConverter]::ToString($digest) -replace '-', '') -ne '%PROGRAMS%') { [Console]::Error.WriteLine('mvnw: the programs in ' + $env:HOME_DIR + ' are not those that were published: remove that folder and start again'); exit 1 }"
 if errorlevel 1 exit /b 1
 set "PSModulePath=%CALLERS_MODULE_PATH%"
+rem This collector builds faster. Java does not start with two, so it is chosen only if the user has set no options.
+if not defined MAVEN_OPTS if not defined JAVA_TOOL_OPTIONS if not defined _JAVA_OPTIONS if not defined JDK_JAVA_OPTIONS if not exist "%USERPROFILE%\mavenrc*" set "MAVEN_OPTS=-XX:+UseParallelGC"
 call "%HOME_DIR%\bin\mvn.cmd" %*
 exit /b %ERRORLEVEL%

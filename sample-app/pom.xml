@@ -17,7 +17,7 @@
     <spring-boot.run.skip>false</spring-boot.run.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <spring-boot.aot.jvmArguments>${brief.jvm}</spring-boot.aot.jvmArguments>
+    <spring-boot.aot.jvmArguments>-XX:TieredStopAtLevel=1</spring-boot.aot.jvmArguments>
   </properties>
 
   <dependencies>
