@@ -31,13 +31,21 @@ check_java() {
   fi
   [ -n "$major" ] && [ "$major" -ge 17 ] ||
     die "a JDK of version 17 or newer is needed: install one and set JAVA_HOME to it, or put its bin folder on the PATH"
+  # Without JAVA_HOME, Maven runs the java on the PATH, which need not belong to that javac.
+  if [ -z "${JAVA_HOME:-}" ]; then
+    major=$(java -version 2>&1 | sed -n 's/^[a-z]* version "\([0-9][0-9]*\).*/\1/p')
+    [ -z "$major" ] || [ "$major" -ge 17 ] ||
+      die "a JDK of version 17 or newer is needed, but $(command -v java) is older: set JAVA_HOME to the JDK of $javac"
+  fi
 }
 
 # A build takes up to a fifth longer with the default collector. This option is not in jvm.config, because Java does
 # not start if the user has chosen a collector too.
 choose_collector() {
   options="${MAVEN_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${_JAVA_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}"
-  case $options$(cat /etc/mavenrc /usr/local/etc/mavenrc "${HOME:-}/.mavenrc" 2>/dev/null || true) in
+  [ -n "${MAVEN_SKIP_RC:-}" ] ||
+    options="$options $(cat /etc/mavenrc /usr/local/etc/mavenrc "${HOME:-}/.mavenrc" 2>/dev/null || true)"
+  case $options in
     *-XX:+Use*GC*) ;;
     *) export MAVEN_OPTS="-XX:+UseParallelGC ${MAVEN_OPTS:-}" ;;
   esac

@@ -46,6 +46,14 @@ powershell -NoProfile -ExecutionPolicy Bypass -Command ^
 if errorlevel 1 exit /b 1
 
 :run
+rem Without JAVA_HOME, Maven runs the java on the PATH, which need not belong to javac. Java 17 introduced this option.
+if defined JAVA_HOME goto check
+java.exe --enable-native-access=ALL-UNNAMED -version >nul 2>&1
+if not errorlevel 1 goto check
+echo mvnw: a JDK of version 17 or newer is needed, but the java on the PATH is older or does not start: set JAVA_HOME to such a JDK>&2
+exit /b 1
+
+:check
 powershell -NoProfile -ExecutionPolicy Bypass -Command ^
   "$ErrorActionPreference = 'Stop';" ^
   "$root = (Get-Item $env:HOME_DIR).FullName;" ^
