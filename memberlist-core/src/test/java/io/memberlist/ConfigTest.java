@@ -298,11 +298,11 @@ class ConfigTest {
         b -> b.rejoin(r -> r.withInterval(little)),
         b -> b.rejoin(r -> r.withInterval(Duration.ZERO)),
         "rejoin.interval");
-    assertNotNegative(Config.Builder::probeInterval, "probeInterval");
-    assertNotNegative(Config.Builder::pushPullInterval, "pushPullInterval");
-    assertNotNegative(Config.Builder::gossipInterval, "gossipInterval");
-    assertNotNegative(Config.Builder::gossipToTheDeadTime, "gossipToTheDeadTime");
-    assertNotNegative(Config.Builder::deadNodeReclaimTime, "deadNodeReclaimTime");
+    assertNotNegative((config, time) -> config.probeInterval(time), "probeInterval");
+    assertNotNegative((config, time) -> config.pushPullInterval(time), "pushPullInterval");
+    assertNotNegative((config, time) -> config.gossipInterval(time), "gossipInterval");
+    assertNotNegative((config, time) -> config.gossipToTheDeadTime(time), "gossipToTheDeadTime");
+    assertNotNegative((config, time) -> config.deadNodeReclaimTime(time), "deadNodeReclaimTime");
     assertNotNegative((b, d) -> b.rejoin(r -> r.withForgetAfter(d)), "rejoin.forgetAfter");
     assertRefused(
         b -> b.tcpTimeout(ofMillis(-5)),

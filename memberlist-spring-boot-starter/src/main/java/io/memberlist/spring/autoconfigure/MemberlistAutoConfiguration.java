@@ -165,7 +165,8 @@ public final class MemberlistAutoConfiguration implements SmartInitializingSingl
     delegates.applyTo(
         builder,
         MemberlistLifecycle.restartOnFailure(beans.getBeanProvider(MemberlistLifecycle.class)));
-    transport.ifAvailable(builder::transportFactory);
+    // Not a method reference: Eclipse would link that to the builder's package-private superclass.
+    transport.ifAvailable(bean -> builder.transportFactory(bean));
     builder.rejoinSeeds(seeds::forJoin);
     if (WorkerThreads.areVirtual(environment)) {
       builder.streamThreads(WorkerThreads.of(environment, factory.name(), "stream"));
