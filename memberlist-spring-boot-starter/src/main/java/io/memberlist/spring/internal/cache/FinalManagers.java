@@ -37,9 +37,6 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
-  private static final String MAKE_EXTENSIBLE =
-      "make the class and its methods non-final and a constructor non-private";
-
   /** Spring ignores a resolvable dependency of the wrong type, and looks at the beans instead. */
   private static final Object NO_CANDIDATE = new Object();
 
@@ -92,7 +89,7 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
             "The cache manager class {} cannot be extended, so with"
                 + " memberlist.cache-eviction.enabled=true its own @Scheduled and @EventListener"
                 + " methods are not called. Move them to another bean, or "
-                + MAKE_EXTENSIBLE,
+                + Proxies.remedy(type),
             type);
       }
     }
@@ -133,7 +130,7 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
           "Several cache managers have the class {}, which cannot be extended, so with"
               + " memberlist.cache-eviction.enabled=true they cannot be injected together by it."
               + " Choose one with a @Qualifier, inject them as CacheManagers, or "
-              + MAKE_EXTENSIBLE,
+              + Proxies.remedy(type),
           type);
     }
     if (chosen.size() != 1) {
@@ -175,7 +172,7 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
               + names
               + " cannot be injected together by their class,"
               + " which cannot be extended. Inject them as CacheManagers, or "
-              + MAKE_EXTENSIBLE);
+              + Proxies.remedy(type));
     }
     return names;
   }
@@ -200,7 +197,7 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
         "A cache manager is injected by its class {}, which cannot be extended, so evictions made"
             + " through that reference are not sent to other members; all others are. Inject it"
             + " as a CacheManager, or "
-            + MAKE_EXTENSIBLE,
+            + Proxies.remedy(type),
         type);
     return proxy.getWrappedObject();
   }

@@ -1,0 +1,80 @@
+package io.memberlist.spring.internal.cache;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cache.concurrent.ConcurrentMapCache;
+import org.springframework.core.serializer.support.SerializationDelegate;
+
+/**
+ * Creates a proxy of one of Spring's caches with that cache's constructor, which fills the final
+ * fields that its final methods read. Uses names instead of types, because most are optional.
+ */
+final class CacheConstructor {
+
+  /** The getters whose results a constructor takes, in its order. */
+  private static final Map<String, List<String>> GETTERS =
+      Map.of(
+          "org.springframework.cache.support.AbstractValueAdaptingCache",
+          List.of("isAllowNullValues"),
+          "org.springframework.cache.concurrent.ConcurrentMapCache",
+          List.of("getName", "getNativeCache", "isAllowNullValues"),
+          "org.springframework.cache.caffeine.CaffeineCache",
+          List.of("getName", "getNativeCache", "isAllowNullValues"),
+          "org.springframework.cache.jcache.JCacheCache",
+          List.of("getNativeCache", "isAllowNullValues"),
+          "org.springframework.cache.transaction.TransactionAwareCacheDecorator",
+          List.of("getTargetCache"),
+          "org.springframework.data.redis.cache.RedisCache",
+          List.of("getName", "getNativeCache", "getCacheConfiguration"));
+
+  /** Makes the proxy's {@code isStoreByValue} true. It is never called: the target serializes. */
+  private static final SerializationDelegate BY_VALUE =
+      new SerializationDelegate(ClassLoader.getPlatformClassLoader());
+
+  private final List<Method> getters = new ArrayList<>();
+  private final Constructor<?> constructor;
+
+  private CacheConstructor(Class<?> base, Class<?> proxy, List<String> names)
+      throws NoSuchMethodException {
+    var types = new ArrayList<Class<?>>();
+    for (var name : names) {
+      var getter = base.getMethod(name);
+      getters.add(getter);
+      types.add(getter.getReturnType());
+    }
+    if (base == ConcurrentMapCache.class) {
+      types.add(SerializationDelegate.class);
+    }
+    constructor = proxy.getConstructor(types.toArray(Class<?>[]::new));
+  }
+
+  /** Returns null unless the class that a proxy extends is one whose constructor is known. */
+  static @Nullable CacheConstructor of(Class<?> base, Class<?> proxy) {
+    var names = GETTERS.get(base.getName());
+    try {
+      return names == null ? null : new CacheConstructor(base, proxy, names);
+    } catch (NoSuchMethodException e) {
+      return null;
+    }
+  }
+
+  /** Returns null if the constructor rejects what the getters return, as it does for a mock. */
+  @Nullable Object newProxy(Object target) {
+    var arguments = new @Nullable Object[constructor.getParameterCount()];
+    try {
+      for (int i = 0; i < getters.size(); i++) {
+        arguments[i] = getters.get(i).invoke(target);
+      }
+      if (arguments.length > getters.size() && ((ConcurrentMapCache) target).isStoreByValue()) {
+        arguments[getters.size()] = BY_VALUE;
+      }
+      return constructor.newInstance(arguments);
+    } catch (ReflectiveOperationException e) {
+      return null;
+    }
+  }
+}
