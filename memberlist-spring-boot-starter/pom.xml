@@ -282,6 +282,12 @@
           <artifactId>spring-boot-webflux</artifactId>
           <scope>test</scope>
         </dependency>
+        <!-- Without Spring Boot's module for Jetty, which would replace Tomcat in all tests. -->
+        <dependency>
+          <groupId>org.eclipse.jetty.ee11</groupId>
+          <artifactId>jetty-ee11-servlet</artifactId>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
     </profile>
     <profile>
