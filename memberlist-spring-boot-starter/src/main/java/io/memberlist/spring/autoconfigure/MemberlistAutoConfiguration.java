@@ -206,6 +206,7 @@ public final class MemberlistAutoConfiguration implements SmartInitializingSingl
     Memberlist memberlist(
         Config config,
         MemberlistProperties properties,
+        NodeTags tags,
         JoinBoard board,
         EventQueue queue,
         ObjectProvider<MemberlistEventPublisher> publisher,
@@ -224,6 +225,7 @@ public final class MemberlistAutoConfiguration implements SmartInitializingSingl
       for (var decorator : decorators.orderedStream().toList()) {
         node = decorator.apply(node);
       }
+      tags.announcedBy(node);
       return node;
     }
 

@@ -1,8 +1,10 @@
 package io.memberlist.spring.autoconfigure;
 
+import io.memberlist.Memberlist;
 import io.memberlist.NodeMetadataException;
 import io.memberlist.Tags;
 import io.memberlist.spring.discovery.ServiceTags;
+import io.memberlist.spring.internal.lifecycle.UnannouncedTags;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -41,6 +44,9 @@ public final class NodeTags {
   private final List<Runnable> callbacks = new CopyOnWriteArrayList<>();
   private volatile boolean replaced;
 
+  // Transient, so that a JSON mapper that reads fields does not reach the node.
+  private transient @Nullable UnannouncedTags unannounced;
+
   /** Creates an instance with the given initial application tags. */
   NodeTags(Map<String, String> tags) {
     application.putAll(tags);
@@ -63,7 +69,12 @@ public final class NodeTags {
   }
 
   /**
-   * Sets an application tag.
+   * Sets an application tag. Call {@link Memberlist#updateNode} afterwards to announce it:
+   *
+   * <pre>{@code
+   * tags.put("role", "worker");
+   * memberlist.updateNode(Duration.ofSeconds(5));
+   * }</pre>
    *
    * @return the previous value, or null if there was none
    * @throws NodeMetadataException if the name is reserved
@@ -73,16 +84,36 @@ public final class NodeTags {
     Objects.requireNonNull(
         value, () -> "Tag '" + name + "' needs a value; call remove to drop it.");
     requireNotReserved(name);
-    return application.put(name, value);
+    var before = application.put(name, value);
+    reportUnannounced();
+    return before;
   }
 
   /**
-   * Removes an application tag.
+   * Removes an application tag. As with {@link #put}, call {@link Memberlist#updateNode} afterwards
+   * to announce the change.
    *
    * @return the previous value, or null if there was none
    */
   public synchronized @Nullable String remove(String name) {
-    return application.remove(name);
+    var before = application.remove(name);
+    reportUnannounced();
+    return before;
+  }
+
+  /** Sets the node on whose clock a change that is not announced causes a warning. */
+  synchronized void announcedBy(Memberlist node) {
+    unannounced = new UnannouncedTags(node);
+  }
+
+  private void reportUnannounced() {
+    var announced = accepted;
+    if (unannounced != null && announced != null) {
+      var names = new TreeSet<>(application.keySet());
+      names.addAll(announced.keySet());
+      names.removeIf(name -> Objects.equals(application.get(name), announced.get(name)));
+      unannounced.update(List.copyOf(names));
+    }
   }
 
   /** Sets a starter tag, or removes it if the value is null. Returns whether the tag changed. */
@@ -189,6 +220,8 @@ public final class NodeTags {
         application.putAll(accepted);
       }
       throw e;
+    } finally {
+      reportUnannounced();
     }
   }
 
