@@ -226,8 +226,9 @@ final class NodeLifecycle {
             ? text
             : text
                 + " yet. It runs after start(), which Spring Boot calls once all beans have been"
-                + " created. Use config().name() for its name until then, or move this call, in"
-                + " Spring to a listener of MemberlistStartedEvent");
+                + " created. Move this call, in Spring to a listener of MemberlistStartedEvent."
+                + " Until then, config().name() has its name, but an instance without"
+                + " memberlist.name may still be renamed when it joins");
   }
 
   /** Each session counts its changes from 0, so the upper bits hold the number of the session. */

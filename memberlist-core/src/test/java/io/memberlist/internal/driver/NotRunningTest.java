@@ -16,7 +16,8 @@ class NotRunningTest {
     assertThatIllegalStateException()
         .isThrownBy(node::localNode)
         .withMessageContainingAll(
-            "node \"a\" is not running", "start()", "config().name()", "MemberlistStartedEvent");
+            "node \"a\" is not running", "start()", "config().name()", "MemberlistStartedEvent")
+        .withMessageContainingAll("without memberlist.name", "renamed");
 
     node.start();
     node.shutdown();
