@@ -177,6 +177,7 @@ class ReadmeStartTest {
       }
     }
     ReadersProject.assertNoWarningOfMisuse(console());
+    assertThat(console()).doesNotContain("WARNING: ", "VM warning", "final-field-mutation=ALL");
   }
 
   /** Names and addresses differ by machine, so they only have to be of the same form. */
@@ -221,6 +222,9 @@ class ReadmeStartTest {
     environment.merge(
         "PATH", System.getProperty("java.home") + "/bin:", (rest, java) -> java + rest);
     environment.put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+    if (Runtime.version().feature() >= 26) {
+      environment.put("JDK_JAVA_OPTIONS", "--illegal-final-field-mutation=deny");
+    }
     environment.put("SERVER_ADDRESS", host);
     environment.put("MEMBERLIST_BINDADDR", host);
     var process =
