@@ -118,9 +118,11 @@ class ChannelsBenchmark {
 
   private void bytes(String members) throws Exception {
     if (ROWS.contains("bytes")) {
-      var theirs = trial(Contender.JGROUPS, members, List.of("rate"));
-      var ours = trial(Contender.CHANNEL, members, List.of("rate"));
+      var theirs = trial(Contender.JGROUPS, members, List.of("rate", "paced"));
+      var ours = trial(Contender.CHANNEL, members, List.of("rate", "paced"));
       ratio("messages a second on a channel, beside JGroups", members, "rate", ours, theirs);
+      ratio(
+          "the same if the publisher stays within 2,000 messages", members, "paced", ours, theirs);
     }
   }
 

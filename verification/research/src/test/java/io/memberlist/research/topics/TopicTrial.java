@@ -6,12 +6,15 @@ import java.util.List;
 
 /**
  * A process that measures one contender. The arguments are the contender, the number of members,
- * the seconds of a round, and any of "rate", "latency" and "tenfold".
+ * the seconds of a round, and any of "rate", "paced", "latency" and "tenfold".
  */
 final class TopicTrial {
 
   /** The publisher waits while a listener is this many messages behind. */
   private static final int WINDOW = 50_000;
+
+  /** The same limit for the row "paced". */
+  private static final int PACED_WINDOW = 2_000;
 
   private static final int STRIDE = 500;
 
@@ -28,6 +31,7 @@ final class TopicTrial {
   private final Topic topic;
   private final int members;
   private final long roundNanos;
+  private int window = WINDOW;
   private long published;
 
   private TopicTrial(Contender contender, int members, double seconds) throws Exception {
@@ -58,6 +62,10 @@ final class TopicTrial {
       publishFixedCount("once", count);
       publishFixedCount("tenfold", 10 * count);
     }
+    if (rows.contains("paced")) {
+      window = PACED_WINDOW;
+      TrialProcess.result("paced", medianRate(ROUNDS));
+    }
     if (rows.contains("latency")) {
       TrialProcess.result("latency", medianLatency());
     }
@@ -78,7 +86,7 @@ final class TopicTrial {
   }
 
   private void publishStride() throws Exception {
-    subscribers.awaitReceived(published - WINDOW);
+    subscribers.awaitReceived(published - window);
     for (int i = 0; i < STRIDE; i++) {
       topic.publish(published++);
     }
