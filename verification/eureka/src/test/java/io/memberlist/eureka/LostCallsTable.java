@@ -67,17 +67,14 @@ final class LostCallsTable {
 
   /** Returns the README's sentence. */
   String quotation() {
-    return ("At %d calls a second, a rolling restart loses %.0f calls where Eureka loses %.0f and a"
-            + " tuned Eureka %.0f. A `kill -9` loses %.0f, or %.0f with retry, where a tuned Eureka"
-            + " loses %.0f.")
+    return ("At %d calls a second without retries, a rolling restart"
+            + " [loses](docs/figures.md#lost-calls) %.0f calls, against %.0f with Eureka and %.0f"
+            + " with a tuned Eureka.")
         .formatted(
             Fleet.CALLS_PER_SECOND,
             number(Row.ROLLING, Column.PLAIN),
             number(Row.ROLLING, Column.EUREKA),
-            number(Row.ROLLING, Column.TUNED),
-            number(Row.KILL, Column.PLAIN),
-            number(Row.KILL, Column.RETRYING),
-            number(Row.KILL, Column.TUNED));
+            number(Row.ROLLING, Column.TUNED));
   }
 
   /** Replaces what stands between the marks of a page. */

@@ -19,12 +19,14 @@ class LostCallsTableTest {
     var first = new LostCallsTable("");
     first.put(Row.KILL, Registry.MEMBERS, List.of("7", "0 (2 slow)"));
     first.put(Row.KILL, Registry.TUNED, List.of("100+"));
+    first.put(Row.ROLLING, Registry.MEMBERS, List.of("3", "0"));
+    first.put(Row.ROLLING, Registry.TUNED, List.of("40+"));
     LostCallsTable.write(page, "\n\n" + first.markdown() + "\n");
 
     var second = new LostCallsTable(Files.readString(page));
     second.put(Row.KILL, Registry.EUREKA, List.of("500+"));
 
     assertThat(second.markdown()).contains("| `kill -9` | 7 | 0 (2 slow) | 500+ | 100+ |\n");
-    assertThat(second.quotation()).contains("loses 7, or 0 with retry", "Eureka loses 100.");
+    assertThat(second.quotation()).contains(" 3 calls", " 40 with a tuned Eureka");
   }
 }

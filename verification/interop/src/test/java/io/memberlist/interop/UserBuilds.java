@@ -133,7 +133,7 @@ final class UserBuilds {
   void gradle(String... bootVersions) throws IOException {
     var settings = new StringBuilder();
     for (var boot : bootVersions) {
-      var lines = Readme.read().snippet("groovy", "memberlist-spring-boot-starter");
+      var lines = Readme.read("docs/builds.md").snippet("groovy", "memberlist-spring-boot-starter");
       write("gradle-" + boot + "/build.gradle", GRADLE_PROJECT.formatted(lines, boot));
       addSource("gradle-" + boot);
       var without =

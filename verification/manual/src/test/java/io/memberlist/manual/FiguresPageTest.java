@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +47,31 @@ class FiguresPageTest {
             settings("probe-interval=500ms", "probe-timeout=200ms", "suspicion-mult=2"),
             settings("detection.max-pause=4s"),
             settings("suspicion-mult=8"));
+  }
+
+  @Test
+  void theReadmeRepeatsTheFiguresOfThePage() {
+    var times = " | %s s | %s s | %s s |";
+
+    assertThat(Pages.read("../README.md"))
+        .contains(
+            "killed process" + times.formatted(figures("a killed process is dropped by 8")),
+            "frozen process" + times.formatted(figures("a frozen process is dropped by 8")),
+            "survives" + times.formatted(figures("beside 8 others, a member survives")));
+    var lost = figures("a rolling restart");
+    assertThat(Pages.read("../README.md"))
+        .contains(
+            " %s calls, against %s with Eureka and %s with".formatted(lost[0], lost[2], lost[3]));
+  }
+
+  /** Returns the number with which each cell of a row of the page begins. */
+  private static Object[] figures(String title) {
+    return Pages.read("figures.md")
+        .lines()
+        .filter(line -> line.startsWith("| " + title))
+        .flatMap(line -> Stream.of(line.split("\\| ")).skip(2))
+        .map(cell -> cell.split("[+ ]", 2)[0])
+        .toArray();
   }
 
   private static String row(String what, LongFunction<Duration> run) {

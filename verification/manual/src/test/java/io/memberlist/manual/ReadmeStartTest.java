@@ -30,8 +30,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Pastes the README's first screen into a project, and its commands into a shell. A loopback
- * address of its own stands for {@code localhost}, and javac for Maven.
+ * Pastes the README's example into a project, and its commands into a shell. A loopback address of
+ * its own stands for {@code localhost}, and javac for Maven.
  */
 @Tag("extended")
 class ReadmeStartTest {
@@ -117,7 +117,7 @@ class ReadmeStartTest {
   void build() throws IOException {
     host = ReadersProject.ownLoopbackAddress();
     var classes = Files.createDirectories(folder.resolve("target/classes"));
-    var snippets = blocks("java", README.split("\n## ", 2)[0]).collect(joining());
+    var snippets = SnippetsTest.beanOfTheReadme();
     var sources =
         List.of(APPLICATION, "package orders;" + SnippetsTest.source("Snippets", snippets));
     assertThat(Javac.errors(sources, classes)).isEmpty();
@@ -146,7 +146,7 @@ class ReadmeStartTest {
   }
 
   @Test
-  void threeInstancesThatStartTogetherListEachOtherAndShareEvictions() throws Exception {
+  void threeInstancesThatStartTogetherShareEvictionsAndSeeAKillAndAStopOnce() throws Exception {
     paste(commandsThatStartTheInstances() + "wait");
 
     var printed = JSON.readTree(firstBlock("json"));
@@ -156,12 +156,60 @@ class ReadmeStartTest {
       soon().untilAsserted(() -> assertShows(printed, JSON.readTree(get(port, curl.group(2)))));
     }
     var members = JSON.readTree(get(Integer.parseInt(curl.group(1)), curl.group(2))).get("members");
-    assertThat(console()).contains("is now called");
-    for (var member : members) {
-      var line = member.get("name").asString() + " joined";
-      soon().until(() -> console().lines().filter(line::equals).count() >= PORTS.size());
+    assertThat(members.findValuesAsString("name")).isEqualTo(printed.findValuesAsString("name"));
+    for (var name : printed.findValuesAsString("name")) {
+      soon().until(() -> linesStarting(name + " joined, members: ").size() == PORTS.size());
     }
+    assertThat(console()).doesNotContain("is now called", " is gone: ");
+    assertEvictionsAreShared();
 
+    instance("three").destroyForcibly();
+    soon().until(() -> linesStarting("three is gone: ").size() >= 2);
+    var stopped = instance("two");
+    stopped.destroy();
+    soon().until(() -> !stopped.isAlive() && linesStarting("two is gone: ").size() >= 2);
+
+    // Each survivor sees the kill. The stopping instance sees its own leave too.
+    assertThat(linesStarting("\\w+ is gone: "))
+        .containsExactly(
+            "three is gone: FAILED",
+            "three is gone: FAILED",
+            "two is gone: LEFT",
+            "two is gone: LEFT");
+    ReadersProject.assertNoWarningOfMisuse(console());
+    assertThat(console()).doesNotContain("WARNING: ", "VM warning", "final-field-mutation=ALL");
+  }
+
+  @Test
+  void withoutNamesTheyAreRenamedAndStillShareEvictions() throws Exception {
+    paste(commandsThatStartTheInstances().replaceAll("--memberlist.name=\\w+", "") + "wait");
+
+    for (int port : PORTS) {
+      soon()
+          .untilAsserted(
+              () ->
+                  assertShows(
+                      JSON.readTree(firstBlock("json")),
+                      JSON.readTree(get(port, "/actuator/memberlist"))));
+    }
+    assertThat(console()).contains("is now called");
+    assertEvictionsAreShared();
+  }
+
+  private ProcessHandle instance(String name) {
+    return shells
+        .get(0)
+        .descendants()
+        .filter(process -> process.info().commandLine().orElse("").endsWith("=" + name))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private List<String> linesStarting(String pattern) {
+    return console().lines().filter(line -> line.matches(pattern + ".*")).toList();
+  }
+
+  private void assertEvictionsAreShared() throws Exception {
     for (int writer : PORTS) {
       var sku = "sku-" + writer;
       Files.writeString(folder.resolve("price"), "10");
@@ -176,11 +224,9 @@ class ReadmeStartTest {
             .until(() -> get(reader, "/price/" + sku).equals("12"));
       }
     }
-    ReadersProject.assertNoWarningOfMisuse(console());
-    assertThat(console()).doesNotContain("WARNING: ", "VM warning", "final-field-mutation=ALL");
   }
 
-  /** Names and addresses differ by machine, so they only have to be of the same form. */
+  /** Compares only the form of names and addresses, which may differ by machine. */
   private static void assertShows(JsonNode printed, JsonNode actual) {
     if (printed.isObject()) {
       printed
@@ -189,7 +235,7 @@ class ReadmeStartTest {
     } else if (printed.isArray()) {
       assertThat(actual).hasSameSizeAs(printed);
       actual.forEach(element -> printed.forEach(each -> assertShows(each, element)));
-    } else if (printed.asString().startsWith("laptop")) {
+    } else if (printed.asString().matches("one|two|three")) {
       assertThat(actual.asString()).isNotEmpty();
     } else if (printed.asString().startsWith("192.168.")) {
       assertThat(actual.asString()).matches("[\\d.]+:\\d+");

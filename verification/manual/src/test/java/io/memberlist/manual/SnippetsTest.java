@@ -85,7 +85,17 @@ class SnippetsTest {
   void noSnippetIsOfAKindThatNobodyTests() {
     var known =
         List.of(
-            "java", "yaml", "properties", "shell", "powershell", "json", "xml", "sql", "text", "");
+            "java",
+            "groovy",
+            "yaml",
+            "properties",
+            "shell",
+            "powershell",
+            "json",
+            "xml",
+            "sql",
+            "text",
+            "");
 
     assertThat(Pages.blocks())
         .hasSizeGreaterThan(50)
@@ -116,14 +126,17 @@ class SnippetsTest {
     }
     assertThat(sources).hasSizeGreaterThan(8);
     sources.add(source("Readme", "{" + statementsOfTheReadme() + "}"));
-    sources.add(source("FirstScreen", firstSnippetOfTheReadme()));
+    sources.add(source("ReadmeBean", beanOfTheReadme()));
 
     assertThat(Javac.errors(sources, folder)).isEmpty();
   }
 
-  private static String firstSnippetOfTheReadme() {
-    var rest = Pages.read("../README.md").split("```java", 2)[1];
-    return rest.substring(0, rest.indexOf("```"));
+  /** Returns all snippets of the README that go into a Spring bean. */
+  static String beanOfTheReadme() {
+    return Stream.of(Pages.read("../README.md").split("## Without Spring", 2)[0].split("```java"))
+        .skip(1)
+        .map(rest -> rest.substring(0, rest.indexOf("```")))
+        .collect(Collectors.joining());
   }
 
   private static String statementsOfTheReadme() {
