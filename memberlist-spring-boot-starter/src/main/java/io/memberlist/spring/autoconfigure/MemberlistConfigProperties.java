@@ -201,7 +201,10 @@ public abstract class MemberlistConfigProperties {
   /** Whether to refuse to send to an address without the name of its node. */
   private boolean requireNodeNames = false;
 
-  /** Networks whose members are accepted, such as 10.0.0.0/8; empty for all. */
+  /**
+   * Networks whose members are accepted, such as 10.0.0.0/8; empty for all. It does not stop
+   * messages from other networks.
+   */
   private List<String> cidrsAllowed = new ArrayList<>();
 
   /** Tags to add to every meter. */

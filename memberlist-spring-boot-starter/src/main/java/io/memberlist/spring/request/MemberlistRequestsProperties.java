@@ -34,8 +34,9 @@ public class MemberlistRequestsProperties {
   private DataSize maxSize = DataSize.ofMegabytes(1);
 
   /**
-   * Maximum number of handlers that run at a time, up to 256. Above 1, a type of request of which
-   * none is running gets one more.
+   * Maximum number of handlers that run at a time, up to 256. Unless this is 1, a request may
+   * exceed the limit if no handler of its type is running, so that one slow type cannot block the
+   * others.
    */
   private int handlers = 16;
 

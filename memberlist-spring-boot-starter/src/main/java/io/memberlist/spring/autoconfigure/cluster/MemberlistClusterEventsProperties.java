@@ -30,21 +30,29 @@ public class MemberlistClusterEventsProperties implements CheckedProperties {
    */
   private List<String> basePackages = new ArrayList<>();
 
-  /** Size up to which members of versions without channels gossip an event. */
+  /**
+   * Largest event in the old format of this library's earliest releases that this instance passes
+   * on by gossip.
+   */
   private DataSize maxGossipSize = DataSize.ofKilobytes(1);
 
   /** Largest encoded event. No event above 20 MB can be sent. */
   private DataSize maxSize = DataSize.ofMegabytes(1);
 
-  /** How long the events of versions without channels are remembered, to deliver each once. */
+  /**
+   * How long an event in the old format of this library's earliest releases is remembered, so that
+   * it is delivered only once.
+   */
   private Duration duplicateWindow = Duration.ofMinutes(5);
 
   /** Whether the application also receives its own events. */
   private boolean publishLocally = true;
 
   /**
-   * Whether members without channels get events in the format of earlier releases. A Go program
-   * with compression on never does. Default: those that look like an application.
+   * Whether a member that cannot receive today's event format gets events in the old format of this
+   * library's earliest releases. A Go program with compression on never does. Default: if the
+   * member announces an application name, has the same tag names as this instance, or has sent such
+   * an event.
    */
   private @Nullable Boolean sendToOldMembers;
 
