@@ -19,6 +19,11 @@ die() {
   exit 1
 }
 
+# Maven reads these files later. They may set JAVA_HOME and MAVEN_OPTS.
+mavenrc() {
+  [ -n "${MAVEN_SKIP_RC:-}" ] || cat /etc/mavenrc /usr/local/etc/mavenrc "${HOME:-}/.mavenrc" 2>/dev/null || true
+}
+
 check_java() {
   if [ -n "${JAVA_HOME:-}" ]; then
     javac=$JAVA_HOME/bin/javac
@@ -32,7 +37,7 @@ check_java() {
   [ -n "$major" ] && [ "$major" -ge 17 ] ||
     die "a JDK of version 17 or newer is needed: install one and set JAVA_HOME to it, or put its bin folder on the PATH"
   # Without JAVA_HOME, Maven runs the java on the PATH, which need not belong to that javac.
-  if [ -z "${JAVA_HOME:-}" ]; then
+  if [ -z "${JAVA_HOME:-}" ] && ! mavenrc | grep -q JAVA_HOME; then
     major=$(java -version 2>&1 | sed -n 's/^[a-z]* version "\([0-9][0-9]*\).*/\1/p')
     [ -z "$major" ] || [ "$major" -ge 17 ] ||
       die "a JDK of version 17 or newer is needed, but $(command -v java) is older: set JAVA_HOME to the JDK of $javac"
@@ -43,9 +48,7 @@ check_java() {
 # not start if the user has chosen a collector too.
 choose_collector() {
   options="${MAVEN_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${_JAVA_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}"
-  [ -n "${MAVEN_SKIP_RC:-}" ] ||
-    options="$options $(cat /etc/mavenrc /usr/local/etc/mavenrc "${HOME:-}/.mavenrc" 2>/dev/null || true)"
-  case $options in
+  case $options$(mavenrc)$(cat .mvn/jvm.config 2>/dev/null || true) in
     *-XX:+Use*GC*) ;;
     *) export MAVEN_OPTS="-XX:+UseParallelGC ${MAVEN_OPTS:-}" ;;
   esac

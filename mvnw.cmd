@@ -48,6 +48,7 @@ if errorlevel 1 exit /b 1
 :run
 rem Without JAVA_HOME, Maven runs the java on the PATH, which need not belong to javac. Java 17 introduced this option.
 if defined JAVA_HOME goto check
+if exist "%USERPROFILE%\mavenrc*" goto check
 java.exe --enable-native-access=ALL-UNNAMED -version >nul 2>&1
 if not errorlevel 1 goto check
 echo mvnw: a JDK of version 17 or newer is needed, but the java on the PATH is older or does not start: set JAVA_HOME to such a JDK>&2
